@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Properties;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
@@ -51,6 +52,23 @@ class LocalStateTest extends OnCluster {
         first.close();
         write("a");
         awaitValue(second, "a", 3L);
+    }
+
+    @Test
+    void aStandbyCatchesUpWithoutWaitingForInput() {
+        settings.put("num.standby.replicas", 1);
+        write(IntStream.range(0, 200).mapToObj(i -> i + "x".repeat(100_000)).toArray(String[]::new));
+        write("last");
+        awaitValue(start(counter()), "last", 1L);
+        settings.put("state.dir", folder.resolve("second").toString());
+        // At one socket buffer for each poll.ms, these 20 MB would take more than a minute.
+        settings.put("poll.ms", 500);
+        settings.put("acceptable.recovery.lag", 0);
+        KafkaStreams second = start(counter());
+        awaitValue(second, "last", 1L);
+        await(() -> second.allLocalStorePartitionLags().values().stream()
+                .flatMap(store -> store.values().stream())
+                .anyMatch(lag -> lag.currentOffsetPosition() > 200 && lag.offsetLag() == 0));
     }
 
     @Test

@@ -107,6 +107,17 @@ final class Restorer {
                 .sum();
     }
 
+    /** Whether a changelog has records left to read. An unknown lag counts as behind. */
+    boolean behind() {
+        if (readings.isEmpty()) {
+            return false;
+        }
+        Set<TopicPartition> paused = consumer.paused();
+        return readings.keySet().stream()
+                .filter(changelog -> !paused.contains(changelog))
+                .anyMatch(changelog -> consumer.currentLag(changelog).orElse(1) > 0);
+    }
+
     /** Returns the number of records read. */
     int poll(Duration wait) {
         if (readings.isEmpty()) {

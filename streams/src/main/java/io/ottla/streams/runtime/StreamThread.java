@@ -142,9 +142,11 @@ final class StreamThread extends Thread {
 
     private void round() {
         boolean restoring = tasks.running().size() < tasks.active.size();
+        // A poll without a wait reads only one socket buffer, so wait on the changelogs while they have records.
+        boolean catchingUp = !busy && (restoring || restorer.behind());
         long start = app.time.milliseconds();
         var records = group.poll(
-                Duration.ofMillis(busy ? 0 : restoring ? 1 : app.config.getLong(StreamsConfig.POLL_MS_CONFIG)));
+                Duration.ofMillis(busy ? 0 : catchingUp ? 1 : app.config.getLong(StreamsConfig.POLL_MS_CONFIG)));
         meters.polls.record(since(start));
         meters.pollSizes.record(records.count());
         tasks.running().forEach(task -> task.add(records));
@@ -153,7 +155,7 @@ final class StreamThread extends Thread {
             enter("PARTITIONS_ASSIGNED");
         }
         long restoreStart = app.time.milliseconds();
-        int restored = restorer.poll(Duration.ofMillis(restoring && !busy ? SLICE_MS : 0));
+        int restored = restorer.poll(Duration.ofMillis(catchingUp ? SLICE_MS : 0));
         busy = restored > 0;
         if (busy) {
             meters.restored(restored, since(restoreStart), restoring);
