@@ -1,6 +1,7 @@
 package io.ottla.benchmarks.streams;
 
 import java.time.Duration;
+import java.util.LongSummaryStatistics;
 import java.util.Properties;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
@@ -15,9 +16,11 @@ import org.apache.kafka.streams.state.KeyValueStore;
 
 /**
  * The measured application, which runs on either library. Arguments: workload, application id, bootstrap.servers, state.dir, records.
- * It answers each line of input once it is ready for a failover, and ends with its input.
+ * It answers each line of input with its readiness for a failover, and ends with its input.
  */
 public final class Application {
+    static final String READY = "ready";
+
     private final long records;
     private long seen;
     private long startNs;
@@ -34,6 +37,8 @@ public final class Application {
         settings.put("state.dir", arguments[3]);
         settings.put("commit.interval.ms", 1000);
         settings.put("num.standby.replicas", arguments[0].equals("failover") ? 1 : 0);
+        // The smallest allowed value. By default an uneven first assignment can last 10 minutes.
+        settings.put("probing.rebalance.interval.ms", 60_000);
         settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.ByteArraySerde.class);
         KafkaStreams streams = new KafkaStreams(
@@ -45,22 +50,31 @@ public final class Application {
         });
         streams.start();
         while (System.in.read() >= 0) {
-            while (!readyForFailover(streams)) {
-                Thread.sleep(500);
+            try {
+                System.out.println(readiness(streams));
+            } catch (RuntimeException e) {
+                System.out.println(e.toString().replace('\n', ' '));
             }
-            System.out.println("ready");
         }
         Runtime.getRuntime().halt(0);
     }
 
-    private static boolean readyForFailover(KafkaStreams streams) {
-        return streams.state() == KafkaStreams.State.RUNNING
-                && streams.metadataForLocalThreads().stream()
-                        .noneMatch(thread -> thread.activeTasks().isEmpty()
-                                || thread.standbyTasks().isEmpty())
-                && streams.allLocalStorePartitionLags().values().stream()
-                        .flatMap(store -> store.values().stream())
-                        .allMatch(lag -> lag.offsetLag() < 1000);
+    /** Counts copies by their lags, because Kafka Streams updates its list of standbys only when a thread starts running. */
+    private static String readiness(KafkaStreams streams) {
+        KafkaStreams.State state = streams.state();
+        if (state != KafkaStreams.State.RUNNING) {
+            return state.name();
+        }
+        int active = streams.metadataForLocalThreads().stream()
+                .mapToInt(thread -> thread.activeTasks().size())
+                .sum();
+        LongSummaryStatistics lags = streams.allLocalStorePartitionLags().values().stream()
+                .flatMap(store -> store.values().stream())
+                .mapToLong(lag -> lag.offsetLag())
+                .summaryStatistics();
+        return active > 0 && lags.getCount() == Load.PARTITIONS && lags.getMax() < 1000
+                ? READY
+                : active + " active tasks, " + lags.getCount() + " stores, " + lags.getSum() + " records behind";
     }
 
     private Topology topology(String workload, String id) {

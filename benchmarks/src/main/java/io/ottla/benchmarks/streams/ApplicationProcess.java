@@ -31,10 +31,20 @@ record ApplicationProcess(Process process) implements AutoCloseable {
         return line;
     }
 
-    void awaitReady() throws IOException {
-        process.getOutputStream().write('\n');
-        process.getOutputStream().flush();
-        readLine();
+    /** Prints the reason for waiting about every 5 s. */
+    void awaitReady() throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            process.getOutputStream().write('\n');
+            process.getOutputStream().flush();
+            String readiness = readLine();
+            if (readiness.equals(Application.READY)) {
+                return;
+            }
+            if (attempt % 20 == 0) {
+                System.err.println("  waiting for process " + process.pid() + ": " + readiness);
+            }
+            Thread.sleep(250);
+        }
     }
 
     double peakMemoryMib() throws IOException {

@@ -1,5 +1,6 @@
 package io.ottla.benchmarks.streams;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -57,6 +58,9 @@ public record StreamsBench(String bootstrap, String folder, long records, long s
         String output = create(id + "-out");
         List<Figure> figures =
                 workload.equals("failover") ? failover(id, classPath, output) : speed(workload, id, classPath, output);
+        for (Figure figure : figures) {
+            System.err.printf(Locale.ROOT, "%s: %s: %,.1f%n", id, figure.name(), figure.value());
+        }
         admin.deleteTopics(admin.listTopics().names().get().stream()
                         .filter(topic -> topic.startsWith(id))
                         .toList())
@@ -81,16 +85,22 @@ public record StreamsBench(String bootstrap, String folder, long records, long s
         String input = create(id + "-in");
         try (var survivor = ApplicationProcess.start(classPath, "failover", id, bootstrap, folder + "/survivor", "0");
                 var victim = ApplicationProcess.start(classPath, "failover", id, bootstrap, folder + "/victim", "0")) {
-            survivor.awaitReady();
-            victim.awaitReady();
+            Phases phases = new Phases(id, 90 + stateMib / 10);
+            Phases.Step bothReady = () -> {
+                victim.awaitReady();
+                survivor.awaitReady();
+            };
             long keys = stateMib * 1024;
-            load.fill(input, keys, keys, System.currentTimeMillis());
-            load.awaitRecords(output, keys);
-            survivor.awaitReady();
-            return List.of(new Figure(
-                    "Longest gap in s, " + stateMib + " MiB of state",
-                    load.longestGapSeconds(input, output, victim::close),
-                    "<= 0.2"));
+            phases.run("starting", bothReady);
+            phases.run("writing the input", () -> load.fill(input, keys, keys, System.currentTimeMillis()));
+            phases.run("processing", () -> load.awaitRecords(output, keys));
+            phases.run("standby catch-up", bothReady);
+            List<Figure> figures = new ArrayList<>();
+            phases.run("failover", () -> {
+                double gap = load.longestGapSeconds(input, output, victim::close);
+                figures.add(new Figure("Longest gap in s, " + stateMib + " MiB of state", gap, "<= 0.2"));
+            });
+            return figures;
         }
     }
 
