@@ -1,12 +1,13 @@
 package io.ottla.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import picocli.CommandLine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.io.IOException;
+import picocli.CommandLine;
 
 class CredentialOptionsTest {
     @Test
@@ -14,7 +15,11 @@ class CredentialOptionsTest {
         Path password = Files.writeString(folder.resolve("password"), "green tea\r\n  \r\n");
         Path config = Files.writeString(folder.resolve("client.properties"), "ssl.truststore.type=pem\n");
 
-        CredentialOptions options = CommandLine.populateCommand(new CredentialOptions(), "--login=bob", "--login-password-file=" + password, "--client-config=" + config);
+        CredentialOptions options = CommandLine.populateCommand(
+                new CredentialOptions(),
+                "--login=bob",
+                "--login-password-file=" + password,
+                "--client-config=" + config);
 
         assertThat(options.settings()).containsEntry("ssl.truststore.type", "PEM");
         assertThat(ClientSecurity.userInfo(options.settings())).contains("bob:green tea");
