@@ -24,10 +24,12 @@ public record ConnectorDefinition(
         Map<String, String> config,
         Map<String, Object> parsed,
         long secretLifetimeMs,
+        OwnerLogin owner,
         PluginEnvironment environment) {
     /** Resolves and parses a stored configuration, and checks its client overrides. */
     public static ConnectorDefinition of(String name, Map<String, String> stored, PluginEnvironment environment) {
-        ConfigTransformerResult resolved = environment.secrets().resolve(stored);
+        OwnerLogin owner = OwnerLogin.of(stored);
+        ConfigTransformerResult resolved = environment.secrets().resolve(OwnerLogin.strip(stored));
         Map<String, String> config = resolved.data();
         config.putIfAbsent("name", name);
         PluginInfo plugin = environment.plugins().connector(config);
@@ -41,6 +43,7 @@ public record ConnectorDefinition(
                 config,
                 ConnectorKeys.of(plugin.kind(), config).parse(config),
                 resolved.ttls().values().stream().min(Long::compare).orElse(Long.MAX_VALUE),
+                owner,
                 environment);
     }
     /** Whether the connector is a sink. */
@@ -101,9 +104,9 @@ public record ConnectorDefinition(
     }
 
     private Map<String, String> client(String kind, String clientId) {
-        Map<String, String> settings =
-                ConnectorKeys.below(environment.settings().values(), kind + ".");
-        settings.putAll(ConnectorKeys.below(config, kind + ".override."));
+        Map<String, String> settings = owner.client(
+                ConnectorKeys.below(environment.settings().values(), kind + "."),
+                ConnectorKeys.below(config, kind + ".override."));
         settings.putIfAbsent("bootstrap.servers", environment.settings().text("bootstrap.servers", ""));
         settings.putIfAbsent("client.id", clientId);
         return settings;

@@ -4,6 +4,7 @@ import io.ottla.clients.ClusterClients;
 import io.ottla.connect.link.Link;
 import io.ottla.connect.link.Message;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.peer.NodeKey;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class ConnectNode implements AutoCloseable {
 
     private final ConnectSettings settings;
     private final Host host;
+    private final ConnectorOwners owners;
     private final LogLevels levels = new LogLevels();
     private final InstalledPlugins plugins;
     private final Periodic jobs = new Periodic();
@@ -40,8 +42,10 @@ public final class ConnectNode implements AutoCloseable {
      *
      * @param url the advertised URL of the HTTP port, unique in the cluster; may block
      * @param hasTopic looks a topic up in the node's own metadata, without a request
+     * @param clients the node's clients, which give the logins of connectors' owners
+     * @param key the cluster's key
      */
-    public record Host(Supplier<String> url, Predicate<String> hasTopic) {
+    public record Host(Supplier<String> url, Predicate<String> hasTopic, ClusterClients clients, Supplier<NodeKey> key) {
         String workerId() {
             return URI.create(url.get()).getAuthority();
         }
@@ -51,6 +55,7 @@ public final class ConnectNode implements AutoCloseable {
     public ConnectNode(ConnectSettings settings, Host host) {
         this.settings = settings;
         this.host = host;
+        owners = new ConnectorOwners(settings, host.clients(), host.key());
         plugins = new InstalledPlugins(settings.pluginPath());
     }
 
@@ -108,7 +113,7 @@ public final class ConnectNode implements AutoCloseable {
             Message.Start start =
                     settings.start(Map.of("schema.registry.url", host.url().get()));
             existing =
-                    new Workers(() -> new WorkerJvm(settings, start, this::receive), levels, settings.isExactlyOnce());
+                    new Workers(() -> new WorkerJvm(settings, start, this::receive), levels, owners, settings.isExactlyOnce());
             workers = existing;
             jobs.every(RETRY_MS, "supervision", existing::supervise);
         }
@@ -130,6 +135,11 @@ public final class ConnectNode implements AutoCloseable {
     /** The settings. */
     public ConnectSettings settings() {
         return settings;
+    }
+
+    /** Records who owns a connector. */
+    public ConnectorOwners owners() {
+        return owners;
     }
 
     /** The plugins of this node. */

@@ -96,6 +96,15 @@ public final class ConnectSettings {
         return external;
     }
 
+    /** Whether Connect uses the node's own cluster, and that is secured. */
+    boolean usesSecuredNode() {
+        return !storeConnection.isEmpty();
+    }
+
+    boolean usesNodeRegistry() {
+        return !worker.containsKey("schema.registry.url");
+    }
+
     boolean isSetUp() {
         return ConnectSettingGroup.isSetUp(own, dataDirectory);
     }
@@ -194,7 +203,7 @@ public final class ConnectSettings {
 
     /** The registry of a secured node has the certificate and the users of its listeners. */
     private void addRegistryAccess() {
-        if (storeConnection.isEmpty() || worker.containsKey("schema.registry.url")) {
+        if (!usesSecuredNode() || !usesNodeRegistry()) {
             return;
         }
         if (withPrefix(worker, "schema.registry.ssl.truststore.").isEmpty()) {

@@ -26,6 +26,7 @@ public final class Workers {
 
     private final Supplier<WorkerJvm> launcher;
     private final LogLevels levels;
+    private final ConnectorOwners owners;
     private final long isolationDelayMs;
     private final WorkerSlot shared;
     private final WorkerCounters counters = new WorkerCounters();
@@ -35,18 +36,21 @@ public final class Workers {
     private long neededUntilMs = Long.MIN_VALUE;
     private boolean closed;
 
-    Workers(Supplier<WorkerJvm> launcher, LogLevels levels, boolean exactlyOnce) {
+    Workers(Supplier<WorkerJvm> launcher, LogLevels levels, ConnectorOwners owners, boolean exactlyOnce) {
         // The other connectors restart first, unless they must wait for the suspect to abort its transaction.
         isolationDelayMs = exactlyOnce ? 0 : HEAD_START_MS;
         this.launcher = launcher;
         this.levels = levels;
+        this.owners = owners;
         shared = new WorkerSlot(launcher, new Backoff(100, 4_000));
     }
 
     /** Runs plugin code in the shared process, which starts if necessary. Blocks, and throws HttpError on failure. */
     public JsonNode invoke(Message.Operation operation, String name, Map<String, String> config, Object argument) {
+        // Validation shows the settings to the plugin and to the caller, and needs no login.
+        Map<String, String> sent = operation == Message.Operation.VALIDATE ? config : owners.withLogin(name, config);
         Message.Reply reply =
-                sharedLink().ask(id -> new Message.Invoke(id, operation, name, config, Json.tree(argument)));
+                sharedLink().ask(id -> new Message.Invoke(id, operation, name, sent, Json.tree(argument)));
         if (reply.status() != 200) {
             throw HttpError.of(reply.status(), reply.body().asText());
         }
@@ -55,7 +59,7 @@ public final class Workers {
 
     /** Sets what runs here. On standby, the shared process runs even without units, to take some over quickly. */
     synchronized void assign(List<Assignment> next, boolean onStandby) {
-        assignments = next;
+        assignments = owners.withLogins(next);
         counters.assigned(next.stream().map(Assignment::unit).collect(Collectors.toSet()));
         standby = onStandby;
         supervise();

@@ -43,7 +43,8 @@ public final class SourceOffsets implements OffsetStorageReader, AutoCloseable {
         String name = named.isEmpty() ? sharedName : named;
         String clientId = "connector-offsets-" + connector;
         Map<String, String> producer = connector.producerSettings(clientId);
-        boolean sameCluster = worker.text("bootstrap.servers", "").equals(producer.get("bootstrap.servers"));
+        boolean sameCluster = connector.owner().isUsedBy(producer)
+                || worker.text("bootstrap.servers", "").equals(producer.get("bootstrap.servers"));
         if ((sameCluster && name.equals(sharedName)) || (named.isEmpty() && !worker.exactlyOnce())) {
             return Optional.empty();
         }

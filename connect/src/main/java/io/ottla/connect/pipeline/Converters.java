@@ -92,8 +92,9 @@ public final class Converters {
         boolean own = connector.config().get(key) != null;
         Component component =
                 Component.converter(own ? connector.config() : scope.worker().values(), key);
-        // The worker's credentials go only to the worker's registry.
+        // The owner's credentials, or else the worker's, go only to the worker's registry.
         if (!component.settings().containsKey("schema.registry.url")) {
+            connector.owner().registry().forEach(component.settings()::putIfAbsent);
             scope.worker().values().forEach((name, value) -> {
                 if (name.startsWith("schema.registry.") || name.startsWith("basic.auth.")) {
                     component.settings().putIfAbsent(name, value);

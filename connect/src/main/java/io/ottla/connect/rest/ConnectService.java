@@ -124,7 +124,9 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
                             settings, asUser, asNode.equals(asUser) ? Map.of() : asNode, node.dataDirectory()),
                     new ConnectNode.Host(
                             () -> result(node.peers().url(node.peers().ownId()).toCompletableFuture()),
-                            node::hasTopic));
+                            node::hasTopic,
+                            node.clients(),
+                            () -> node.peers().key()));
             connect = loaded;
         }
         return loaded;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.Location;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.link.Message;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.Json;
@@ -124,11 +125,12 @@ final class ConnectorChanges {
         };
     }
 
+    /** The configuration to store, with the caller as its owner. */
     private static Map<String, String> validated(Request request, String name, Map<String, String> given) {
         if (name.isBlank() || name.chars().anyMatch(Character::isISOControl)) {
             throw HttpError.of(400, "A connector needs a name that is not empty and has no control characters");
         }
-        Map<String, String> config = new LinkedHashMap<>(given);
+        Map<String, String> config = OwnerLogin.strip(given);
         String configured = config.put("name", name);
         if (configured != null && !configured.equals(name)) {
             throw HttpError.of(
@@ -146,7 +148,7 @@ final class ConnectorChanges {
                     "Connector configuration is invalid and contains the following " + errors.size() + " error(s):\n"
                             + String.join("\n", Json.bind(errors, String[].class)));
         }
-        return config;
+        return request.node().owners().ownedBy(request.call().rights(), name, config);
     }
 
     private static HttpResponse created(Request request, String name, Map<String, String> config) {

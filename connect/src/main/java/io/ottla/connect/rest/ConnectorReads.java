@@ -3,6 +3,7 @@ package io.ottla.connect.rest;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.state.Json;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.web.endpoint.AclResource;
@@ -46,7 +47,7 @@ final class ConnectorReads {
 
     static HttpResponse config(Request request) {
         requireConfigAccess(request);
-        return Responses.ok(request.connector().config());
+        return Responses.ok(OwnerLogin.strip(request.connector().config()));
     }
 
     static HttpResponse status(Request request) {

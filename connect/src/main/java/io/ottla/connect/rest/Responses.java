@@ -5,6 +5,7 @@ import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.state.Json;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.StatusState;
@@ -28,7 +29,7 @@ final class Responses {
 
     static JsonNode info(Request request, String name, Map<String, String> config, List<Unit> tasks) {
         ObjectNode info = Json.object().put("name", name);
-        info.set("config", Json.tree(config));
+        info.set("config", Json.tree(OwnerLogin.strip(config)));
         info.set("tasks", Json.tree(tasks));
         return info.put("type", request.node().plugins().type(config));
     }

@@ -37,6 +37,11 @@ public record Assignment(
                 : new Assignment(unit, connector.version(), epoch, connector.target(), connector.config(), Map.of());
     }
 
+    /** The same assignment with other connector settings. */
+    public Assignment withConnectorConfig(Map<String, String> config) {
+        return new Assignment(unit, version, epoch, target, config, taskConfig);
+    }
+
     /** Whether the two differ at most by a pause, so that no restart is needed. */
     public boolean continues(Assignment other) {
         return unit.equals(other.unit)

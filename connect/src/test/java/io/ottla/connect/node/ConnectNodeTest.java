@@ -3,6 +3,8 @@ package io.ottla.connect.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.clients.ClusterClients;
+import io.ottla.web.peer.NodeKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +29,8 @@ class ConnectNodeTest {
 
     @Test
     void topicsAloneDoNotActivateConnect() {
-        try (ConnectNode node = new ConnectNode(settings(Map.of()), new ConnectNode.Host(() -> "", topic -> true))) {
+        var host = new ConnectNode.Host(() -> "", topic -> true, ClusterClients.anonymous(""), NodeKey::random);
+        try (ConnectNode node = new ConnectNode(settings(Map.of()), host)) {
             node.activateIfUsed();
             assertThat(node.obstacle()).as("an activation in progress").isEmpty();
             assertThatThrownBy(node::ifUsed).hasMessageContaining("not set up");

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Calls every HTTP service of two secured nodes. Alice has rights on names that begin with "a-"; Bob has none; tests grant Carol some. */
+/** Calls every HTTP service of two secured nodes. Alice has rights on names that begin with "a-"; Bob has none; tests grant Carol and Dave some. */
 class HttpRightsTest {
     private static final Duration LIMIT = Duration.ofSeconds(120);
     private static final String SCHEMA = "{'schema':'\\'string\\''}";
@@ -72,7 +72,8 @@ class HttpRightsTest {
                 .set("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512,OAUTHBEARER")
                 .set(
                         "listener.name.sasl_ssl.plain.sasl.jaas.config",
-                        SecuredListeners.PLAIN + "user_alice=\"secret\" user_bob=\"secret\" user_carol=\"secret\";")
+                        SecuredListeners.PLAIN + "user_alice=\"secret\" user_bob=\"secret\" user_carol=\"secret\""
+                                + " user_dave=\"secret\";")
                 .set("sasl.oauthbearer.jwks.endpoint.url", keys.toUri().toString())
                 .set("sasl.oauthbearer.expected.audience", "kafka")
                 .set("sasl.oauthbearer.allow.unverified.issuer", "true")
@@ -236,15 +237,22 @@ class HttpRightsTest {
     }
 
     @Test
-    void aConnectorRunsAsTheConnectUser() throws Exception {
+    void aConnectorRunsAsTheCallerWhoLastConfiguredIt() throws Exception {
+        grant("dave", "CLUSTER", "kafka-cluster", "ALTER");
         expect(201, "admin", "POST " + v3 + "/acls", acl("TOPIC", "_ottla-connect-"));
         expect(201, "admin", "POST " + v3 + "/topics", "{'topic_name':'a-greetings','partitions_count':1}");
         awaitMetadataOnBothNodes();
         String config = "{'connector.class':'" + GreetingSource.class.getName()
                 + "','value.converter':'io.confluent.connect.avro.AvroConverter'}";
-        soon().untilAsserted(() -> assertThat(send(1, "admin", "PUT /connectors/greeter/config", config)
+        soon().untilAsserted(() -> assertThat(send(1, "dave", "PUT /connectors/greeter/config", config)
                         .body())
                 .contains("\"tasks\""));
+        // The Connect user, Alice, may use both the subject and the topic.
+        String status = "GET /connectors/greeter/status";
+        awaitBody("dave", status, "User:dave is not authorized");
+        grant("dave", "TOPIC", "subject:a-greetings-value", "WRITE");
+        awaitBody("dave", status, "TopicAuthorizationException");
+        assertThat(expect(200, "admin", "PUT /connectors/greeter/config", config)).doesNotContain("ottla.owner");
 
         awaitBody("admin", "GET /connectors/greeter/offsets", "greeted");
         awaitBody(
@@ -273,7 +281,11 @@ class HttpRightsTest {
     }
 
     private static void grantCarol(String type, String name, String operation) throws Exception {
-        String acl = acl(type, name).replace("alice", "carol").replace("PREFIXED", "LITERAL");
+        grant("carol", type, name, operation);
+    }
+
+    private static void grant(String user, String type, String name, String operation) throws Exception {
+        String acl = acl(type, name).replace("alice", user).replace("PREFIXED", "LITERAL");
         expect(201, "admin", "POST " + v3 + "/acls", acl.replace("'ALL'", "'" + operation + "'"));
     }
 

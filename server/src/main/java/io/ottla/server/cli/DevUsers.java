@@ -59,7 +59,7 @@ final class DevUsers {
                 passwordFile(ADMIN).toString());
     }
 
-    /** The settings with which connectors log in. Their user has no right on the cluster itself. */
+    /** The settings with which Connect workers log in. Their user has no right on the cluster itself. */
     Map<String, String> connectSettings() {
         return Map.of(
                 "ottla.connect.user",

@@ -9,6 +9,7 @@ import io.ottla.web.Gate;
 import io.ottla.web.JsonError;
 import io.ottla.web.endpoint.Rights;
 import io.ottla.web.peer.PassedCall;
+import io.ottla.web.peer.WorkerPasswords;
 import java.net.InetAddress;
 import java.util.Optional;
 
@@ -27,6 +28,11 @@ record ClusterCallers(Callers own, ClusterUsers cluster) {
             return decide(request, known);
         }
         Optional<Presented.Password> password = Presented.password(request);
+        Optional<String> owner = password.filter(given -> given.user().equals(WorkerPasswords.USER))
+                .flatMap(given -> WorkerPasswords.principal(given.secret()));
+        if (owner.isPresent()) {
+            return admit(Caller.withPrincipal(request, owner.get()));
+        }
         if (password.isPresent() && cluster.acceptsPasswords()) {
             return checkPassword(request, password.get());
         }

@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -60,6 +62,27 @@ public final class NodeKey {
     /** Whether somebody who has this key has sealed these parts for this purpose. */
     public boolean hasSealed(byte[] seal, String purpose, byte[]... parts) {
         return MessageDigest.isEqual(seal, seal(purpose, parts));
+    }
+
+    /** A name and its seal, as URL-safe text. The seal also covers the context, which the text does not contain. */
+    public String signedName(String name, String context) {
+        byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
+        Base64.Encoder text = Base64.getUrlEncoder().withoutPadding();
+        return text.encodeToString(bytes) + "."
+                + text.encodeToString(seal("name", bytes, context.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** The name in a text of {@link #signedName}; empty unless this key signed it for this context. */
+    public Optional<String> verifiedName(String signed, String context) {
+        try {
+            String name = new String(Base64.getUrlDecoder().decode(signed.split("\\.", 2)[0]), StandardCharsets.UTF_8);
+            byte[] expected = signedName(name, context).getBytes(StandardCharsets.UTF_8);
+            return MessageDigest.isEqual(expected, signed.getBytes(StandardCharsets.UTF_8))
+                    ? Optional.of(name)
+                    : Optional.empty();
+        } catch (IllegalArgumentException notBase64) {
+            return Optional.empty();
+        }
     }
 
     /** With its length before it, so that no two lists of parts are the same to the seal. */

@@ -1,0 +1,88 @@
+package io.ottla.connect.node;
+
+import io.ottla.clients.ClusterClients;
+import io.ottla.connect.definition.OwnerLogin;
+import io.ottla.connect.state.Assignment;
+import io.ottla.web.endpoint.Rights;
+import io.ottla.web.peer.NodeKey;
+import io.ottla.web.peer.WorkerPasswords;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Makes a connector act as the caller who last configured it. The stored configuration names that owner, signed with the
+ * cluster's key. The node that runs the connector replaces the name with a login. Thread-safe.
+ */
+public final class ConnectorOwners {
+    private final ClusterClients clients;
+    private final Supplier<NodeKey> key;
+    private final boolean enabled;
+    private final boolean usesNodeRegistry;
+
+    ConnectorOwners(ConnectSettings settings, ClusterClients clients, Supplier<NodeKey> key) {
+        this.clients = clients;
+        this.key = key;
+        enabled = clients.actsForUsers() && settings.usesSecuredNode();
+        usesNodeRegistry = settings.usesNodeRegistry();
+    }
+
+    /** The configuration to store. With ACLs on, it names the caller as the owner. */
+    public Map<String, String> ownedBy(Rights caller, String name, Map<String, String> given) {
+        Map<String, String> config = OwnerLogin.strip(given);
+        if (enabled && caller.authority().enforcesAcls()) {
+            config.put(OwnerLogin.OWNER, key.get().signedName(caller.principal(), signedContent(name, config)));
+        }
+        return config;
+    }
+
+    /** The configuration for a worker. An owner with a wrong signature stays in it, which fails the connector. */
+    Map<String, String> withLogin(String name, Map<String, String> stored) {
+        Map<String, String> config = OwnerLogin.strip(stored);
+        String signed = stored.get(OwnerLogin.OWNER);
+        if (enabled && signed != null) {
+            key.get()
+                    .verifiedName(signed, signedContent(name, config))
+                    .ifPresentOrElse(owner -> login(owner).addTo(config), () -> config.put(OwnerLogin.OWNER, ""));
+        }
+        return config;
+    }
+
+    /** The assignments for a worker. The tasks of a connector share one verification. */
+    List<Assignment> withLogins(List<Assignment> assignments) {
+        Map<List<Object>, Map<String, String>> configs = new HashMap<>();
+        return assignments.stream()
+                .map(one -> one.withConnectorConfig(configs.computeIfAbsent(
+                        List.<Object>of(one.unit().connector(), one.version()),
+                        unused -> withLogin(one.unit().connector(), one.connectorConfig()))))
+                .toList();
+    }
+
+    private OwnerLogin login(String owner) {
+        Map<String, String> kafka = new HashMap<>();
+        clients.as(owner).connection().forEach((name, value) -> kafka.put(name, value.toString()));
+        Map<String, String> registry = Map.of(
+                "basic.auth.credentials.source",
+                "USER_INFO",
+                "basic.auth.user.info",
+                WorkerPasswords.USER + ":" + WorkerPasswords.issue(owner));
+        return new OwnerLogin(kafka, usesNodeRegistry ? registry : Map.of());
+    }
+
+    /** The signature fits no other connector and no other settings. Stored signatures depend on this format. */
+    private static String signedContent(String name, Map<String, String> config) {
+        StringBuilder content = new StringBuilder("connector").append(withLength(name));
+        new TreeMap<>(config).forEach((setting, value) -> {
+            if (value != null) {
+                content.append(withLength(setting)).append(withLength(value));
+            }
+        });
+        return content.toString();
+    }
+
+    private static String withLength(String text) {
+        return " " + text.length() + ":" + text;
+    }
+}

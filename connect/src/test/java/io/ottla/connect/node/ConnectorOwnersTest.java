@@ -1,0 +1,107 @@
+package io.ottla.connect.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ottla.clients.ClusterClients;
+import io.ottla.connect.definition.OwnerLogin;
+import io.ottla.connect.state.ConfigRecords;
+import io.ottla.connect.state.ConfigState;
+import io.ottla.web.endpoint.AclResource;
+import io.ottla.web.endpoint.Rights;
+import io.ottla.web.peer.NodeKey;
+import io.ottla.web.peer.WorkerPasswords;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.acl.AclOperation;
+import org.junit.jupiter.api.Test;
+
+class ConnectorOwnersTest {
+    private static final String JAAS = "sasl.jaas.config";
+    private static final Map<String, String> CONFIG = Map.of("topics", "orders");
+    private static final Map<String, String> WORKER = Map.of(JAAS, "connect-user", "ssl.truststore.type", "JKS");
+
+    private final NodeKey key = NodeKey.random();
+    private final ConnectorOwners owners = node("one", Map.of());
+    private final Map<String, String> stored = owners.ownedBy(caller("alice"), "sink", CONFIG);
+
+    private static final class WithAcls implements Rights.Authority {
+        @Override
+        public boolean allows(Rights caller, AclOperation operation, AclResource resource, boolean audited) {
+            return true;
+        }
+
+        @Override
+        public boolean enforcesAcls() {
+            return true;
+        }
+    }
+
+    @Test
+    void anotherNodeLogsInAsTheOwnerInTheConfigTopic() {
+        ConfigState topic = new ConfigState();
+        ConfigRecords.update("sink", stored).forEach(entry -> topic.apply(0, entry));
+        Map<String, String> sent = node("two", Map.of())
+                .withLogin("sink", topic.connector("sink").orElseThrow().config());
+        OwnerLogin login = OwnerLogin.of(sent);
+
+        Map<String, String> client = login.client(WORKER, Map.of("acks", "1"));
+        assertThat(client).isEqualTo(Map.of("bootstrap.servers", "two", JAAS, "User:alice", "acks", "1"));
+        assertThat(login.isUsedBy(client)).isTrue();
+        String password = login.registry().getOrDefault("basic.auth.user.info", "").split(":", 2)[1];
+        assertThat(WorkerPasswords.principal(password)).contains("User:alice");
+        assertThat(WorkerPasswords.principal(stored.getOrDefault(OwnerLogin.OWNER, ""))).isEmpty();
+        assertThat(OwnerLogin.strip(sent)).isEqualTo(CONFIG);
+    }
+
+    @Test
+    void theLastCallerOwnsTheConnectorWhateverTheSettingsSay() {
+        Map<String, String> changed = owners.ownedBy(caller("bob"), "sink", stored);
+        assertThat(login("sink", changed).kafka()).containsEntry(JAAS, "User:bob");
+        assertThat(login("sink", Map.of("ottla.owner.kafka." + JAAS, "x")).kafka()).isEmpty();
+    }
+
+    @Test
+    void aSignatureFitsNoOtherConnectorOrSettings() {
+        Map<String, String> edited = new HashMap<>(stored);
+        edited.put("topics", "salaries");
+        assertThatThrownBy(() -> login("sink", edited)).hasMessageContaining("submit it again");
+        assertThatThrownBy(() -> login("copy", stored)).hasMessageContaining("submit it again");
+        assertThatThrownBy(() -> login("sink", Map.of(OwnerLogin.OWNER, "User:admin")))
+                .hasMessageContaining("submit it again");
+    }
+
+    @Test
+    void aClientThatOverridesItsConnectionGetsNoCredentials() {
+        assertThat(login("sink", stored).client(WORKER, Map.of("bootstrap.servers", "other")))
+                .isEqualTo(Map.of("bootstrap.servers", "other", "ssl.truststore.type", "JKS"));
+    }
+
+    @Test
+    void connectorsHaveNoOwnerWithoutAclsOrOnAnotherCluster() {
+        assertThat(owners.ownedBy(Rights.ALL, "sink", CONFIG)).isEqualTo(CONFIG);
+        assertThat(login("sink", CONFIG).client(WORKER, Map.of())).isEqualTo(WORKER);
+        ConnectorOwners external = node("one", Map.of("ottla.connect.bootstrap.servers", "other:1"));
+        assertThat(external.ownedBy(caller("alice"), "sink", CONFIG)).isEqualTo(CONFIG);
+        assertThat(external.withLogin("sink", stored)).isEqualTo(CONFIG);
+    }
+
+    private OwnerLogin login(String name, Map<String, String> config) {
+        return OwnerLogin.of(owners.withLogin(name, config));
+    }
+
+    private ConnectorOwners node(String address, Map<String, String> given) {
+        ClusterClients clients =
+                new ClusterClients(address, Map.of(JAAS, "node"), Optional.of(principal -> Map.of(JAAS, principal)));
+        ConnectSettings settings =
+                new ConnectSettings(ConnectSettingGroup.GROUP.read(given), Map.of(), clients.connection(), Path.of(""));
+        return new ConnectorOwners(settings, clients, () -> key);
+    }
+
+    private static Rights caller(String name) {
+        return new Rights(new WithAcls(), "User:" + name, InetAddress.getLoopbackAddress(), "");
+    }
+}
