@@ -58,6 +58,11 @@ public final class Exchange {
         return delivery;
     }
 
+    /** Counts the response as lost, even if its last byte is written. */
+    public void markUndelivered() {
+        delivery.lost();
+    }
+
     /** Takes one of the places for endless responses; false if none is free. It is released with the response. */
     public boolean reserveStream() {
         return connection.map(watch::reserveStream).orElse(true);

@@ -25,6 +25,11 @@ public final class JsonError {
         return HttpResponse.create().withStatus(status).withEntity(body(errorCode, message));
     }
 
+    /** The body alone, for an error within a stream. */
+    public static String text(int errorCode, String message) {
+        return body(errorCode, message).getData().utf8String().strip();
+    }
+
     static HttpEntity.Strict body(int errorCode, String message) {
         return JsonBody.object(json -> {
             json.writeNumberField("error_code", errorCode);

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.awaitility.core.ConditionFactory;
 import org.jose4j.jwk.EcJwkGenerator;
@@ -239,6 +251,8 @@ class HttpRightsTest {
     @Test
     void aConnectorRunsAsTheCallerWhoLastConfiguredIt() throws Exception {
         grant("dave", "CLUSTER", "kafka-cluster", "ALTER");
+        // An idempotent producer needs WRITE on some topic before it can start.
+        grant("dave", "TOPIC", "d-other", "WRITE");
         expect(201, "admin", "POST " + v3 + "/acls", acl("TOPIC", "_ottla-connect-"));
         expect(201, "admin", "POST " + v3 + "/topics", "{'topic_name':'a-greetings','partitions_count':1}");
         awaitMetadataOnBothNodes();
@@ -273,6 +287,91 @@ class HttpRightsTest {
         for (String path : List.of("?expand=info", "/any", "/any/config", "/any/tasks")) {
             expect(403, "carol", "GET /connectors" + path, "");
         }
+    }
+
+    @Test
+    void aStreamEndsWithTheReasonWhenReadIsRevoked() throws Exception {
+        grantCarol("TOPIC", "c-live", "READ");
+        expect(201, "admin", "POST " + v3 + "/topics", "{'topic_name':'c-live','partitions_count':1}");
+        awaitMetadataOnBothNodes();
+        CompletableFuture<String> events = openStream("carol", "c-live");
+
+        expect(200, "admin", "DELETE " + v3 + "/acls?resource_type=TOPIC&resource_name=c-live&pattern_type=LITERAL"
+                + "&operation=READ&permission=ALLOW", "");
+        awaitMetadataOnBothNodes();
+        produce("admin", "c-live", RECORD);
+
+        assertThat(events.get(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .contains("event: error", "40301", "READ on topic c-live")
+                .doesNotContain("offset");
+    }
+
+    @Test
+    void streamsEndWithTheReasonWhenTheirUserIsDeleted() throws Exception {
+        try (Admin admin = Admin.create(Map.<String, Object>of(
+                "bootstrap.servers", cluster.listener("SASL_SSL"),
+                "security.protocol", "SASL_SSL",
+                "sasl.mechanism", "SCRAM-SHA-512",
+                "sasl.jaas.config", ScramLoginModule.class.getName() + " required username=admin password=secret;",
+                "ssl.truststore.type", "PEM",
+                "ssl.truststore.location", authority.certificateFile().toString()))) {
+            ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
+            admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("erin", scram, "secret")))
+                    .all()
+                    .get();
+            grant("erin", "TOPIC", "a-orders", "ALL");
+            awaitMetadataOnBothNodes();
+            CompletableFuture<String> unaffected = openStream("alice", "a-orders");
+            List<CompletableFuture<String>> streams = List.of(
+                    openStream("erin", "a-orders"),
+                    openSocket("erin", "/topics/a-orders/records"),
+                    openSocket("erin", "/topics/a-orders/records:produce"));
+
+            admin.alterUserScramCredentials(List.of(new UserScramCredentialDeletion("erin", scram.mechanism())))
+                    .all()
+                    .get();
+
+            for (CompletableFuture<String> stream : streams) {
+                assertThat(stream.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).contains("\"error_code\":401", "revoked");
+            }
+            assertThat(unaffected.isDone()).isFalse();
+        }
+    }
+
+    /** Returns once the server has accepted the stream. The result is its whole text. */
+    private static CompletableFuture<String> openStream(String user, String topic) {
+        HttpRequest request = request(1, v3 + "/topics/" + topic + "/records")
+                .headers("Authorization", basic(user + ":secret"), "Accept", "text/event-stream")
+                .build();
+        HttpResponse<Stream<String>> response = soon().until(
+                () -> client.send(request, HttpResponse.BodyHandlers.ofLines()), opened -> opened.statusCode() == 200);
+        return CompletableFuture.supplyAsync(
+                () -> response.body().collect(Collectors.joining("\n")), task -> new Thread(task).start());
+    }
+
+    /** The same for a WebSocket. */
+    private static CompletableFuture<String> openSocket(String user, String path) {
+        CompletableFuture<String> closed = new CompletableFuture<>();
+        StringBuilder text = new StringBuilder();
+        WebSocket.Listener listener = new WebSocket.Listener() {
+            @Override
+            public CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
+                text.append(data);
+                return WebSocket.Listener.super.onText(socket, data, last);
+            }
+
+            @Override
+            public CompletionStage<?> onClose(WebSocket socket, int status, String reason) {
+                closed.complete(text.toString());
+                return closed;
+            }
+        };
+        URI uri = URI.create((cluster.httpUrl(1) + v3 + path).replaceFirst("^http", "ws"));
+        soon().ignoreExceptions().untilAsserted(() -> client.newWebSocketBuilder()
+                .header("Authorization", basic(user + ":secret"))
+                .buildAsync(uri, listener)
+                .get());
+        return closed;
     }
 
     private static String acl(String type, String prefix) {

@@ -28,12 +28,15 @@ record StoreAccess(Rights rights, List<AclResource> topics) {
         return new StoreAccess(rights, topics);
     }
 
-    boolean stillAllowed() {
-        return topics.stream().allMatch(topic -> rights.may(AclOperation.READ, topic));
+    void requireStill() {
+        topics.forEach(topic -> rights.requireStill(AclOperation.READ, topic));
     }
 
     /** Ends a change stream when the caller loses a right. */
     HttpResponse whileAllowed(HttpResponse changes) {
-        return changes.transformEntityDataBytes(Flow.of(ByteString.class).takeWhile(chunk -> stillAllowed()));
+        return changes.transformEntityDataBytes(Flow.of(ByteString.class).map(chunk -> {
+            requireStill();
+            return chunk;
+        }));
     }
 }

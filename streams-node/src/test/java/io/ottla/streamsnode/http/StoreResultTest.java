@@ -74,9 +74,9 @@ class StoreResultTest {
                 "");
         List<JsonNode> answers = List.of(answer(0, true, 1, "a"));
         StoreAccess access = StoreAccess.require(rights, answers);
-        assertThat(access.stillAllowed()).isTrue();
+        access.requireStill();
         readable.clear();
-        assertThat(access.stillAllowed()).isFalse();
+        assertThatThrownBy(access::requireStill).hasMessageContaining("READ on topic changelog");
         assertThatThrownBy(() -> StoreAccess.require(rights, answers)).hasMessageContaining("READ on topic changelog");
         ((ObjectNode) answers.get(0)).remove("topics");
         assertThatThrownBy(() -> StoreAccess.require(rights, answers)).hasMessageContaining("not known yet");

@@ -7,6 +7,7 @@ import akka.http.javadsl.model.HttpResponse;
 import io.ottla.web.Caller;
 import io.ottla.web.Exchange;
 import io.ottla.web.Gate;
+import io.ottla.web.endpoint.StreamGuard;
 import io.ottla.web.health.HealthCheck;
 import io.ottla.web.peer.NodeKey;
 import io.ottla.web.peer.PassedCall;
@@ -14,6 +15,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Admits authenticated callers and allowed origins. Reloads the user, token and key files when they change. */
@@ -104,7 +107,40 @@ public final class AccessGate implements Gate {
                 .filter(known -> !known.equals(Caller.ANONYMOUS))
                 .map(known -> Caller.withPrincipal(request, known))
                 .<Passage>map(named -> cluster.isPresent() ? cluster.get().admit(named) : new Passage.Through(named))
-                .orElseGet(() -> cluster.isPresent() ? cluster.get().pass(request) : callers.pass(request));
+                .orElseGet(() -> rechecked(request, authenticate(request)));
+    }
+
+    private Passage authenticate(HttpRequest request) {
+        return cluster.isPresent() ? cluster.get().pass(request) : callers.pass(request);
+    }
+
+    /** Lets the streams of an admitted request repeat its authentication. */
+    private Passage rechecked(HttpRequest request, Passage passage) {
+        if (passage instanceof Passage.Pending pending) {
+            return new Passage.Pending(pending.decision().thenApply(decided -> rechecked(request, decided)));
+        }
+        if (passage instanceof Passage.Through through && (cluster.isPresent() || !callers.areAnybody())) {
+            String principal = Caller.of(through.request());
+            return new Passage.Through(StreamGuard.attach(through.request(), () -> isStillValid(request, principal)));
+        }
+        return passage;
+    }
+
+    private CompletionStage<Boolean> isStillValid(HttpRequest request, String principal) {
+        // Verifying a signature again and again is too costly for thousands of streams.
+        if (callers.tokens().isEmpty()
+                && Presented.token(request).filter(SignedTokens::isUnexpired).isPresent()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        return admits(authenticate(request), principal);
+    }
+
+    private static CompletionStage<Boolean> admits(Passage passage, String principal) {
+        if (passage instanceof Passage.Pending pending) {
+            return pending.decision().thenCompose(decided -> admits(decided, principal));
+        }
+        return CompletableFuture.completedFuture(
+                passage instanceof Passage.Through through && Caller.of(through.request()).equals(principal));
     }
 
     @Override

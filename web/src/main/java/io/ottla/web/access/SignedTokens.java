@@ -11,6 +11,7 @@ import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jwt.MalformedClaimException;
+import org.jose4j.jwt.NumericDate;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumer;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
@@ -112,6 +113,22 @@ final class SignedTokens implements HealthCheck {
         } catch (InvalidJwtException | MalformedClaimException e) {
             log.debug("a bearer token was refused", e);
             return Optional.empty();
+        }
+    }
+
+    /** Whether a token that was verified earlier is a JWT with an expiry in the future. */
+    static boolean isUnexpired(String token) {
+        try {
+            NumericDate expiry = new JwtConsumerBuilder()
+                    .setSkipAllValidators()
+                    .setDisableRequireSignature()
+                    .setSkipSignatureVerification()
+                    .build()
+                    .processToClaims(token)
+                    .getExpirationTime();
+            return expiry != null && NumericDate.now().isBefore(expiry);
+        } catch (InvalidJwtException | MalformedClaimException e) {
+            return false;
         }
     }
 

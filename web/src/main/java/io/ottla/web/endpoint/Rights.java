@@ -23,7 +23,7 @@ public record Rights(Authority authority, String principal, InetAddress address,
             (caller, operation, resource, audited) -> true, Caller.ANONYMOUS, InetAddress.getLoopbackAddress(), "");
 
     private static final AttributeKey<Rights> KEY = AttributeKey.create("ottla-rights", Rights.class);
-    private static final int FORBIDDEN = 40301;
+    static final int FORBIDDEN = 40301;
     private static final int MAX_API_CHARS = 200;
 
     /** The cluster's authorizer. */
@@ -78,7 +78,14 @@ public record Rights(Authority authority, String principal, InetAddress address,
         require(operation, resource, resource.type().name().toLowerCase(Locale.ROOT) + " " + resource.name());
     }
 
-    /** The same for a resource whose name the caller must not learn; the error uses the description. */
+    /** Repeats a check during a stream. Only a denial is audited. */
+    public void requireStill(AclOperation operation, AclResource resource) {
+        if (!may(operation, resource)) {
+            require(operation, resource);
+        }
+    }
+
+    /** Requires a right on a resource whose name the caller must not learn; the error uses the description. */
     public void require(AclOperation operation, AclResource resource, String description) {
         if (!authority.allows(this, operation, resource, true)) {
             throw HttpError.coded(

@@ -184,6 +184,16 @@ class SignedTokensTest {
         }
     }
 
+    @Test
+    void onlyAnUnexpiredJwtSparesAStreamItsNextCheck() throws Exception {
+        String algorithm = AlgorithmIdentifiers.RSA_USING_SHA256;
+        JwtClaims claims = claims("alice");
+        assertThat(SignedTokens.isUnexpired(signed(rsa, algorithm, claims))).isTrue();
+        claims.setExpirationTimeMinutesInTheFuture(-1);
+        assertThat(SignedTokens.isUnexpired(signed(rsa, algorithm, claims))).isFalse();
+        assertThat(SignedTokens.isUnexpired("opaque")).isFalse();
+    }
+
     private SignedTokens tokens(Optional<String> issuer, Optional<String> audience) throws Exception {
         return SignedTokens.of(new JwtSettings(keys(rsa, curve).toUri(), issuer, audience), System::nanoTime);
     }

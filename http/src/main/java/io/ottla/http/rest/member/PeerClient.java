@@ -26,6 +26,7 @@ import akka.stream.javadsl.Source;
 import io.ottla.http.rest.RestSettings;
 import io.ottla.web.AkkaStages;
 import io.ottla.web.endpoint.Call;
+import io.ottla.web.endpoint.StreamGuard;
 import io.ottla.web.peer.PassedCall;
 import java.time.Duration;
 import java.util.List;
@@ -90,11 +91,12 @@ final class PeerClient {
                                     pool.getConnectionSettings(),
                                     system.classicSystem().log(),
                                     SystemMaterializer.get(system).materializer());
+            Source<Message, NotUsed> received = Source.fromPublisher(opened.second().first());
             Flow<Message, Message, NotUsed> other = Flow.fromSinkAndSourceCoupled(
                     Sink.fromSubscriber(opened.second().second()),
                     call.exchange()
                             .delivery()
-                            .track(Source.fromPublisher(opened.second().first())));
+                            .track(received.via(StreamGuard.messages(call))));
             return AkkaStages.inPlace(opened.first())
                     .thenApply(answer -> answer.isValid() ? upgrade.handleMessagesWith(other) : answer.response());
         });

@@ -67,7 +67,10 @@ public final class RecordStreams {
                             Opened all = opened(cursors, key, live && starts.equals(bounds.end()));
                             return new Opened(
                                     all.positions(),
-                                    all.records().takeWhile(batch -> rights.may(AclOperation.READ, resource)));
+                                    all.records().map(batch -> {
+                                        rights.requireStill(AclOperation.READ, resource);
+                                        return batch;
+                                    }));
                         })));
     }
 

@@ -23,6 +23,7 @@ import akka.util.ByteString;
 import io.ottla.http.rest.format.RecordJson;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.StreamGuard;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -86,7 +87,7 @@ public final class StreamAnswer {
             return upgrade.get()
                     .handleMessagesWith(Flow.fromSinkAndSourceCoupled(
                             Sink.<Message>foreach(message -> message.asTextMessage()),
-                            call.exchange().delivery().track(messages)));
+                            call.exchange().delivery().track(messages.via(StreamGuard.messages(call)))));
         }
         MediaType preferred = call.preferred(List.of(LINES.mediaType(), EVENTS.mediaType()))
                 .orElseThrow(() -> HttpError.of(406, "HTTP 406 Not Acceptable"));

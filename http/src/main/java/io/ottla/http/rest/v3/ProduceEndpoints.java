@@ -17,6 +17,7 @@ import io.ottla.web.EndlessBody;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.StreamGuard;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -79,7 +80,8 @@ final class ProduceEndpoints {
                         .via(answers)
                         .map(ByteString::utf8String)
                         .filter(line -> !line.isBlank())
-                        .map(line -> (Message) TextMessage.create(line.stripTrailing()))));
+                        .map(line -> (Message) TextMessage.create(line.stripTrailing()))
+                        .via(StreamGuard.messages(call))));
     }
 
     private static Source<ByteString, ?> bytes(Message message) {
