@@ -6,10 +6,12 @@ import io.ottla.connect.link.Message;
 import io.ottla.connect.link.Threads;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Target;
+import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.HttpError;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
 
 /** The endpoints for a connector's offsets (KIP-875) and topics (KIP-558). */
 final class ConnectorData {
@@ -48,7 +50,10 @@ final class ConnectorData {
                 .ifUsed()
                 .map(active -> active.stores().statuses().topics(request.name()))
                 .orElse(List.of());
-        return Responses.ok(Map.of(request.name(), Map.of("topics", topics)));
+        List<String> visible = topics.stream()
+                .filter(topic -> request.call().rights().may(AclOperation.DESCRIBE, AclResource.topic(topic)))
+                .toList();
+        return Responses.ok(Map.of(request.name(), Map.of("topics", visible)));
     }
 
     static HttpResponse resetTopics(Request request) {

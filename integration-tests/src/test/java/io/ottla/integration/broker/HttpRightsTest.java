@@ -241,6 +241,10 @@ class HttpRightsTest {
 
         expect(200, "admin", "PUT /config/a-link", "{'alias':'b-target'}");
         expect(403, "alice", "POST /subjects/a-link/versions", SCHEMA);
+        expect(403, "alice", "POST /compatibility/subjects/a-link/versions?verbose=true", SCHEMA);
+        String foreign = SCHEMA.replace("}", ",'references':[{'name':'n','subject':'b-value','version':1}]}");
+        expect(403, "alice", "POST /compatibility/subjects/a-value/versions/1", foreign);
+        expect(403, "alice", "POST /subjects/a-value/versions", foreign);
         String record = "{'value':{'type':'AVRO','subject':'a-link','schema':'\\'int\\'','data':1}}";
         assertThat(send(1, "alice", "POST " + v3 + "/topics/a-orders/records", record)
                         .body())
@@ -273,6 +277,8 @@ class HttpRightsTest {
                 "alice",
                 "GET " + v3 + "/topics/a-greetings/records?from=beginning&live=false&value_format=AVRO",
                 "hello");
+        awaitBody("admin", "GET /connectors/greeter/topics", "a-greetings");
+        assertThat(expect(200, "dave", "GET /connectors/greeter/topics", "")).doesNotContain("a-greetings");
         for (String store : List.of("configs", "configs-placement", "status")) {
             expect(403, "alice", "POST " + v3 + "/topics/_ottla-connect-" + store + "/records", RECORD);
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.registry.state.Refused;
 import io.ottla.registry.state.Registration;
+import io.ottla.registry.state.RegistryImage;
 import io.ottla.schemas.JsonText;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
@@ -38,6 +39,8 @@ final class CompatibilityEndpoints {
                         call,
                         image -> verdict(
                                 call,
+                                image,
+                                body,
                                 () -> registration.problems(
                                         image,
                                         Paths.subject(call),
@@ -51,6 +54,8 @@ final class CompatibilityEndpoints {
                         call,
                         image -> verdict(
                                 call,
+                                image,
+                                body,
                                 () -> registration.problemsWith(
                                         image,
                                         Paths.subject(call),
@@ -59,7 +64,8 @@ final class CompatibilityEndpoints {
                                         Paths.flag(call, "normalize")))));
     }
 
-    private static JsonNode verdict(Call call, Supplier<List<String>> check) {
+    private static JsonNode verdict(Call call, RegistryImage image, ObjectNode body, Supplier<List<String>> check) {
+        SubjectRights.requireComparable(call, image, body);
         List<String> problems;
         try {
             problems = check.get();

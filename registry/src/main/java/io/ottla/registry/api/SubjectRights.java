@@ -66,15 +66,20 @@ public final class SubjectRights {
         return Right.to(operation, call -> resource(Paths.scope(call)));
     }
 
-    /** Returns the body of a registration if the caller may see what it references: a resolved schema reveals that. */
-    static ObjectNode withReadableReferences(Call call, ObjectNode body) {
+    /** A resolved schema reveals its references. They are resolved in the context of the subject that stores it. */
+    static void requireReferences(Call call, SubjectName target, ObjectNode body) {
         body.path("references")
                 .forEach(reference -> requireUse(
-                        call,
-                        SubjectName.within(
-                                Paths.subject(call).context(),
-                                reference.path("subject").asText())));
-        return body;
+                        call, SubjectName.within(target.context(), reference.path("subject").asText())));
+    }
+
+    /** A compatibility test quotes the schemas of an alias's target and of references, so it needs rights on them. */
+    static void requireComparable(Call call, RegistryImage image, ObjectNode body) {
+        if (call.rights().authority().enforcesAcls()) {
+            SubjectName target = image.aliased(Paths.subject(call));
+            requireUse(call, target);
+            requireReferences(call, target, body);
+        }
     }
 
     /** Returns the body of a mode change if the caller may make it. An import chooses ids, which all subjects share. */

@@ -65,7 +65,6 @@ final class VersionEndpoints {
     private CompletionStage<HttpResponse> register(Call call) {
         SubjectName subject = Paths.subject(call);
         return registrationBody(call)
-                .thenApply(body -> SubjectRights.withReadableReferences(call, body))
                 .thenCompose(body -> answers.write(
                         call,
                         image -> registration.register(
@@ -87,7 +86,7 @@ final class VersionEndpoints {
                         schema -> registered(call, schema)));
     }
 
-    /** The request's body. If the subject is an alias, the caller needs WRITE on its target too. */
+    /** The request's body, if the caller may see its references and write to the target of an alias. */
     private CompletionStage<ObjectNode> registrationBody(Call call) {
         if (!call.rights().authority().enforcesAcls()) {
             return Bodies.object(call);
@@ -97,6 +96,7 @@ final class VersionEndpoints {
                 Answers.answered(answers.registry().read(image -> image.aliased(subject)));
         return Bodies.object(call).thenCombine(resolved, (body, target) -> {
             call.rights().require(AclOperation.WRITE, SubjectRights.resource(target));
+            SubjectRights.requireReferences(call, target, body);
             return body;
         });
     }
