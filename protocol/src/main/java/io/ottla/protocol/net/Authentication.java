@@ -82,7 +82,8 @@ final class Authentication {
 
     private void startTls(ServerTls tls) {
         SslHandler handler = tls.newHandler(channel.alloc());
-        channel.pipeline().addFirst(handler, new SliceCopier(channel, port.responseMemory()));
+        RenegotiationGuard guard = new RenegotiationGuard(handler, () -> close("TLS renegotiation is not supported"));
+        channel.pipeline().addFirst(guard, handler, new SliceCopier(channel, port.responseMemory()));
         handler.handshakeFuture().addListener(done -> {
             Throwable cause = done.cause();
             if (cause == null) {
@@ -180,8 +181,12 @@ final class Authentication {
 
     /** Closes a connection whose session has ended. */
     void expire(String reason) {
-        state = State.FAILED;
         metrics.count(AuthenticationMetrics.Outcome.EXPIRED_CONNECTIONS_KILLED);
+        close(reason);
+    }
+
+    private void close(String reason) {
+        state = State.FAILED;
         listener.warnings()
                 .warn(
                         System.nanoTime(),

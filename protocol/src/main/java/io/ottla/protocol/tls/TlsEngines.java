@@ -21,7 +21,7 @@ final class TlsEngines {
     private static final Set<String> NATIVE_KEYS = Set.of("RSA", "EC");
 
     static {
-        // BoringSSL never renegotiates. The JDK has only this process-wide switch.
+        // For the HTTP port, which shares a listener's keys. The JDK has only this process-wide switch.
         System.getProperties().putIfAbsent("jdk.tls.rejectClientInitiatedRenegotiation", "true");
     }
 
