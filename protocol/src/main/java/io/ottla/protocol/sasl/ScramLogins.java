@@ -1,8 +1,12 @@
 package io.ottla.protocol.sasl;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.security.sasl.SaslException;
 import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
@@ -15,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class ScramLogins implements Mechanism {
     /** kafka-clients parses with regular expressions that recurse for each character of a name. */
     private static final int MAX_MESSAGE_BYTES = 1024;
+
+    private static final Pattern USER_NAME = Pattern.compile("^n,,n=([^,\\x00]+)");
 
     private final ScramMechanism mechanism;
     private final Credentials credentials;
@@ -42,6 +48,18 @@ final class ScramLogins implements Mechanism {
                 : credentials.user(login.principal().getName(), mechanism).isPresent();
     }
 
+    /** RFC 5802 allows UTF-8 in a name and clients send it, but the parser of kafka-clients accepts only ASCII. */
+    private static ClientFirstMessage parseFirst(byte[] message) throws SaslException {
+        Matcher matcher = USER_NAME.matcher(new String(message, UTF_8));
+        if (!matcher.find()) {
+            return new ClientFirstMessage(message);
+        }
+        String name = matcher.group(1);
+        ClientFirstMessage rest =
+                new ClientFirstMessage(matcher.replaceFirst("n,,n=user").getBytes(UTF_8));
+        return new ClientFirstMessage(name, rest.nonce(), rest.extensions().map());
+    }
+
     /** One client's exchange. */
     private final class Attempt implements Conversation {
         private @Nullable ScramChallenge challenge;
@@ -56,7 +74,7 @@ final class ScramLogins implements Mechanism {
             }
             try {
                 return challenge == null
-                        ? begin(new ClientFirstMessage(message))
+                        ? begin(parseFirst(message))
                         : finish(challenge, new ClientFinalMessage(message));
             } catch (SaslException | GeneralSecurityException | RuntimeException e) {
                 throw failure; // The parser's message may quote the client's proof.

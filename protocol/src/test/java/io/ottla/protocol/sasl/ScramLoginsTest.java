@@ -1,0 +1,53 @@
+package io.ottla.protocol.sasl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.metadata.security.ScramKeys;
+import io.ottla.actors.metadata.security.SecurityEvent;
+import io.ottla.actors.metadata.security.SecurityImage;
+import io.ottla.actors.metadata.security.SecurityReplay;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.security.scram.internals.ScramFormatter;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFinalMessage;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFirstMessage;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirstMessage;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ScramLoginsTest {
+    private static final ScramMechanism MECHANISM = ScramMechanism.SCRAM_SHA_256;
+
+    private SecurityImage image = SecurityImage.EMPTY;
+    private final Conversation server =
+            new ScramLogins(MECHANISM, new Credentials(() -> image, BrokerSettings.defaults())).start(Optional.empty());
+
+    @ParameterizedTest
+    @ValueSource(strings = {"alice", "jürgen", "山田", "CN=a b,O=$1"})
+    void acceptsNamesInUtf8AndWithEscapes(String user) throws Exception {
+        setPassword(user, "grüner Tee");
+
+        server.respond(prove(user, "grüner Tee"));
+
+        assertThat(server.login().orElseThrow().principal().getName()).isEqualTo(user);
+    }
+
+    private void setPassword(String user, String password) {
+        Optional<ScramKeys> keys = Optional.of(ScramKeys.ofPassword(MECHANISM, password));
+        image = SecurityReplay.replay(image, new SecurityEvent.CredentialChanged(user, MECHANISM, keys));
+    }
+
+    /** Sends the client's first message and returns its final one. */
+    private byte[] prove(String user, String password) throws Exception {
+        ScramFormatter formatter = new ScramFormatter(MECHANISM);
+        ClientFirstMessage first = new ClientFirstMessage(ScramFormatter.saslName(user), "nonce", Map.of());
+        ServerFirstMessage challenge = new ServerFirstMessage(server.respond(first.toBytes()));
+        ClientFinalMessage last = new ClientFinalMessage("n,,".getBytes(UTF_8), challenge.nonce());
+        byte[] salted = formatter.saltedPassword(password, challenge.salt(), challenge.iterations());
+        last.proof(formatter.clientProof(salted, first, challenge, last));
+        return last.toBytes();
+    }
+}
