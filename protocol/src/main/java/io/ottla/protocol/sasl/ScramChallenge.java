@@ -30,6 +30,11 @@ final class ScramChallenge {
                 new ServerFirstMessage(first.nonce(), formatter.secureRandomString(), keys.salt(), keys.iterations());
     }
 
+    /** Whether the challenge was made for this credential. */
+    boolean isFor(ScramCredential credential) {
+        return MessageDigest.isEqual(credential.storedKey(), keys.storedKey());
+    }
+
     byte[] message() {
         return challenge.toBytes();
     }

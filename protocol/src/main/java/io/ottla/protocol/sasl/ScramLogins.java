@@ -95,11 +95,20 @@ final class ScramLogins implements Mechanism {
         private byte[] finish(ScramChallenge sent, ClientFinalMessage last)
                 throws LoginFailure, GeneralSecurityException {
             byte[] confirmation = sent.verify(last).orElseThrow(() -> failure);
-            if (claimed.filter(ScramLogins.this::knows).isEmpty()) {
-                throw new LoginFailure("the user or token was removed during the login");
+            if (claimed.filter(login -> isCurrent(login, sent)).isEmpty()) {
+                throw new LoginFailure("the credential was changed or removed during the login");
             }
             proved = true;
             return confirmation;
+        }
+
+        private boolean isCurrent(Login login, ScramChallenge sent) {
+            return login.tokenId().isPresent()
+                    ? knows(login)
+                    : credentials
+                            .user(login.principal().getName(), mechanism)
+                            .filter(sent::isFor)
+                            .isPresent();
         }
 
         private ScramCredential userKeys(String name) {

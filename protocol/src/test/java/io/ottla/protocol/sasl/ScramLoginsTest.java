@@ -2,6 +2,7 @@ package io.ottla.protocol.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.security.ScramKeys;
@@ -15,6 +16,7 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFinalMessage;
 import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFirstMessage;
 import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirstMessage;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,6 +35,16 @@ class ScramLoginsTest {
         server.respond(prove(user, "grüner Tee"));
 
         assertThat(server.login().orElseThrow().principal().getName()).isEqualTo(user);
+    }
+
+    @Test
+    void refusesAPasswordThatWasReplacedAfterTheChallenge() throws Exception {
+        setPassword("alice", "old");
+        byte[] proof = prove("alice", "old");
+        setPassword("alice", "new");
+
+        assertThatThrownBy(() -> server.respond(proof)).hasMessageContaining("changed or removed");
+        assertThat(server.login()).isEmpty();
     }
 
     private void setPassword(String user, String password) {
