@@ -32,6 +32,20 @@ class ClusterAuthorizerTest {
     private final Authorizer authorizer = authorizer(false, false);
 
     @Test
+    void namesWithEqualHashCodesShareNoCachedDecision() {
+        add("ALLOW READ Aa", "Aa", "*");
+
+        assertThat(mayRead("Aa", "Aa")).isTrue();
+        assertThat(mayRead("BB", "Aa")).isFalse();
+        assertThat(mayRead("Aa", "Aa")).isTrue();
+        assertThat(mayRead("Aa", "BB")).isFalse();
+    }
+
+    private boolean mayRead(String user, String topic) {
+        return authorizer.allows(caller("User", user), Operation.READ, Resource.topic(topic));
+    }
+
+    @Test
     void indexAgreesWithAScanOfAllAcls() {
         for (int seed = 0; seed < 200; seed++) {
             compareWithScan(new Random(seed), seed % 2 == 0);
@@ -42,6 +56,7 @@ class ClusterAuthorizerTest {
         image = MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(2));
         List<String> names = List.of("a", "ab", "abc", "b", "ba", "*");
         List<Acl> all = new ArrayList<>();
+        Authorizer caching = authorizer(allowByDefault, false);
         for (int step = 0; step < 12; step++) {
             if (!all.isEmpty() && random.nextInt(3) == 0) {
                 Acl deleted = all.get(random.nextInt(all.size()));
@@ -53,7 +68,7 @@ class ClusterAuthorizerTest {
                 all.add(add((random.nextInt(3) == 0 ? "DENY" : "ALLOW") + " READ " + name, user, "*"));
             }
             for (String name : names) {
-                assertThat(authorizer(allowByDefault, false).allows(ALICE, Operation.READ, Resource.topic(name)))
+                assertThat(caching.allows(ALICE, Operation.READ, Resource.topic(name)))
                         .as("%s under %s", name, all)
                         .isEqualTo(scan(all, name, allowByDefault));
             }
