@@ -10,10 +10,14 @@ import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.OttlaProcess;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -187,6 +191,52 @@ class SecurityIT {
         tool("DelegationTokenCommand", "alice", "--renew --renew-time-period -1 --hmac " + token[1]);
         tool("DelegationTokenCommand", "alice", "--expire --expiry-time-period -1 --hmac " + token[1]);
         assertThat(produce.run().err()).contains("authentication failed");
+    }
+
+    @Test
+    @Tag("long")
+    void librdkafkaLogsInWithABearerToken() {
+        assertThat(Clients.confluentPython("confluent_security.py", node.bootstrap(), files.toString())
+                        .output())
+                .contains("delivered");
+    }
+
+    @Test
+    @Tag("long")
+    void servesAUserAmong10000ConnectionsThatNeverAuthenticate() throws IOException {
+        String[] address = node.bootstrap().split(":");
+        byte[] startOfAClientHello = {22, 3, 1, 2, 0, 1};
+        long bytesBefore = node.residentBytes();
+        List<Socket> sockets = new ArrayList<>();
+        try {
+            for (int i = 0; i < 10_000; i++) {
+                Socket socket = new Socket(address[0], Integer.parseInt(address[1]));
+                sockets.add(socket);
+                if (i % 2 == 0) {
+                    socket.getOutputStream().write(startOfAClientHello);
+                }
+            }
+            kcat(login("SCRAM-SHA-512") + " -P -t alice-crowded").input("x\n").output();
+            assertThat(node.openFiles()).isLessThan(3_000);
+            assertThat(node.residentBytes() - bytesBefore).isLessThan(512L << 20);
+            for (Socket socket : sockets) {
+                awaitDisconnect(socket);
+            }
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
+        assertThat(node.log()).contains("ottla.authentication.max.pending", "in state TLS_HANDSHAKE");
+    }
+
+    private static void awaitDisconnect(Socket socket) throws IOException {
+        socket.setSoTimeout(90_000);
+        try {
+            socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (SocketException closedWithUnreadBytes) {
+            assertThat(closedWithUnreadBytes).hasMessageContaining("reset");
+        }
     }
 
     private static String jaas(String module, String user, String secret) {
