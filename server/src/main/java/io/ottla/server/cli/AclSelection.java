@@ -21,7 +21,7 @@ final class AclSelection {
     @Option(names = "--user", paramLabel = "NAME", description = "A user, or '*' for all. May be repeated.")
     private List<String> users = List.of();
 
-    @Option(names = "--host", paramLabel = "IP", description = "The client's address (default: any).")
+    @Option(names = "--host", paramLabel = "IP", description = "The client's address or CIDR range (default: any).")
     private @Nullable String host;
 
     @Option(names = "--deny", description = "ACLs that deny. They take precedence over those that allow.")
@@ -103,6 +103,9 @@ final class AclSelection {
     private String address() {
         if (host == null || host.equals("*")) {
             return "*";
+        }
+        if (host.contains("/")) {
+            return host; // The broker validates ranges.
         }
         InetAddress parsed = NetUtil.createInetAddressFromIpAddressString(host);
         if (parsed == null) {

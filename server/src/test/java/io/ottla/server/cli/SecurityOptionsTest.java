@@ -7,6 +7,15 @@ import picocli.CommandLine;
 
 class SecurityOptionsTest {
     @Test
+    void anAclMayNameAnAddressRange() {
+        AclSelection options = CommandLine.populateCommand(
+                new AclSelection(), "--user=a", "--topic=t", "--operation=read", "--host=192.0.2.0/24");
+
+        assertThat(options.bindings().get(0).entry().host()).isEqualTo("192.0.2.0/24");
+        assertThat(options.bindings()).allMatch(options.deletionFilter());
+    }
+
+    @Test
     void anAclMayNameAllSubjects() {
         AclSelection options = CommandLine.populateCommand(
                 new AclSelection(), "--user", "a", "--topic", "subject:*", "--operation", "read");
