@@ -33,9 +33,12 @@ final class ClientSecurity {
         settings.put("ssl.truststore.location", certificates.toAbsolutePath().toString());
     }
 
-    /** Switches SASL on, with SCRAM-SHA-512 unless the settings name a mechanism. */
+    /** Switches SASL on, with SCRAM-SHA-512 unless the settings name another password mechanism. */
     static void addLogin(Map<String, String> settings, String user, String password) {
         settings.put(PROTOCOL, usesTls(settings) ? "SASL_SSL" : "SASL_PLAINTEXT");
+        if (settings.remove(MECHANISM, "OAUTHBEARER")) {
+            settings.remove("sasl.login.callback.handler.class");
+        }
         settings.putIfAbsent(MECHANISM, "SCRAM-SHA-512");
         String module = "PLAIN".equals(settings.get(MECHANISM)) ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
         settings.put(
