@@ -14,6 +14,14 @@ class SecuritySettingsTest {
     private static final String SECRET = "listener.name.a.ssl.key.password";
 
     @Test
+    void namesTheInterBrokerSettingsAsWithoutEffect() {
+        Map<String, String> given =
+                Map.of("security.inter.broker.protocol", "SASL_SSL", "sasl.mechanism.inter.broker.protocol", "PLAIN");
+
+        assertThat(BrokerSettings.of(given).noEffect()).containsOnlyKeys(given.keySet());
+    }
+
+    @Test
     void prefersTheMechanismsValueThenTheListeners() {
         String name = "connections.max.reauth.ms";
         BrokerSettings settings = BrokerSettings.of(
