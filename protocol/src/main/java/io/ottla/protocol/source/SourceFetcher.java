@@ -22,10 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Fetches one link's partitions on this node: it finds their leaders and assigns them to lanes. Single-threaded. */
 final class SourceFetcher {
     /** Over a long distance, the source's send buffer limits each connection. So a broker gets several. */
-    private static final int LANES_PER_BROKER = 8;
+    static final int LANES_PER_BROKER = 8;
 
-    private static final int MIN_FETCH_BYTES = 1024 * 1024;
-    private static final int MAX_FETCH_BYTES = 16 * 1024 * 1024;
     private static final long LOOKUP_PAUSE_MS = 200;
     private static final long LOOKUP_BROKER_MS = 10_000;
     private static final int ISOLATED_LANE = -1;
@@ -95,17 +93,17 @@ final class SourceFetcher {
     long advance() {
         lanes.values().removeIf(SourceLane::isClosed);
         long waitMs = Long.MAX_VALUE;
+        int maxBytes = lanes.isEmpty() ? 0 : fetchBytes();
         for (SourceLane lane : lanes.values()) {
-            waitMs = Math.min(waitMs, lane.advance(fetchBytes()));
+            waitMs = Math.min(waitMs, lane.advance(maxBytes));
         }
         return Math.min(waitMs, lookUpLeaders());
     }
 
-    /** The lanes share the memory. With a throttle, one round of fetches brings half a second's worth of bytes. */
     private int fetchBytes() {
-        long share = Math.max(MIN_FETCH_BYTES, context.network().memoryBytes() / lanes.size() - MIN_FETCH_BYTES);
-        long throttled = Math.max(1, context.settings().bytesPerSecond() / 2 / lanes.size());
-        return (int) Math.min(MAX_FETCH_BYTES, Math.min(share, throttled));
+        InetSocketAddress first = lanes.keySet().iterator().next().broker();
+        boolean oneBroker = lanes.keySet().stream().allMatch(key -> key.broker().equals(first));
+        return FetchSize.bytes(context.network().memoryBytes(), context.settings().bytesPerSecond(), lanes.size(), oneBroker);
     }
 
     private long lookUpLeaders() {
