@@ -61,6 +61,7 @@ final class CopyStream implements AutoCloseable {
                             return batch;
                         })
                 .throttle(1, TRANSACTION_SPACING)
+                .map(writer::prepare)
                 .async(BLOCKING, 1)
                 .map(batch -> {
                     writer.write(batch);

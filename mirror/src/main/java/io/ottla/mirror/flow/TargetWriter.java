@@ -110,12 +110,25 @@ final class TargetWriter {
         commit(Map.of(partition, new Progress(offset - 1, -1, ids(partition), plan.sourceId())));
     }
 
+    /** Records that were read, and a check of their topics that started after the read. */
+    record Pending(List<SourceReader.Chunk> chunks, TopicIdCheck originals) {}
+
+    /** Does not block, and may run during a {@link #write}. That hides the round trip to the source. */
+    Pending prepare(List<SourceReader.Chunk> chunks) {
+        Map<String, String> originals = new HashMap<>();
+        chunks.forEach(chunk -> originals.put(chunk.partition().topic(), ids(chunk.partition()).original()));
+        return new Pending(chunks, TopicIdCheck.start(sourceAdmin, originals));
+    }
+
     /** After a failure the writer is unusable. Its successor aborts the open transaction. */
-    void write(List<SourceReader.Chunk> chunks) {
+    void write(Pending pending) {
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch = new HashMap<>();
-        chunks.forEach(chunk -> batch.computeIfAbsent(chunk.partition(), unused -> new ArrayList<>())
-                .addAll(chunk.records()));
-        checkTopicIds(batch.keySet());
+        for (SourceReader.Chunk chunk : pending.chunks()) {
+            batch.computeIfAbsent(chunk.partition(), unused -> new ArrayList<>()).addAll(chunk.records());
+        }
+        // No transaction is open yet, because a dead source answers only with a timeout.
+        pending.originals().await();
+        checkCopies(batch.keySet());
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> shared = new HashMap<>();
         List<Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>>> retries = new ArrayList<>();
         batch.forEach((partition, records) -> {
@@ -131,22 +144,12 @@ final class TargetWriter {
         retries.forEach(this::writeTransaction);
     }
 
-    /** Clients do not notice a recreated topic. No transaction is open here, because a dead source answers only with a timeout. */
-    private void checkTopicIds(Set<TopicPartition> partitions) {
-        TopicRules rules = plan.flow().rules();
-        List<String> topics =
-                partitions.stream().map(TopicPartition::topic).distinct().toList();
-        List<String> remotes = topics.stream().map(topic -> rules.remote(topic)).toList();
-        var originals = sourceAdmin.describeTopics(topics).allTopicNames();
-        var copies = targetAdmin.describeTopics(remotes).allTopicNames();
+    private void checkCopies(Set<TopicPartition> partitions) {
+        Map<String, String> copies = new HashMap<>();
         for (TopicPartition partition : partitions) {
-            String original = Cluster.topicId(requireNonNull(result(originals).get(partition.topic())));
-            String copy = Cluster.topicId(requireNonNull(result(copies).get(rules.remote(partition.topic()))));
-            if (Progress.differ(ids(partition).original(), original)
-                    || Progress.differ(ids(partition).copy(), copy)) {
-                throw new CopyPlan.Outdated();
-            }
+            copies.put(plan.flow().rules().remote(partition.topic()), ids(partition).copy());
         }
+        TopicIdCheck.start(targetAdmin, copies).await();
     }
 
     private void writeTransaction(Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch) {
