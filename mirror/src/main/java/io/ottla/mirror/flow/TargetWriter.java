@@ -33,19 +33,6 @@ import org.jspecify.annotations.Nullable;
 /** Writes records and their progress in one transaction, and then their offset syncs. */
 final class TargetWriter {
     private static final int SYNCS_PER_TRANSACTION = 64;
-    private static final Map<String, Object> TUNING = Map.of(
-            "batch.size",
-            256 << 10,
-            "linger.ms",
-            20,
-            "send.buffer.bytes",
-            -1,
-            "max.request.size",
-            32 << 20,
-            "buffer.memory",
-            48L << 20,
-            "retry.backoff.ms",
-            20);
 
     private final CopyPlan plan;
     private final FlowSettings settings;
@@ -65,19 +52,20 @@ final class TargetWriter {
         sourceAdmin = source.admin();
         targetAdmin = target.admin();
         takeover = new Takeover(settings, target);
-        Optional<Producer<byte[], byte[]>> exactlyOnce = transactionalProducer(plan, target, takeover);
+        Map<String, Object> defaults = ProducerDefaults.of(plan, targetAdmin);
+        Optional<Producer<byte[], byte[]>> exactlyOnce = transactionalProducer(plan, target, takeover, defaults);
         transactional = exactlyOnce.isPresent();
-        producer = exactlyOnce.orElseGet(() -> target.producer(TUNING));
+        producer = exactlyOnce.orElseGet(() -> target.producer(defaults));
         syncProducer = (settings.syncCluster().equals(settings.source) ? source : target)
                 .producer(Map.of("max.block.ms", 2000));
     }
 
     private static Optional<Producer<byte[], byte[]>> transactionalProducer(
-            CopyPlan plan, Cluster target, Takeover takeover) {
+            CopyPlan plan, Cluster target, Takeover takeover, Map<String, Object> defaults) {
         if (plan.flow().settings().worker("exactly.once.source.support", "").equalsIgnoreCase("disabled")) {
             return Optional.empty();
         }
-        Map<String, Object> config = new HashMap<>(TUNING);
+        Map<String, Object> config = new HashMap<>(defaults);
         config.put(
                 "transactional.id", takeover.idPrefix() + plan.share().slots().get(0));
         Producer<byte[], byte[]> created = target.producer(config);
