@@ -31,11 +31,10 @@ final class SourceReader implements AutoCloseable {
     SourceReader(CopyPlan plan, Cluster source, Map<TopicPartition, OffsetAndMetadata> offsets) {
         this.plan = plan;
         // A socket buffer of -1 lets the operating system grow the TCP window on long round trips.
+        // max.poll.records keeps its default: it is the only limit on the decompressed size of a poll.
         consumer = source.consumer(Map.of(
                 "auto.offset.reset",
                 "none",
-                "max.poll.records",
-                4000,
                 "receive.buffer.bytes",
                 -1,
                 "max.partition.fetch.bytes",
