@@ -42,7 +42,7 @@ final class TargetWriter {
     private final Takeover takeover;
     private final boolean transactional;
     private final Producer<byte[], byte[]> producer;
-    private final Producer<byte[], byte[]> syncProducer;
+    private final SyncWriter syncs;
     private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
 
     TargetWriter(CopyPlan plan, Cluster source, Cluster target, Conversion conversion) {
@@ -56,8 +56,12 @@ final class TargetWriter {
         Optional<Producer<byte[], byte[]>> exactlyOnce = transactionalProducer(plan, target, takeover, defaults);
         transactional = exactlyOnce.isPresent();
         producer = exactlyOnce.orElseGet(() -> target.producer(defaults));
-        syncProducer = (settings.syncCluster().equals(settings.source) ? source : target)
-                .producer(Map.of("max.block.ms", 2000));
+        Cluster syncCluster = settings.syncCluster().equals(settings.source) ? source : target;
+        syncs = new SyncWriter(
+                syncCluster.producer(Map.of("max.block.ms", 2000)),
+                settings.syncCluster(),
+                plan.flow().rules().syncTopic(),
+                plan.flow().problems());
     }
 
     private static Optional<Producer<byte[], byte[]>> transactionalProducer(
@@ -161,7 +165,7 @@ final class TargetWriter {
         batch.forEach(plan.flow().metrics()::copied);
         reached.forEach((partition, progress) -> plan.stopped().copied(partition, progress.offset()));
         if (settings.flag("emit.offset-syncs.enabled", true)) {
-            runs.forEach(this::emitSyncs);
+            syncs.write(runs);
         }
     }
 
@@ -240,25 +244,6 @@ final class TargetWriter {
                 takeover.checkStillFenced();
             }
             producer.commitTransaction();
-        }
-    }
-
-    /** A lost sync makes a group read records again. It never makes one skip records. */
-    private void emitSyncs(TopicPartition partition, OffsetHistory runs) {
-        for (OffsetSync sync : runs.syncs()) {
-            syncProducer.send(
-                    MirrorRecords.sync(plan.flow().rules().syncTopic(), partition, sync), (written, error) -> {
-                        if (error == null) {
-                            plan.flow().problems().clear("offset syncs");
-                        } else {
-                            plan.flow()
-                                    .problems()
-                                    .report(
-                                            "offset syncs",
-                                            "cannot write to " + settings.syncCluster() + ": "
-                                                    + error.getClass().getSimpleName());
-                        }
-                    });
         }
     }
 
