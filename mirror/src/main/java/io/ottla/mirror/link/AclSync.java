@@ -56,7 +56,7 @@ final class AclSync {
 
     void sync(Link link, LinkAdmin source, LinkAdmin target, Collection<MirrorTopic> mirrors) {
         Set<String> topics = names(mirrors, true);
-        Set<String> failedOver = names(mirrors, false);
+        Set<String> failedOver = failedOver(link, mirrors);
         LinkSettings settings = link.settings();
         acls(link, target, "this cluster")
                 .ifPresent(present -> acls(link, source, "the source").ifPresent(wanted -> {
@@ -81,6 +81,14 @@ final class AclSync {
                         .map(topic -> new AclBinding(
                                 new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL), acl.entry())))
                 .toList();
+    }
+
+    /** Includes topics that were deleted after their failover. A Streams reset, for example, creates them again. */
+    static Set<String> failedOver(Link link, Collection<MirrorTopic> mirrors) {
+        Set<String> topics = new HashSet<>(Notes.FAILED_OVER.read(link).keySet());
+        topics.removeAll(names(mirrors, true));
+        topics.addAll(names(mirrors, false));
+        return topics;
     }
 
     private static Set<String> names(Collection<MirrorTopic> mirrors, boolean linked) {

@@ -2,6 +2,7 @@ package io.ottla.mirror.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -57,6 +58,15 @@ class AclSyncTest {
         assertThat(AclSync.narrowedDenials(wanted, Set.of(), Set.of("orders-eu", "pay"), Set.of("orders-us")))
                 .containsExactly(new AclBinding(
                         new ResourcePattern(ResourceType.TOPIC, "orders-eu", PatternType.LITERAL), deny));
+    }
+
+    @Test
+    void aFailedOverTopicStaysSparedAfterItsDeletionUntilItIsMirroredAgain() {
+        Link link = new Link("east", Map.of("keeper.failed_over.1", "deleted=", "keeper.failed_over.2", "again="), Set.of());
+        List<MirrorTopic> mirrors = List.of(
+                new MirrorTopic("again", Map.of("state", MirrorTopic.MIRRORING)),
+                new MirrorTopic("promoted", Map.of("state", MirrorTopic.WRITABLE)));
+        assertThat(AclSync.failedOver(link, mirrors)).containsExactlyInAnyOrder("deleted", "promoted");
     }
 
     private static AclBinding acl(String prefix) {
