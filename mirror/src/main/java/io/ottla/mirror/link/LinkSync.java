@@ -43,6 +43,8 @@ final class LinkSync {
                         .filter(topic -> !mirrors.containsKey(topic) && !selected.contains(topic))
                         .toList());
         selected.removeIf(topic -> mirrors.containsKey(topic) || failedOver.contains(topic));
+        // A new mirror must not inherit the promote of a deleted one whose source is still frozen.
+        selected.removeAll(Notes.PROMOTE.read(link).keySet());
         topics.create(topics.plan(selected));
 
         // Read again: connecting can take long, and a topic that has failed over must keep its settings.

@@ -42,16 +42,16 @@ final class MirrorCommands {
         return finish("paused");
     }
 
-    /** Also cancels a pending promote. */
+    /** Cancels a pending promote first, so that no topic fails over after its resume has succeeded. */
     List<TopicResult> resume(boolean acceptLoss) {
+        Set<String> promoting = Promotion.topics(link, Promotion.REQUESTED);
+        promoting.retainAll(mirrors.keySet());
+        note(promoting, Promotion.CANCELLED);
         act("resume");
         if (acceptLoss) {
             refuseWithoutSource();
             act("accept");
         }
-        Set<String> promoting = Promotion.topics(link, Promotion.REQUESTED);
-        promoting.retainAll(mirrors.keySet());
-        note(promoting, Promotion.CANCELLED);
         return finish("resumed");
     }
 
