@@ -90,14 +90,7 @@ class SecuredMirrorTest {
     void aFlowCopiesRecordsAndReducesAclsToReading() {
         east.create("payments", "a");
         result(east.admin.createAcls(List.of(acl("payments", AclOperation.ALL))).all());
-        Map<String, String> file = new HashMap<>(asAdmin("secret"));
-        file.put("clusters", "east,west");
-        file.put("east.bootstrap.servers", east.cluster.bootstrapServers());
-        file.put("west.bootstrap.servers", west.cluster.bootstrapServers());
-        file.put("east->west.enabled", "true");
-        file.put("topics", "payments");
-        file.put("offset.storage.partitions", "1");
-        file.put("emit.heartbeats.enabled", "false");
+        Map<String, String> file = flowFile("payments");
         file.put("sync.topic.acls.interval.seconds", "1");
 
         Mirror mirror = Mirror.start(file, List.of(), new SimpleMeterRegistry());
@@ -106,6 +99,24 @@ class SecuredMirrorTest {
             west.awaitRecords("east.payments", "0:a");
         } finally {
             mirror.close();
+        }
+    }
+
+    @Test
+    void aFlowThatIsDeniedTransactionsCopiesAtLeastOnceAndSaysSo() {
+        east.create("refunds", "a");
+        var carol = new AccessControlEntry("User:carol", "*", AclOperation.ALL, AclPermissionType.ALLOW);
+        for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.GROUP)) {
+            AclBinding all = new AclBinding(new ResourcePattern(type, "*", PatternType.LITERAL), carol);
+            result(west.admin.createAcls(List.of(all)).all());
+        }
+        Map<String, String> file = flowFile("refunds");
+        file.put("west.offset.storage.topic", "refunds-progress");
+        login("PLAIN", PlainLoginModule.class, "carol", "secret").forEach((name, value) -> file.put("west." + name, value));
+
+        try (Mirror mirror = Mirror.start(file, List.of(), new SimpleMeterRegistry())) {
+            west.awaitRecords("east.refunds", "0:a");
+            assertThat(mirror.status().toString()).contains("copied at least once");
         }
     }
 
@@ -135,6 +146,18 @@ class SecuredMirrorTest {
         }
     }
 
+    private static Map<String, String> flowFile(String topic) {
+        Map<String, String> file = new HashMap<>(asAdmin("secret"));
+        file.put("clusters", "east,west");
+        file.put("east.bootstrap.servers", east.cluster.bootstrapServers());
+        file.put("west.bootstrap.servers", west.cluster.bootstrapServers());
+        file.put("east->west.enabled", "true");
+        file.put("topics", topic);
+        file.put("offset.storage.partitions", "1");
+        file.put("emit.heartbeats.enabled", "false");
+        return file;
+    }
+
     private static Side start(Path key) {
         OttlaCluster cluster = SmallClusters.builder()
                 .set("listeners", "SASL_SSL://127.0.0.1:0")
@@ -143,7 +166,7 @@ class SecuredMirrorTest {
                 .set("sasl.enabled.mechanisms", "SCRAM-SHA-256,PLAIN")
                 .set(
                         "listener.name.sasl_ssl.plain.sasl.jaas.config",
-                        PlainLoginModule.class.getName() + " required user_bob=\"secret\";")
+                        PlainLoginModule.class.getName() + " required user_bob=\"secret\" user_carol=\"secret\";")
                 .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .set("super.users", "User:admin")
                 .set("ottla.http.ssl.listener", "none")

@@ -3,6 +3,7 @@ package io.ottla.mirror.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Config;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.connect.mirror.TopicFilter;
 import org.junit.jupiter.api.Test;
 
 class TopicRulesTest {
@@ -54,6 +56,28 @@ class TopicRulesTest {
     void aclsNeverAllowWrites() {
         assertThat(rules.remoteAcl(acl("t", AclOperation.WRITE))).isEmpty();
         assertThat(rules.remoteAcl(acl("t", AclOperation.ALL))).contains(acl("a.t", AclOperation.READ));
+    }
+
+    @Test
+    void aUsersFilterGetsTheSettingsOfItsFlow() {
+        TopicRules filtered = new TopicRules(
+                MirrorFileTest.flow("topic.filter.class=" + SuffixFilter.class.getName(), "a->b.suffix=-eu"));
+        assertThat(filtered.copies("orders-eu")).isTrue();
+        assertThat(filtered.copies("orders-us")).isFalse();
+    }
+
+    public static final class SuffixFilter implements TopicFilter {
+        private String suffix = "";
+
+        @Override
+        public void configure(Map<String, ?> settings) {
+            suffix = String.valueOf(settings.get("suffix"));
+        }
+
+        @Override
+        public boolean shouldReplicateTopic(String name) {
+            return name.endsWith(suffix);
+        }
     }
 
     private static Config config(String value) {

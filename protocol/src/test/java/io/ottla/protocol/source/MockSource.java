@@ -35,6 +35,7 @@ final class MockSource implements SourceNetwork {
     String clusterId = "east-id";
     Uuid topicId = TOPIC_ID;
     boolean reachable = true;
+    int partitions = 16;
     int silentPartition = -1;
     int oversizedPartition = -1;
     final List<InetSocketAddress> connected = new ArrayList<>();
@@ -113,7 +114,7 @@ final class MockSource implements SourceNetwork {
         var topic = new MetadataResponseData.MetadataResponseTopic()
                 .setName("orders")
                 .setTopicId(topicId);
-        for (int number = 0; number < 16; number++) {
+        for (int number = 0; number < partitions; number++) {
             topic.partitions()
                     .add(new MetadataResponseData.MetadataResponsePartition()
                             .setPartitionIndex(number)

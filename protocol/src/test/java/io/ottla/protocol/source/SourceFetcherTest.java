@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -157,6 +158,25 @@ class SourceFetcherTest {
         }
 
         assertThat(source.fetches).hasSizeBetween(8, 11);
+    }
+
+    @Test
+    void tenThousandPartitionsSurviveAFlappingConnection() {
+        source.partitions = 10_000;
+        List<SourcePartition> all = IntStream.range(0, source.partitions).mapToObj(number -> ask(number, 50)).toList();
+        for (int flap = 0; flap < 3; flap++) {
+            source.reachable = false;
+            run(500);
+            assertThat(answers).isEmpty();
+
+            source.reachable = true;
+            run(3_000);
+            assertThat(answers.values()).hasSize(all.size()).hasOnlyElementsOfType(SourceAnswer.Batches.class);
+            assertThat(source.heldResponses).isEqualTo(all.size());
+            answers.clear();
+            all.forEach(partition -> fetcher.fetch(partition, partition.position));
+        }
+        assertThat(source.connected).hasSizeLessThan(100);
     }
 
     private SourceContext context(long bytesPerSecond) {
