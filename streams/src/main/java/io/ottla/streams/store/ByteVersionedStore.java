@@ -1,5 +1,6 @@
 package io.ottla.streams.store;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -11,10 +12,19 @@ import org.apache.kafka.streams.state.VersionedKeyValueStore;
 import org.apache.kafka.streams.state.VersionedRecord;
 import org.jspecify.annotations.Nullable;
 
-/** The built-in versioned store. The versions of a key sort newest first; an empty value is a deletion. */
+/**
+ * The built-in versioned store. The versions of a key sort newest first; an empty value is a deletion.
+ *
+ * <p>A value written after the whole history of an absent key is retractable: a deletion with the same timestamp removes
+ * it and leaves no tombstone, so an older write can still become the latest version. It stays retractable until a
+ * version is written after it or directly before it. Kafka's store behaves this way, and join results depend on it.
+ */
 final class ByteVersionedStore extends ByteKeyValueStore implements VersionedBytesStore {
     private static final long STREAM_TIME = -1;
     private static final int PUTS_PER_SWEEP = 1024;
+    /** Stored in place of a retractable value's timestamp, which its slot also holds. */
+    private static final long RETRACTABLE = -1;
+
     private final long historyMs;
     private volatile long streamTime = -1;
     private byte[] sweepFrom = new byte[0];
@@ -62,15 +72,54 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
             return VersionedKeyValueStore.PUT_RETURN_CODE_NOT_PUT;
         }
         streamTime = Math.max(streamTime, timestamp);
-        data.put(slot(key, timestamp), value == null ? new byte[0] : TimestampedValues.join(timestamp, value));
         if (++puts % PUTS_PER_SWEEP == 0) {
             sweep();
         }
-        try (var newer = data.scan(OrderedKeys.encode(0, key), slot(key, timestamp), true)) {
-            return newer.hasNext()
-                    ? timeOf(newer.peekNextKey())
-                    : VersionedKeyValueStore.PUT_RETURN_CODE_VALID_TO_UNDEFINED;
+        KeyValue<byte[], byte[]> newest = versionAt(key, Long.MAX_VALUE);
+        if (newest != null && timestamp < timeOf(newest.key)) {
+            return putLate(key, value, timestamp, newest);
         }
+        boolean replaces = newest != null && timestamp == timeOf(newest.key);
+        boolean retractable = newest == null || (replaces ? isRetractable(newest.value) : newest.value.length == 0);
+        if (value == null && replaces && retractable) {
+            data.put(slot(key, timestamp), null);
+        } else {
+            data.put(slot(key, timestamp), stored(retractable ? RETRACTABLE : timestamp, value));
+        }
+        return VersionedKeyValueStore.PUT_RETURN_CODE_VALID_TO_UNDEFINED;
+    }
+
+    /** Returns the timestamp of the next version. */
+    private long putLate(Bytes key, byte @Nullable [] value, long timestamp, KeyValue<byte[], byte[]> newest) {
+        long validTo;
+        try (var newer = data.scan(OrderedKeys.encode(0, key), slot(key, timestamp), true)) {
+            validTo = timeOf(newer.peekNextKey());
+        }
+        if (validTo == timeOf(newest.key) && isRetractable(newest.value)) {
+            data.put(newest.key, timestamped(newest));
+        }
+        data.put(slot(key, timestamp), stored(timestamp, value));
+        return validTo;
+    }
+
+    private @Nullable KeyValue<byte[], byte[]> versionAt(Bytes key, long timestamp) {
+        try (var versions = notAfter(key, timestamp)) {
+            return versions.hasNext() ? versions.next() : null;
+        }
+    }
+
+    private static byte @Nullable [] stored(long header, byte @Nullable [] value) {
+        return value == null ? new byte[0] : TimestampedValues.join(header, value);
+    }
+
+    private static boolean isRetractable(byte[] stored) {
+        return stored.length > 0 && TimestampedValues.timestamp(stored) == RETRACTABLE;
+    }
+
+    private static byte[] timestamped(KeyValue<byte[], byte[]> version) {
+        return isRetractable(version.value)
+                ? ByteBuffer.wrap(version.value.clone()).putLong(timeOf(version.key)).array()
+                : version.value;
     }
 
     @Override
@@ -86,13 +135,8 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
     /** Before the history begins, only the latest version can be found. */
     @Override
     public byte @Nullable [] get(Bytes key, long asOf) {
-        try (var versions = notAfter(key, expired(asOf) ? Long.MAX_VALUE : asOf)) {
-            if (!versions.hasNext()) {
-                return null;
-            }
-            var version = versions.next();
-            return version.value.length == 0 || timeOf(version.key) > asOf ? null : version.value;
-        }
+        KeyValue<byte[], byte[]> version = versionAt(key, expired(asOf) ? Long.MAX_VALUE : asOf);
+        return version == null || version.value.length == 0 || timeOf(version.key) > asOf ? null : timestamped(version);
     }
 
     @Override
@@ -116,7 +160,7 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
                 var version = versions.next();
                 long time = timeOf(version.key);
                 if (version.value.length > 0 && time <= to) {
-                    V value = decode.apply(version.value);
+                    V value = decode.apply(timestamped(version));
                     found.add(
                             validTo == null
                                     ? new VersionedRecord<>(value, time)

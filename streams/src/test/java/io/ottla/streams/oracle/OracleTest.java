@@ -9,18 +9,31 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares generated topologies with Kafka Streams. Set ottla.seeds for a longer run. */
 class OracleTest {
-    /** A versioned table filtered with an unnamed store, twice, and sessions in RocksDB that close together. */
-    private static final int[] RARE_CASES = {2440, 3038, 3947};
+    /**
+     * A versioned table filtered with an unnamed store, twice; sessions in RocksDB that close together; a version
+     * deleted at its own timestamp before a late write.
+     */
+    private static final int[] RARE_CASES = {2440, 3038, 3947, 30090};
 
     @Test
     void generatedTopologiesBehaveAsOnKafkaStreams(@TempDir Path directory) throws Exception {
+        int first = Integer.getInteger("ottla.firstSeed", 0);
+        IntStream range = IntStream.range(first, first + Integer.getInteger("ottla.seeds", 1000));
+        compare(Scenario.class, IntStream.concat(range, IntStream.of(RARE_CASES)), directory);
+    }
+
+    @Test
+    void versionedStoresBehaveAsOnKafkaStreams(@TempDir Path directory) throws Exception {
+        compare(VersionedScenario.class, IntStream.range(0, 4), directory);
+    }
+
+    private static void compare(Class<?> scenario, IntStream seeds, Path directory) throws Exception {
+        var runOurs = scenario.getMethod("run", int.class, String.class);
         Thread thread = Thread.currentThread();
         ClassLoader ours = thread.getContextClassLoader();
         try (Published published = new Published()) {
-            var run = published.loadClass(Scenario.class.getName()).getMethod("run", int.class, String.class);
-            int first = Integer.getInteger("ottla.firstSeed", 0);
-            IntStream range = IntStream.range(first, first + Integer.getInteger("ottla.seeds", 1000));
-            for (int seed : IntStream.concat(range, IntStream.of(RARE_CASES)).toArray()) {
+            var run = published.loadClass(scenario.getName()).getMethod("run", int.class, String.class);
+            for (int seed : seeds.toArray()) {
                 Object expected;
                 thread.setContextClassLoader(published);
                 try {
@@ -28,7 +41,7 @@ class OracleTest {
                 } finally {
                     thread.setContextClassLoader(ours);
                 }
-                assertThat(Scenario.run(seed, directory.toString()))
+                assertThat(runOurs.invoke(null, seed, directory.toString()))
                         .as("seed %d", seed)
                         .isEqualTo(expected);
             }
