@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -283,6 +284,31 @@ class RecoveryTest extends OnCluster {
             app.admin.close();
             app.metrics.close();
             app.directory.close();
+        }
+    }
+
+    @Test
+    void theClientStaysRunningWhenTheClockJumpsBack() {
+        AtomicInteger jumpMs = new AtomicInteger();
+        Time clock = (Time) wrap(
+                Time.class, Time.SYSTEM, "milliseconds", (real, none) -> System.currentTimeMillis() - jumpMs.get());
+        intercept("poll", (client, arguments) -> {
+            calls.incrementAndGet();
+            return null;
+        });
+        settings.put("poll.ms", 1);
+        Properties properties = new Properties();
+        properties.putAll(settings);
+        try (var streams = new KafkaStreams(counter().build(), properties, clients, clock)) {
+            AtomicInteger changes = new AtomicInteger();
+            streams.setStateListener((now, before) -> changes.incrementAndGet());
+            streams.start();
+            await(() -> streams.state() == KafkaStreams.State.RUNNING);
+            jumpMs.set(3_600_000);
+            calls.set(0);
+            await(() -> calls.get() > 100);
+            // A real rebalance may add a few changes, but not two for each poll.
+            assertThat(changes.get()).isLessThan(20);
         }
     }
 }

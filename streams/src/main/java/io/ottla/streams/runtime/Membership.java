@@ -37,6 +37,7 @@ final class Membership {
     private @Nullable RuntimeException failure;
 
     private long assignedAtMs;
+    private boolean justAssigned;
 
     Membership(Instance app, String thread, int index, Function<Consumer<byte[], byte[]>, ThreadTasks> newTasks) {
         this.app = app;
@@ -70,6 +71,7 @@ final class Membership {
     void assign(GroupMessages.Answer received) {
         tasks.retain(received);
         answer = received;
+        justAssigned = true;
         assignedAtMs = app.time.milliseconds();
         app.layout = received.layout();
     }
@@ -100,7 +102,14 @@ final class Membership {
         }
     }
 
+    /** Whether the last poll delivered an assignment. */
+    boolean justAssigned() {
+        return justAssigned;
+    }
+
+    /** Never in the future, even if the clock has jumped back. */
     long assignedAtMs() {
+        assignedAtMs = Math.min(assignedAtMs, app.time.milliseconds());
         return assignedAtMs;
     }
 
@@ -114,6 +123,7 @@ final class Membership {
 
     ConsumerRecords<byte[], byte[]> poll(Duration wait) {
         ConsumerRecords<byte[], byte[]> records = ConsumerRecords.empty();
+        justAssigned = false;
         try {
             records = consumer.poll(wait);
         } catch (InvalidOffsetException e) {

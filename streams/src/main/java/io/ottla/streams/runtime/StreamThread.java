@@ -151,7 +151,7 @@ final class StreamThread extends Thread {
         meters.pollSizes.record(records.count());
         tasks.running().forEach(task -> task.add(records));
         GroupMessages.Answer answer = group.answer();
-        if (answer == null || group.assignedAtMs() >= start) {
+        if (answer == null || group.justAssigned()) {
             enter("PARTITIONS_ASSIGNED");
         }
         long restoreStart = app.time.milliseconds();
