@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
@@ -310,5 +311,24 @@ class RecoveryTest extends OnCluster {
             // A real rebalance may add a few changes, but not two for each poll.
             assertThat(changes.get()).isLessThan(20);
         }
+    }
+
+    @Test
+    void aBusyThreadWaitsForChangelogRecordsThatAreDue() {
+        write("a", "b", "c");
+        KafkaStreams first = start(counter());
+        awaitValue(first, "c", 1L);
+        first.close();
+        first.cleanUp();
+        settings.put("restore.consumer.max.poll.records", 1);
+        Set<Duration> waits = ConcurrentHashMap.newKeySet();
+        intercept("poll", (client, arguments) -> {
+            if (((Consumer<?, ?>) client).subscription().isEmpty()) {
+                waits.add((Duration) arguments[0]);
+            }
+            return null;
+        });
+        awaitValue(start(counter()), "c", 1L);
+        assertThat(waits).isNotEmpty().doesNotContain(Duration.ZERO);
     }
 }

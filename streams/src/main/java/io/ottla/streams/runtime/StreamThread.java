@@ -24,6 +24,9 @@ final class StreamThread extends Thread {
     private static final Logger LOG = LoggerFactory.getLogger(StreamThread.class);
     static final long CHECKPOINT_MS = 30_000;
     private static final long SLICE_MS = 20;
+    /** Short, so that an unreachable changelog takes little time from running tasks. */
+    private static final long BUSY_RESTORE_WAIT_MS = 5;
+
     final int index;
     final CacheBudget budget = new CacheBudget(0);
     final Membership group;
@@ -143,7 +146,8 @@ final class StreamThread extends Thread {
     private void round() {
         boolean restoring = tasks.running().size() < tasks.active.size();
         // A poll without a wait reads only one socket buffer, so wait on the changelogs while they have records.
-        boolean catchingUp = !busy && (restoring || restorer.behind());
+        boolean catchingUp = (restoring && !busy) || restorer.behind();
+        long restoreWaitMs = busy ? BUSY_RESTORE_WAIT_MS : SLICE_MS;
         long start = app.time.milliseconds();
         var records = group.poll(
                 Duration.ofMillis(busy ? 0 : catchingUp ? 1 : app.config.getLong(StreamsConfig.POLL_MS_CONFIG)));
@@ -155,7 +159,7 @@ final class StreamThread extends Thread {
             enter("PARTITIONS_ASSIGNED");
         }
         long restoreStart = app.time.milliseconds();
-        int restored = restorer.poll(Duration.ofMillis(catchingUp ? SLICE_MS : 0));
+        int restored = restorer.poll(Duration.ofMillis(catchingUp ? restoreWaitMs : 0));
         busy = restored > 0;
         if (busy) {
             meters.restored(restored, since(restoreStart), restoring);
