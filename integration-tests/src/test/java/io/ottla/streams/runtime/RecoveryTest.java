@@ -331,4 +331,27 @@ class RecoveryTest extends OnCluster {
         awaitValue(start(counter()), "c", 1L);
         assertThat(waits).isNotEmpty().doesNotContain(Duration.ZERO);
     }
+
+    @Test
+    void aPromotedStandbyStopsReadingBeforeItsChangelogEndIsLookedUp() {
+        settings.put("num.standby.replicas", 1);
+        Set<TopicPartition> followed = ConcurrentHashMap.newKeySet();
+        intercept("listOffsets", (client, arguments) -> {
+            boolean leader = ((ListOffsetsOptions) arguments[1]).timeoutMs() != null;
+            if (!leader) {
+                followed.addAll(((StreamThread) Thread.currentThread()).restoreConsumer.assignment());
+            }
+            return null;
+        });
+        write("a");
+        KafkaStreams first = start(counter());
+        awaitValue(first, "a", 1L);
+        settings.put("state.dir", folder.resolve("second").toString());
+        KafkaStreams second = start(counter());
+        awaitValue(second, "a", 1L);
+        first.close();
+        write("b");
+        awaitValue(second, "b", 1L);
+        assertThat(followed).isEmpty();
+    }
 }

@@ -47,7 +47,6 @@ final class Restorer {
     }
 
     void restore(LocalTask task, Map<TopicPartition, Long> ends) {
-        remove(task, StandbyUpdateListener.SuspendReason.PROMOTED);
         ends.forEach((changelog, end) -> add(task, changelog, end));
     }
 

@@ -82,10 +82,10 @@ final class ThreadTasks {
         for (TaskId id : answer.share().active()) {
             acquire(id, false);
             LocalTask task = open.get(id);
-            if (task != null) {
-                active.computeIfAbsent(
-                        id,
-                        key -> new ActiveTask(app, task, answer.layout().inputs(task.part, id.partition()), consumer));
+            if (task != null && !active.containsKey(id)) {
+                // A standby that read on could pass the changelog ends that are looked up next, and seem corrupt.
+                restorer.remove(task, StandbyUpdateListener.SuspendReason.PROMOTED);
+                active.put(id, new ActiveTask(app, task, answer.layout().inputs(task.part, id.partition()), consumer));
             }
         }
         lookup.run(active.values());
