@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
@@ -190,5 +193,16 @@ class LocalStateTest extends OnCluster {
         };
         builder.table(id, Materialized.as("store"));
         return builder;
+    }
+
+    @Test
+    void aCheckpointBeyondTheChangelogIsDiscardedEvenWithoutATaskTimeout() {
+        closedDatabase();
+        new Checkpoint(folder.resolve(id + "/ottla/0_0"))
+                .write(Map.of(new TopicPartition(id + "-store-changelog", 0), 1000L), Set.of("store"));
+        settings.put("task.timeout.ms", 0);
+        settings.put("reconnect.backoff.max.ms", 50);
+        write("a");
+        awaitValue(start(counter()), "a", 2L);
     }
 }

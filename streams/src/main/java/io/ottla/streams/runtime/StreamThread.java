@@ -261,15 +261,17 @@ final class StreamThread extends Thread {
             throw error;
         }
         if (!Failures.fenced(error)) {
-            if (damaged.isEmpty()
-                    && !(error instanceof TaskCorruptedException)
-                    && !(error instanceof RetriableException)) {
+            boolean corrupt = damaged.isPresent() || error instanceof TaskCorruptedException;
+            if (!corrupt && !(error instanceof RetriableException)) {
                 throw error;
             }
+            // Corrupt state gets one restore even with task.timeout.ms=0, or every start would fail on it.
+            boolean firstRestore = corrupt && failingSinceMs < 0;
             if (failingSinceMs < 0) {
                 failingSinceMs = app.time.milliseconds();
             }
-            if (app.time.milliseconds() - failingSinceMs >= app.config.getLong(StreamsConfig.TASK_TIMEOUT_MS_CONFIG)) {
+            if (!firstRestore
+                    && app.time.milliseconds() - failingSinceMs >= app.config.getLong(StreamsConfig.TASK_TIMEOUT_MS_CONFIG)) {
                 throw new StreamsException("No progress within task.timeout.ms: " + error.getMessage(), error);
             }
         }
