@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
@@ -169,7 +170,8 @@ class LocalStateTest extends OnCluster {
     }
 
     @Test
-    void aStandbyFollowsASourceTopicThatServesAsChangelog() {
+    void aStandbyFollowsASourceTopicThatServesAsChangelog() throws Exception {
+        Path libraryCopy = Files.createDirectories(folder.resolve("second/" + id + "/0_0"));
         settings.put("num.standby.replicas", 1);
         write("a");
         KafkaStreams first = start(optimizedTable());
@@ -180,6 +182,8 @@ class LocalStateTest extends OnCluster {
         write("b");
         awaitValue(first, "b", "b");
         awaitValue(second, "b", "b");
+        second.close();
+        assertThat(libraryCopy).doesNotExist();
     }
 
     private StreamsBuilder optimizedTable() {
@@ -204,5 +208,14 @@ class LocalStateTest extends OnCluster {
         settings.put("reconnect.backoff.max.ms", 50);
         write("a");
         awaitValue(start(counter()), "a", 2L);
+    }
+
+    @Test
+    void stateFromBeforeARunOnKafkasLibraryIsRestoredAnew() throws Exception {
+        Path oldFile = Files.createFile(closedDatabase().resolve("old"));
+        Files.setLastModifiedTime(folder.resolve(id + "/ottla/0_0"), FileTime.fromMillis(1000));
+        Files.createDirectories(folder.resolve(id + "/0_0"));
+        awaitValue(start(counter()), "a", 1L);
+        assertThat(oldFile).doesNotExist();
     }
 }

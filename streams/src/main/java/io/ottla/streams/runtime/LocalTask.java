@@ -86,7 +86,9 @@ final class LocalTask implements TaskHost {
 
     void open() {
         refuseUnreadableState();
-        if (checkpoint.read().isEmpty() && (app.exactlyOnce || checkpoint.exists())) {
+        // While Kafka's library ran, the changelogs may have been reset or have lost deletions to compaction.
+        boolean outdated = restorable() && app.directory.libraryCopyIsNewer(folder);
+        if (outdated || (checkpoint.read().isEmpty() && (app.exactlyOnce || checkpoint.exists()))) {
             wipe();
         }
         try {
@@ -143,12 +145,17 @@ final class LocalTask implements TaskHost {
         if (app.exactlyOnce && output != null) {
             checkpoint.delete();
         }
-        if (restorable()) {
-            app.directory.deleteLibraryCopy(folder);
-        }
+        deleteLibraryCopy();
         flushStores();
         core().start();
         phase = Phase.RUNNING;
+    }
+
+    /** Deletes the task's files from Kafka's library, unless they are the only copy of a store. */
+    void deleteLibraryCopy() {
+        if (restorable()) {
+            app.directory.deleteLibraryCopy(folder);
+        }
     }
 
     /** Call only when everything in the stores is committed. */

@@ -85,6 +85,11 @@ final class StateDirectory implements AutoCloseable {
                 || Files.isDirectory(task.resolve("rocksdb").resolve(store));
     }
 
+    /** Whether Kafka's library has used the task more recently than this one. */
+    boolean libraryCopyIsNewer(String task) {
+        return application.resolve(task).toFile().lastModified() > folder(task).toFile().lastModified();
+    }
+
     void deleteLibraryCopy(String task) {
         delete(application.resolve(task));
     }

@@ -138,6 +138,10 @@ final class ThreadTasks {
             } else {
                 task.checkpoint();
             }
+            if (!active.containsKey(task.id)
+                    && lag(task) <= app.config.getLong(StreamsConfig.ACCEPTABLE_RECOVERY_LAG_CONFIG)) {
+                task.deleteLibraryCopy();
+            }
         }
     }
 
