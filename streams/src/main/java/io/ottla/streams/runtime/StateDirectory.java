@@ -6,6 +6,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -35,7 +36,7 @@ final class StateDirectory implements AutoCloseable {
             return;
         }
         try {
-            Files.createDirectories(root);
+            createRoot();
             lock = FileChannel.open(application.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (lock.tryLock() == null) {
                 throw new OverlappingFileLockException();
@@ -52,6 +53,19 @@ final class StateDirectory implements AutoCloseable {
         } catch (IOException e) {
             close();
             throw new ProcessorStateException("Cannot write to " + root + "; check state.dir: " + e, e);
+        }
+    }
+
+    /** Other users get no access, because the default state.dir is in the shared temporary folder. */
+    private void createRoot() throws IOException {
+        if (!Files.isDirectory(application)) {
+            Files.createDirectories(application);
+        }
+        if (root.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createDirectories(
+                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---")));
+        } else {
+            Files.createDirectories(root);
         }
     }
 
