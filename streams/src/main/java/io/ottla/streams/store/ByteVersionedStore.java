@@ -151,12 +151,12 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
         throw new UnsupportedOperationException("A versioned store has no range queries");
     }
 
-    /** The versions that were valid at some time in the range, newest first. */
+    /** The versions that were valid at some time in the range, newest first. An expired range has at most the latest. */
     <V> List<VersionedRecord<V>> history(Bytes key, long from, long to, Function<byte[], V> decode) {
         List<VersionedRecord<V>> found = new ArrayList<>();
         Long validTo = null;
         try (var versions = notAfter(key, Long.MAX_VALUE)) {
-            while (versions.hasNext() && (validTo == null || validTo > from)) {
+            while (versions.hasNext() && (validTo == null || (validTo > from && !expired(to)))) {
                 var version = versions.next();
                 long time = timeOf(version.key);
                 if (version.value.length > 0 && time <= to) {

@@ -82,9 +82,9 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
     @Nullable
     QueryResult<?> answer(Query<?> query) {
         if (query instanceof VersionedKeyQuery<?, ?> one) {
-            return QueryResult.forResult(version(inner.get(
+            return QueryResult.forResult(versionWithEnd(
                     rawKey(one.key()),
-                    one.asOfTimestamp().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE))));
+                    one.asOfTimestamp().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE)));
         }
         if (query instanceof MultiVersionedKeyQuery<?, ?> range && inner instanceof ByteVersionedStore builtIn) {
             long from = range.fromTime().map(Instant::toEpochMilli).orElse(Long.MIN_VALUE);
@@ -99,6 +99,15 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
             return QueryResult.forResult(new Versions<>(found.iterator()));
         }
         return null;
+    }
+
+    /** Only the built-in store tells when a version was replaced. */
+    private @Nullable VersionedRecord<V> versionWithEnd(Bytes key, long asOf) {
+        if (inner instanceof ByteVersionedStore builtIn) {
+            List<VersionedRecord<V>> found = builtIn.history(key, asOf, asOf, this::value);
+            return found.isEmpty() ? null : found.get(0);
+        }
+        return version(inner.get(key, asOf));
     }
 
     private record Versions<V>(Iterator<VersionedRecord<V>> found) implements VersionedRecordIterator<V> {

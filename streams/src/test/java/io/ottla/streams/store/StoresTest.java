@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,6 +18,9 @@ import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.TaskId;
+import org.apache.kafka.streams.query.PositionBound;
+import org.apache.kafka.streams.query.QueryConfig;
+import org.apache.kafka.streams.query.VersionedKeyQuery;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.Stores;
 import org.apache.kafka.streams.state.VersionedKeyValueStore;
@@ -81,9 +85,18 @@ class StoresTest {
         assertThat(store.get("idle")).isEqualTo(new VersionedRecord<>(7, 0));
         assertThat(store.get("k", 29_905)).isEqualTo(new VersionedRecord<>(2990, 29_900));
         assertThat(store.get("k", 29_899)).isNull();
+        assertThat(queryAsOf(store, 30_000)).isEqualTo(new VersionedRecord<>(3000, 30_000));
+        assertThat(queryAsOf(store, 29_905)).isEqualTo(new VersionedRecord<>(2990, 29_900, 29_910));
+        assertThat(queryAsOf(store, 29_899)).isNull();
         assertThat(store.put("k", 1, 29_995)).isEqualTo(30_000);
         assertThat(store.put("k", 1, 5)).isEqualTo(VersionedKeyValueStore.PUT_RETURN_CODE_NOT_PUT);
         store.close();
+    }
+
+    private static VersionedRecord<Integer> queryAsOf(StateStore store, long timeMs) {
+        var query = VersionedKeyQuery.<String, Integer>withKey("k").asOf(Instant.ofEpochMilli(timeMs));
+        return store.query(query, PositionBound.unbounded(), new QueryConfig(false))
+                .getResult();
     }
 
     @Test
