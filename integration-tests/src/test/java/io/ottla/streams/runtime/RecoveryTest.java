@@ -28,14 +28,17 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.KafkaClientSupplier;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.MissingSourceTopicException;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
+import org.apache.kafka.streams.state.HostInfo;
 import org.junit.jupiter.api.Test;
 
 /** Injects failures into single calls of the real clients. */
@@ -353,5 +356,46 @@ class RecoveryTest extends OnCluster {
         write("b");
         awaitValue(second, "b", 1L);
         assertThat(followed).isEmpty();
+    }
+
+    @Test
+    void anAddedThreadContinuesAfterTheLastOneWasRemoved() {
+        settings.put("application.server", "localhost:7070");
+        write("a");
+        KafkaStreams streams = start(counter());
+        awaitValue(streams, "a", 1L);
+        assertThat(streams.removeStreamThread()).isPresent();
+        assertThat(streams.metadataForLocalThreads()).isEmpty();
+        write("a", "b");
+        assertThat(streams.addStreamThread()).isPresent();
+        awaitValue(streams, "b", 1L);
+        awaitValue(streams, "a", 2L);
+        assertThat(streams.queryMetadataForKey("store", "a", new StringSerializer()).activeHost())
+                .isEqualTo(new HostInfo("localhost", 7070));
+    }
+
+    @Test
+    void aHandlerCanShutDownAllInstances() {
+        settings.put("session.timeout.ms", 45_000);
+        settings.put("heartbeat.interval.ms", 100);
+        List<KafkaStreams> both = List.of(startFailing(), startFailing());
+        await(() -> both.stream().allMatch(streams -> streams.state() == KafkaStreams.State.RUNNING));
+        write("a");
+        await(() -> both.stream().allMatch(streams -> streams.state() == KafkaStreams.State.ERROR));
+    }
+
+    /** Only the first instance that processes a record fails. */
+    private KafkaStreams startFailing() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream(id).foreach((key, value) -> {
+            if (calls.getAndIncrement() == 0) {
+                throw new IllegalStateException("planned");
+            }
+        });
+        KafkaStreams streams = create(builder);
+        streams.setUncaughtExceptionHandler(
+                error -> StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse.SHUTDOWN_APPLICATION);
+        streams.start();
+        return streams;
     }
 }
