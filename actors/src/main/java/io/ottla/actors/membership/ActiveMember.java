@@ -14,6 +14,7 @@ import java.util.Set;
  * The behaviour of a full cluster member: admits nodes, downs dead members (M3, M5) and detects its own removal (M4).
  */
 final class ActiveMember extends MembershipBehavior {
+    private static final Duration VIEW_LAG = Duration.ofMillis(50);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
     private static final Duration LOOK_FOR_STRANGERS = Duration.ofSeconds(5);
 
@@ -105,6 +106,7 @@ final class ActiveMember extends MembershipBehavior {
     private Behavior<Command> onClusterChanged() {
         look();
         // Akka's view of the cluster may lag behind the event that told of the change, and nobody else tells of it.
+        core.timers().startSingleTimer("view-lag", new MembershipProtocol.Tick(), VIEW_LAG);
         startLooking();
         return this;
     }
