@@ -11,6 +11,15 @@ import org.junit.jupiter.api.Test;
 
 class NodeConfigTest {
     @Test
+    void omitsOnlyTheReceptionistFromAkkasExtensions() {
+        String key = "akka.actor.typed.library-extensions";
+        Config config = NodeConfig.of("127.0.0.1", 0, Path.of("journal"), 1);
+        assertThat(config.getStringList(key)).isEmpty();
+        assertThat(ConfigFactory.defaultReference().getStringList(key))
+                .containsOnly("akka.actor.typed.receptionist.Receptionist$");
+    }
+
+    @Test
     void raisesAkkasStartUpTimeouts() {
         Config config = NodeConfig.of("127.0.0.1", 0, Path.of("journal"), 1);
         for (String key : List.of("akka.logger-startup-timeout", "akka.remote.artery.bind.bind-timeout")) {
