@@ -76,7 +76,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         ActorRef<Command> self = context.getSelf();
         parts.disks().onFailure((directory, cause) -> self.tell(new DirectoryFailed(directory, cause)));
         timers.startTimerWithFixedDelay(new Maintain(), MAINTAIN_EVERY);
-        timers.startTimerWithFixedDelay(new AskAgain(), ASK_AGAIN);
+        startRetries();
     }
 
     /**
@@ -174,7 +174,17 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         }
         registration.askAgain(image.sequenceNr());
         askToServe();
+        if (registration.isAccepted() && parts.serving().isDone()) {
+            timers.cancel(AskAgain.class);
+        }
         return this;
+    }
+
+    /** The retry timer runs only while the node registers, starts or shuts down. */
+    private void startRetries() {
+        if (!timers.isTimerActive(AskAgain.class)) {
+            timers.startTimerWithFixedDelay(AskAgain.class, new AskAgain(), ASK_AGAIN);
+        }
     }
 
     private Behavior<Command> onRegistrationAnswered(RegistrationAnswered answered) {
@@ -203,6 +213,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         Heartbeat heartbeat = seen.heartbeat();
         if (!heartbeat.incarnation().equals(identity.incarnation())) {
             registration.lost();
+            startRetries();
         } else {
             stopLeadingIf(heartbeat.fenced(), heartbeat.sequenceNr());
         }
@@ -263,6 +274,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         failedReplicas.settle(image);
         if (registered().isEmpty()) {
             registration.lost();
+            startRetries();
         }
         if (serves()) {
             parts.serving().complete(null);
@@ -346,6 +358,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
                 nowMs(),
                 shutDown.done());
         leaving = shutdown;
+        startRetries();
         contact.ready(false);
         if (!serves() || ControlledShutdown.isLast(image, identity.nodeId())) {
             return close(shutdown);

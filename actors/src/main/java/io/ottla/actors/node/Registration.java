@@ -47,6 +47,10 @@ final class Registration {
         this.logs = logs;
     }
 
+    boolean isAccepted() {
+        return registered;
+    }
+
     /** Asks again if it is not registered. */
     void askAgain(long has) {
         if (!registered) {
