@@ -97,6 +97,7 @@ final class LocalReplicas {
      * @param knowsThisProcess whether this process is registered in it
      */
     void update(MetadataImage image, MetadataUpdate update, boolean knowsThisProcess) {
+        deleting.values().removeIf(CompletableFuture::isDone);
         if (began && update instanceof MetadataUpdate.EventsCommitted committed) {
             apply(image, committed.events());
         } else if (began) {
@@ -321,7 +322,6 @@ final class LocalReplicas {
     }
 
     private void delete(Replica replica, boolean keepsFiles) {
-        deleting.values().removeIf(CompletableFuture::isDone);
         moves.forget(replica.handle);
         parts.partitions().remove(replica.handle);
         opening.remove(replica.handle);
