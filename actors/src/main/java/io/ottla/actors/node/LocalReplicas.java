@@ -53,6 +53,9 @@ final class LocalReplicas {
 
     private Map<Integer, BrokerImage> brokers = Map.of();
 
+    /** New logs are created after the image is published, so that the disk threads do not delay the client's answer. */
+    private CompletableFuture<Boolean> imagePublished = CompletableFuture.completedFuture(true);
+
     /** How many replicas this node has had. */
     private long spawned;
 
@@ -122,6 +125,7 @@ final class LocalReplicas {
 
     /** Makes the replicas what this image says, knowing that only these events have changed it. */
     private void apply(MetadataImage image, List<MetadataEvent> events) {
+        imagePublished = new CompletableFuture<>();
         boolean everyTopic = SettingsChange.in(events);
         Set<Uuid> touched = new HashSet<>();
         Set<String> configured = new HashSet<>();
@@ -149,8 +153,9 @@ final class LocalReplicas {
         }
     }
 
-    /** The node's metadata shows this image now: a follower that has everything may join the ISR as soon as its broker serves. */
+    /** Must follow every {@link #update}. Creates the new logs, and lets followers on unfenced brokers join the ISR. */
     void published(MetadataImage image) {
+        imagePublished.complete(true);
         if (!image.brokers().equals(brokers)) {
             brokers = image.brokers();
             checkFollowers();
@@ -254,7 +259,7 @@ final class LocalReplicas {
                         handle,
                         place.home().directory(),
                         settings,
-                        deleting.getOrDefault(id.topicPartition(), CompletableFuture.completedFuture(true)),
+                        deleting.getOrDefault(id.topicPartition(), imagePublished),
                         place.home().threads(),
                         parts.replication(),
                         events,

@@ -232,6 +232,7 @@ class LocalReplicasTest {
                         }
                         boolean registered = image.get().brokers().containsKey(1);
                         replicas.update(image.get(), arrived.update(), registered);
+                        replicas.published(image.get());
                         return Behaviors.same();
                     })
                     .onMessage(
