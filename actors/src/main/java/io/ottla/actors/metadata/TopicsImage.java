@@ -10,14 +10,18 @@ import org.pcollections.PMap;
 /** All topics, by name and by id. Immutable; a change shares what it did not touch. */
 public final class TopicsImage {
     /** No topics. */
-    public static final TopicsImage EMPTY = new TopicsImage(HashTreePMap.empty(), HashTreePMap.empty());
+    public static final TopicsImage EMPTY =
+            new TopicsImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
 
     private final PMap<String, TopicImage> byName;
     private final PMap<Uuid, String> nameById;
+    private final PMap<String, String> nameByMetricName;
 
-    private TopicsImage(PMap<String, TopicImage> byName, PMap<Uuid, String> nameById) {
+    private TopicsImage(
+            PMap<String, TopicImage> byName, PMap<Uuid, String> nameById, PMap<String, String> nameByMetricName) {
         this.byName = byName;
         this.nameById = nameById;
+        this.nameByMetricName = nameByMetricName;
     }
 
     /** The topic of this name. */
@@ -35,6 +39,11 @@ public final class TopicsImage {
         return Optional.ofNullable(nameById.get(id));
     }
 
+    /** The existing name that equals this one if periods count as underscores, as they do in metric names. */
+    public Optional<String> collidingName(String name) {
+        return Optional.ofNullable(nameByMetricName.get(metricName(name)));
+    }
+
     /** Every topic, in no order. */
     public Collection<TopicImage> all() {
         return byName.values();
@@ -46,12 +55,22 @@ public final class TopicsImage {
     }
 
     TopicsImage with(TopicImage topic) {
-        return new TopicsImage(byName.plus(topic.name(), topic), nameById.plus(topic.id(), topic.name()));
+        String name = topic.name();
+        return new TopicsImage(
+                byName.plus(name, topic),
+                nameById.plus(topic.id(), name),
+                byName.containsKey(name) ? nameByMetricName : nameByMetricName.plus(metricName(name), name));
     }
 
     TopicsImage without(Uuid id) {
         String name = nameById.get(id);
-        return name == null ? this : new TopicsImage(byName.minus(name), nameById.minus(id));
+        return name == null
+                ? this
+                : new TopicsImage(byName.minus(name), nameById.minus(id), nameByMetricName.minus(metricName(name)));
+    }
+
+    private static String metricName(String name) {
+        return name.replace('.', '_');
     }
 
     @Override

@@ -150,16 +150,10 @@ public final class TopicDecisions {
         if (image.topics().topic(name).isPresent()) {
             throw new CommandRejectedException(Errors.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.");
         }
-        if (Topic.hasCollisionChars(name)) {
-            image.topics().all().stream()
-                    .filter(other -> Topic.hasCollision(name, other.name()))
-                    .findFirst()
-                    .ifPresent(other -> {
-                        throw new CommandRejectedException(
-                                Errors.INVALID_TOPIC_EXCEPTION,
-                                "Topic '" + name + "' collides with existing topic: " + other.name());
-                    });
-        }
+        image.topics().collidingName(name).ifPresent(other -> {
+            throw new CommandRejectedException(
+                    Errors.INVALID_TOPIC_EXCEPTION, "Topic '" + name + "' collides with existing topic: " + other);
+        });
     }
 
     private void checkPartitionCount(int partitions) {
