@@ -34,7 +34,9 @@ final class Claims {
     /** Claims the dirtiest log that is due; an overdue one comes before all others. */
     synchronized Optional<PartitionHandle> claimDirtiest(Collection<PartitionHandle> replicas, long nowMs) {
         long elapsed = elapsedMs.getAsLong();
-        uncleanableUntilMs.keySet().retainAll(Set.copyOf(replicas));
+        if (!uncleanableUntilMs.isEmpty()) {
+            uncleanableUntilMs.keySet().retainAll(Set.copyOf(replicas));
+        }
         uncleanableUntilMs.values().removeIf(until -> until <= elapsed);
         PartitionHandle best = null;
         double dirtiest = -1;
