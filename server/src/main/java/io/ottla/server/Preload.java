@@ -2,8 +2,12 @@ package io.ottla.server;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataEventsCodec;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import javax.net.ssl.SSLContext;
+import org.apache.kafka.common.Uuid;
 
 /**
  * Initialises slow libraries on a second core while the main thread reads the command line and the settings. The node needs
@@ -30,5 +34,10 @@ final class Preload {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this JDK has no TLS", e);
         }
+        MetadataEventsCodec.decode(MetadataEventsCodec.encode(List.of(
+                new MetadataEvent.ControllerElected(0, 0),
+                new MetadataEvent.BrokerUnfenced(0),
+                new MetadataEvent.TopicCreated("preload", Uuid.ZERO_UUID, 1, List.of(List.of(0))),
+                new MetadataEvent.ProducerIdsAllocated(0))));
     }
 }
