@@ -67,7 +67,7 @@ final class ProduceEndpoints {
                 .thenApply(answers -> HttpResponse.create()
                         .withEntity(HttpEntities.createChunked(
                                 ContentTypes.APPLICATION_JSON,
-                                EndlessBody.of(call.request()).via(answers).via(ProduceFlow.GATHERED))));
+                                EndlessBody.of(call.request()).via(answers))));
     }
 
     private CompletionStage<HttpResponse> socket(Call call, Links links) {
@@ -78,10 +78,9 @@ final class ProduceEndpoints {
                 .thenApply(answers -> upgrade.handleMessagesWith(Flow.<Message>create()
                         .flatMapConcat(ProduceEndpoints::bytes)
                         .via(answers)
-                        .map(ByteString::utf8String)
+                        .<String>mapConcat(lines -> lines.utf8String().lines().toList())
                         .filter(line -> !line.isBlank())
-                        .map(line -> (Message) TextMessage.create(line.stripTrailing()))
-                        .via(StreamGuard.messages(call))));
+.map(line -> (Message) TextMessage.create(line)).via(StreamGuard.messages(call))));
     }
 
     private static Source<ByteString, ?> bytes(Message message) {

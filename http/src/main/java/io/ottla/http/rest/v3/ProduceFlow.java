@@ -3,10 +3,8 @@ package io.ottla.http.rest.v3;
 import akka.NotUsed;
 import akka.stream.ActorAttributes;
 import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.JsonFraming;
 import akka.stream.scaladsl.Framing.FramingException;
 import akka.util.ByteString;
-import akka.util.ByteStringBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.http.rest.Json;
 import io.ottla.http.rest.RecordSender;
@@ -19,8 +17,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Records in, answers out, in the same order. As many records are under way as {@link #IN_FLIGHT} and the topic's quota
- * allow; beyond that nothing is read, and TCP holds the client back.
+ * Produces a stream of records and answers them in order. {@link #IN_FLIGHT} and the topic's quota limit the
+ * unacknowledged records. At the limit nothing is read, and TCP slows the client down.
  */
 final class ProduceFlow {
     private static final int IN_FLIGHT = 1024;
@@ -29,17 +27,6 @@ final class ProduceFlow {
     private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(30);
 
     private static final byte[] END_OF_LINE = {'\n'};
-
-    /** So many bytes of answers may wait to be sent together. */
-    private static final long GATHERED_BYTES = 32 << 10;
-
-    /**
-     * Sends answers as they come, and what has come while the connection was busy together: a chunk, and a look at the socket, for
-     * each would cost more than producing the record.
-     */
-    static final Flow<ByteString, ByteString, NotUsed> GATHERED = Flow.<ByteString>create()
-            .batchWeighted(GATHERED_BYTES, line -> (long) line.size(), ProduceFlow::builder, ByteStringBuilder::append)
-            .map(ByteStringBuilder::result);
 
     private final RecordProducer producer;
     private final Duration longest;
@@ -61,10 +48,11 @@ final class ProduceFlow {
         record End(HttpError why) implements Incoming {}
     }
 
-    /** From the bytes of JSON objects, one after another, to the lines of the answer. */
+    /** Turns the bytes of JSON objects into response lines. Each element holds one or more whole lines. */
     CompletionStage<Flow<ByteString, ByteString, NotUsed>> to(String clusterId, String topic) {
         return producer.partitions(topic)
-                .thenApply(partitions -> JsonFraming.objectScanner(MAX_RECORD_BYTES)
+                .thenApply(partitions -> Flow.<ByteString>create()
+                        .via(new JsonObjects(MAX_RECORD_BYTES))
                         .completionTimeout(longest)
                         .<Incoming>map(Incoming.Bytes::new)
                         // Here and not behind the records: those that were read before are still answered.
@@ -79,9 +67,9 @@ final class ProduceFlow {
                                                         ? bytes.json().size()
                                                         : 0,
                                                 () -> answer(clusterId, topic, partitions, record)))
-                        .mapAsync(
-                                IN_FLIGHT,
-                                answer -> answer.exceptionally(failure -> line(RecordProducer.refusal(failure))))
+                        .map(answer -> answer.exceptionally(failure -> line(RecordProducer.refusal(failure)))
+                                .toCompletableFuture())
+                        .via(new OrderedLines(IN_FLIGHT))
                         .keepAlive(SIGN_OF_LIFE, () -> ByteString.fromArrayUnsafe(END_OF_LINE))
                         .withAttributes(ActorAttributes.dispatcher(RecordSender.DISPATCHER)));
     }
@@ -109,10 +97,6 @@ final class ProduceFlow {
 
     private static HttpError tooLong() {
         return HttpError.of(408, "Streaming connection open for longer than allowed");
-    }
-
-    private static ByteStringBuilder builder(ByteString first) {
-        return new ByteStringBuilder().append(first);
     }
 
     private static ByteString line(HttpError refusal) {

@@ -1,0 +1,105 @@
+package io.ottla.http.rest.v3;
+
+import akka.stream.scaladsl.Framing.FramingException;
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the JSON objects in a sequence of chunks, without validating them. White space, commas and square brackets may
+ * separate them. Unlike Akka's {@code JsonFraming}, it does not copy an unfinished object again with each chunk.
+ */
+final class JsonSplitter {
+    private static final String SEPARATORS = "\n\r\t ,[]";
+    private static final byte[] NO_BYTES = {};
+
+    private final int maxObjectBytes;
+    private byte[] chunk = NO_BYTES;
+    private int position;
+    private int depth;
+    private boolean inString;
+    private boolean escaped;
+
+    /** What earlier chunks held of the current object. */
+    private ByteArrayOutputStream earlier = new ByteArrayOutputStream(0);
+
+    JsonSplitter(int maxObjectBytes) {
+        this.maxObjectBytes = maxObjectBytes;
+    }
+
+    /** Takes the next chunk, after {@link #next} has returned null. */
+    void offer(byte[] bytes) {
+        chunk = bytes;
+        position = 0;
+    }
+
+    boolean isInsideObject() {
+        return depth > 0;
+    }
+
+    /**
+     * The next object, or null if another chunk is needed.
+     *
+     * @throws FramingException if the object is too large, or something else comes in its place
+     */
+    byte @Nullable [] next() {
+        if (depth == 0) {
+            skipSeparators();
+        }
+        int start = position;
+        boolean complete = scanObject();
+        if (position - start > maxObjectBytes - earlier.size()) {
+            throw new FramingException("a JSON object is larger than " + maxObjectBytes + " bytes");
+        }
+        if (complete && earlier.size() == 0) {
+            return Arrays.copyOfRange(chunk, start, position);
+        }
+        earlier.write(chunk, start, position - start);
+        if (!complete) {
+            offer(NO_BYTES); // An idle stream must not retain its last chunk.
+            return null;
+        }
+        byte[] object = earlier.toByteArray();
+        earlier = new ByteArrayOutputStream(0);
+        return object;
+    }
+
+    private void skipSeparators() {
+        while (position < chunk.length && chunk[position] != '{') {
+            if (SEPARATORS.indexOf(Byte.toUnsignedInt(chunk[position++])) < 0) {
+                throw new FramingException("a JSON object was expected");
+            }
+        }
+    }
+
+    /** Advances to the end of the object and returns true, or to the end of the chunk. */
+    private boolean scanObject() {
+        while (position < chunk.length) {
+            byte current = chunk[position++];
+            if (escaped) {
+                escaped = false;
+            } else if (current == '"') {
+                inString = !inString;
+            } else if (inString && current == '\\') {
+                escaped = true;
+            } else if (inString) {
+                position = nextQuoteOrEscape(chunk, position);
+            } else if (current == '{') {
+                depth++;
+            } else if (current == '}' && --depth == 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Most bytes of a record are in strings, so this loop touches no field. */
+    private static int nextQuoteOrEscape(byte[] bytes, int from) {
+        for (int i = from; i < bytes.length; i++) {
+            if (bytes[i] == '"' || bytes[i] == '\\') {
+                return i;
+            }
+        }
+        return bytes.length;
+    }
+}
