@@ -37,13 +37,18 @@ public final class ContextSearch {
 
     /** As {@link #byId}, but empty if there is no such schema. */
     public static Optional<SchemaVersion> findById(RegistryImage image, SubjectName asked, int id) {
-        return Stream.concat(Stream.of(asked), namesakes(image, asked))
+        Optional<SchemaVersion> inContext = Lookups.byId(image, asked, id);
+        if (inContext.isPresent()
+                && (image.ids.size() == 1 || inContext.get().subject().equals(asked))) {
+            return inContext;
+        }
+        return namesakes(image, asked)
                 .flatMap(subject ->
                         Lookups.byId(image, subject, id)
                                 .filter(schema -> schema.subject().equals(subject))
                                 .stream())
                 .findFirst()
-                .or(() -> Lookups.byId(image, asked, id));
+                .or(() -> inContext);
     }
 
     /**

@@ -135,6 +135,9 @@ public record Call(HttpRequest request, Map<String, String> parameters, ActorSys
         float bestQuality = 0;
         for (MediaType type : offered) {
             float quality = quality(type);
+            if (quality >= 1) {
+                return Optional.of(type);
+            }
             if (quality > bestQuality) {
                 best = type;
                 bestQuality = quality;
