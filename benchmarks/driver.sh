@@ -42,15 +42,6 @@ launch() {
   echo $! >"$RUN/$k/pid"
 }
 
-wait_port() {
-  local i k=$1
-  for ((i = 0; i < 1200; i++)); do
-    (exec 3<>"/dev/tcp/127.0.0.1/$((PORT + k - 1))") 2>/dev/null && return 0
-    sleep 0.05
-  done
-  echo "node $k does not listen on $(address "$k")" >&2; tail -5 "$RUN/$k/console.log" >&2; return 1
-}
-
 stop_node() {
   local k=$1 p
   if alive "$k"; then
@@ -70,9 +61,7 @@ case ${1:-} in
   start)
     mkdir -p "$RUN"; echo "${2:-1}" >"$RUN/nodes"
     for k in $(each_node); do alive "$k" || launch "$k"; done
-    if [ "${3:-}" != --no-wait ]; then
-      for k in $(each_node); do wait_port "$k"; done
-    fi ;;
+    [ "${3:-}" = --no-wait ] || await_ports "$RUN" "$(nodes)" "$PORT" console.log ;;
   stop)
     for k in $(each_node); do stop_node "$k"; done
     for k in $(each_node); do await_stop "$k"; done ;;
