@@ -32,9 +32,7 @@ if [ -n "$OTHER" ]; then
 fi
 IFS=, read -ra parts <<<"${PARTS:-$ALL_PARTS}"
 for name in "${parts[@]}"; do [[ ,$ALL_PARTS, == *,"$name",* ]] || fail "unknown part '$name'; use $ALL_PARTS"; done
-for number in "$ROUNDS" "${WARM_UP:-1}" "$KILLS" "$PAUSES"; do
-  [[ $number =~ ^[1-9][0-9]*$ ]] || fail "'$number' is not a positive whole number"
-done
+require_positive "$ROUNDS" "${WARM_UP:-1}" "$KILLS" "$PAUSES"
 [ -z "${BENCH_PORT:-}" ] || fail "both brokers run at once and cannot share BENCH_PORT; unset it"
 RESULTS=$BENCH_HOME/results/$LABEL
 BROKERS=(kafka ottla)

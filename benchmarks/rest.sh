@@ -1,40 +1,47 @@
 #!/usr/bin/env bash
-# Measures what speaks HTTP, beside Kafka's Java clients at the same nodes: records by the REST proxy, memory of idle streams, the
-# Schema Registry of three nodes. Wants a machine that does nothing else.
-#   rest.sh [--parts records,idle,registry] [--rounds 5] [--records 200000] [--label NAME] [--publish]
+# Measures the REST proxy beside Kafka's Java clients, schema lookups on one node, the memory of idle streams, and schema
+# registrations on three nodes. Needs python3 and an idle machine.
+#   rest.sh [--parts records,lookups,idle,registry] [--rounds 3] [--records 200000] [--warm-up 50] [--label NAME] [--publish]
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 . "$HERE/kit/common.sh"
 COMMAND="benchmarks/rest.sh $*"
-ALL_PARTS=records,idle,registry
-PARTS=$ALL_PARTS ROUNDS=5 RECORDS=200000 PUBLISH=false
+ALL_PARTS=records,lookups,idle,registry
+PARTS=$ALL_PARTS ROUNDS=3 WARM_UP=50 RECORDS=200000 PUBLISH=false
 LABEL=rest-$(date +%Y%m%d-%H%M%S)
-while [ $# -gt 0 ]; do case $1 in
+while [ $# -gt 0 ]; do [[ $1 = --publish || $# -ge 2 ]] || usage; case $1 in
   --parts) PARTS=$2; shift 2;; --rounds) ROUNDS=$2; shift 2;; --records) RECORDS=$2; shift 2;;
-  --label) LABEL=$2; shift 2;; --publish) PUBLISH=true; shift;;
+  --warm-up) WARM_UP=$2; shift 2;; --label) LABEL=$2; shift 2;; --publish) PUBLISH=true; shift;;
   *) usage;; esac; done
+for part in ${PARTS//,/ }; do [[ ,$ALL_PARTS, == *,"$part",* ]] || fail "unknown part '$part'; use $ALL_PARTS"; done
+require_positive "$ROUNDS" "$RECORDS" "$WARM_UP"
 RESULTS=$BENCH_HOME/results/$LABEL
-HTTP_PORT=${BENCH_HTTP_PORT:-39292}
+HTTP_PORT=${BENCH_HTTP_PORT:-20292}
 . "$HERE/kit/results.sh"
-require_build
-mkdir -p "$RESULTS"
-[ "$PARTS" = "$ALL_PARTS" ] || touch "$RESULTS/partial"
-trap '"$HERE/driver.sh" wipe' EXIT
+. "$HERE/kit/rounds.sh"
+BROKERS=(ottla)
+NODES=0
+
+drive() { BENCH_HTTP_PORT=$HTTP_PORT "$HERE/driver.sh" "${@:2}"; }
 
 fresh_nodes() { # N
-  "$HERE/driver.sh" wipe
-  "$HERE/driver.sh" prepare "$1"
-  BENCH_HTTP_PORT=$HTTP_PORT "$HERE/driver.sh" start "$1"
-  local k i
-  for ((k = 0; k < $1; k++)); do
-    for ((i = 0; i < 600; i++)); do curl -sf -o /dev/null "http://127.0.0.1:$((HTTP_PORT + k))/health/ready" && break; sleep 0.1; done
+  local k deadline=$((SECONDS + 180))
+  NODES=$1
+  wipe_all
+  drive ottla prepare "$NODES"
+  drive ottla start "$NODES"
+  for ((k = 0; k < NODES; k++)); do
+    until curl -sf -m 10 -o /dev/null "http://127.0.0.1:$((HTTP_PORT + k))/health/ready"; do
+      [[ ,$(pids_of ottla), != *,0,* && $SECONDS -lt $deadline ]] || fail_node "$BENCH_HOME/ottla" $((k + 1)) "is not ready" console.log
+      sleep 0.2
+    done
   done
 }
 
 http() { local k list=; for ((k = 0; k < $1; k++)); do list+=${list:+,}http://127.0.0.1:$((HTTP_PORT + k)); done; echo "$list"; }
 
 bench() { # ARGUMENT...: sorts the rows by product
-  "$JAVA" -cp "$JAR:$CLASSES" io.ottla.benchmarks.rest.RestBench "$@" >"$RESULTS/rows.tsv"
+  "$JAVA" -Xmx1g -cp "$JAR:$CLASSES" io.ottla.benchmarks.rest.RestBench "$@" >"$RESULTS/rows.tsv"
   grep '^ottla' "$RESULTS/rows.tsv" >>"$RESULTS/rest-ottla.raw.tsv"
   grep '^kafka' "$RESULTS/rows.tsv" >>"$RESULTS/rest-kafka.raw.tsv" || true
   rm "$RESULTS/rows.tsv"
@@ -46,21 +53,24 @@ measure() {
     case $part in
       records)
         fresh_nodes 1
-        bench records "$ROUNDS" "$(http 1)" "$("$HERE/driver.sh" bootstrap 1)" "$RECORDS" ;;
+        bench records "$ROUNDS" "$(http 1)" "$(target_of ottla)" "$RECORDS" "$WARM_UP" ;;
+      lookups)
+        [ "$NODES" = 1 ] || fresh_nodes 1
+        python3 -B "$HERE/kit/lookups.py" "$RESULTS/rest" "$ROUNDS" "$WARM_UP" "$HTTP_PORT" "$(pids_of ottla)" ;;
       idle)
-        for ((round = 1; round <= ROUNDS; round++)); do
-          fresh_nodes 1
-          bench idle "$round" "$(http 1)" "$("$HERE/driver.sh" pids)" 1000
-        done ;;
+        fresh_nodes 1
+        bench idle 1 "$(http 1)" "$(pids_of ottla)" 1000 ;;
       registry)
         fresh_nodes 3
-        bench registry "$ROUNDS" "$(http 3)" $((RECORDS / 10)) $((RECORDS / 1000)) ;;
-      *) echo "rest.sh: no part $part" >&2; exit 2 ;;
+        bench registry "$ROUNDS" "$(http 3)" 100 ;;
     esac
   done
-  "$HERE/driver.sh" wipe
+  wipe_all
 }
 
+begin_run
+broker_settings log.segment.delete.delay.ms=100
+[ "$PARTS" = "$ALL_PARTS" ] || touch "$RESULTS/partial"
 record rest measure
 report rest
 if $PUBLISH; then publish rest; fi

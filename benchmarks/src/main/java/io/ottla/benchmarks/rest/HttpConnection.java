@@ -40,7 +40,7 @@ final class HttpConnection implements AutoCloseable {
     }
 
     static String head(String method, String path, String... headers) {
-        return method + " " + path + " HTTP/1.1\r\nHost: bench\r\n"
+        return method + " " + path + " HTTP/1.1\r\nHost: 127.0.0.1\r\n"
                 + (headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n") + "\r\n";
     }
 
@@ -71,9 +71,9 @@ final class HttpConnection implements AutoCloseable {
         return socket.getOutputStream();
     }
 
-    /** What follows the head, as it comes. */
-    InputStream in() {
-        return in;
+    /** The body that follows the head of a chunked response. */
+    InputStream chunkedBody() {
+        return new ChunkedBody(in);
     }
 
     private static int length(String head) throws IOException {

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -18,6 +19,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -50,57 +53,53 @@ final class RecordsBench {
         base64 = Base64.getEncoder().encodeToString(value);
     }
 
-    /** Each way once, beside the Java client; which goes first changes from round to round. */
-    void round(int round) throws Exception {
-        String java = "bench-java-" + round;
-        if (round % 2 == 0) {
-            writeByHttp(round);
+    /** Records per second of one workload. */
+    record Rates(double http, double javaClient) {}
+
+    /** Runs each workload once, on topics that are deleted afterwards. HTTP writes first in every other round. */
+    Map<String, Rates> round(int round) throws Exception {
+        String prefix = "bench-" + System.nanoTime();
+        String java = prefix + "-java";
+        String rest = prefix + "-rest";
+        Map<String, Rates> rates = new LinkedHashMap<>();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka))) {
+            admin.createTopics(List.of(new NewTopic(java, 1, (short) 1), new NewTopic(rest, 1, (short) 1)))
+                    .all()
+                    .get();
+            double producer = round % 2 == 1 ? javaProducer(java) : 0;
+            double batches = batches(rest);
+            double stream = stream(rest);
+            if (round % 2 == 0) {
+                producer = javaProducer(java);
+            }
+            double consumer = javaConsumer(java);
+            rates.put("rest-batches", new Rates(batches, producer));
+            rates.put("rest-stream", new Rates(stream, producer));
+            rates.put("rest-ndjson", new Rates(read(java, "application/x-ndjson"), consumer));
+            rates.put("rest-sse", new Rates(read(java, "text/event-stream"), consumer));
+            admin.deleteTopics(List.of(java, rest)).all().get();
         }
-        double producer = javaProducer(java);
-        for (String workload : List.of("rest-batches", "rest-stream")) {
-            Rows.print(Rows.JAVA_CLIENT, workload, round, "records_per_s", producer);
-        }
-        if (round % 2 == 1) {
-            writeByHttp(round);
-        }
-        readByHttp(round, java);
-        double consumer = javaConsumer(java);
-        for (String workload : List.of("rest-ndjson", "rest-sse")) {
-            Rows.print(Rows.JAVA_CLIENT, workload, round, "records_per_s", consumer);
-        }
+        return rates;
     }
 
-    private void writeByHttp(int round) throws Exception {
-        Rows.print(Rows.HTTP, "rest-batches", round, "records_per_s", batches("bench-batches-" + round));
-        Rows.print(Rows.HTTP, "rest-stream", round, "records_per_s", stream("bench-stream-" + round));
-    }
-
-    private void readByHttp(int round, String topic) throws Exception {
-        Rows.print(Rows.HTTP, "rest-ndjson", round, "records_per_s", read(topic, "application/x-ndjson"));
-        Rows.print(Rows.HTTP, "rest-sse", round, "records_per_s", read(topic, "text/event-stream"));
-    }
-
-    /** Everything once without looking at the clock: what runs for the first time is not what is measured. */
-    void warmUp() throws Exception {
-        javaProducer("warm");
-        batches("warm");
-        stream("warm");
-        read("warm", "application/x-ndjson");
-        read("warm", "text/event-stream");
-        javaConsumer("warm");
-    }
-
-    private double javaProducer(String topic) {
-        long begin = System.nanoTime();
+    /** The proxy's producer is connected already, so this one's start and close are not timed either. */
+    private double javaProducer(String topic) throws Exception {
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", kafka, "acks", "all"),
                 new ByteArraySerializer(),
                 new ByteArraySerializer())) {
-            for (int i = 0; i < records; i++) {
-                producer.send(new ProducerRecord<>(topic, 0, null, value));
+            ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, 0, null, value);
+            producer.send(record).get();
+            long begin = System.nanoTime();
+            for (int i = 1; i < records; i++) {
+                producer.send(record);
             }
+            long written = producer.send(record).get().offset();
+            if (written != records) {
+                throw new IOException("the producer wrote " + written + " of " + records + " records");
+            }
+            return rate(begin);
         }
-        return rate(begin);
     }
 
     private double batches(String topic) throws Exception {
@@ -181,18 +180,23 @@ final class RecordsBench {
         }
     }
 
-    private double javaConsumer(String topic) {
-        long begin = System.nanoTime();
+    private double javaConsumer(String topic) throws IOException {
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", kafka), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             TopicPartition partition = new TopicPartition(topic, 0);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
+            consumer.position(partition);
+            long begin = System.nanoTime();
             for (int seen = 0; seen < records; ) {
-                seen += consumer.poll(Duration.ofSeconds(10)).count();
+                int count = consumer.poll(Duration.ofSeconds(30)).count();
+                if (count == 0) {
+                    throw new IOException("the consumer read " + seen + " of " + records + " records");
+                }
+                seen += count;
             }
+            return rate(begin);
         }
-        return rate(begin);
     }
 
     private double read(String topic, String type) throws Exception {
@@ -213,7 +217,7 @@ final class RecordsBench {
     /** Reads lines until so many as there are records have the mark. */
     private void count(HttpConnection connection, String mark) throws IOException {
         BufferedReader lines =
-                new BufferedReader(new InputStreamReader(connection.in(), StandardCharsets.ISO_8859_1), 64 << 10);
+                new BufferedReader(new InputStreamReader(connection.chunkedBody(), StandardCharsets.ISO_8859_1), 64 << 10);
         int seen = 0;
         while (seen < records) {
             String line = lines.readLine();
