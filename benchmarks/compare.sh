@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Measures Ottla beside Apache Kafka on this machine, in alternation. README.md describes parts and options.
-#   compare.sh [--parts cold,warm,warm3,one,three,groups,groups3,failover,fsync,openloop,tls,acls,floor,cold3] [--publish] [--smoke]
-#              [--rounds 5] [--warm-up SECONDS] [--only WORKLOAD,...] [--scale 0.25] [--kills 10] [--pauses 3]
+#   compare.sh [--parts cold,warm,warm3,one,three,groups,groups3,failover,fsync,openloop,tls,acls,floor,cold3,idle,partitions]
+#              [--publish] [--smoke] [--rounds 5] [--warm-up SECONDS] [--only WORKLOAD,...] [--scale 0.25] [--kills 10] [--pauses 3]
 #              [--minutes 2] [--check] [--label NAME] [--report-only] [--other FOLDER]
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 . "$HERE/kit/common.sh"
 COMMAND="benchmarks/compare.sh $*"
-ALL_PARTS=cold,warm,warm3,one,three,groups,groups3,failover,fsync,openloop,tls,acls,floor,cold3
+ALL_PARTS=cold,warm,warm3,one,three,groups,groups3,failover,fsync,openloop,tls,acls,floor,cold3,idle,partitions
 PARTS='' ONLY='' OTHER='' ROUNDS='' WARM_UP='' SCALE=0.25 KILLS=10 PAUSES=3 MINUTES=2 CHECK=false PUBLISH=false SMOKE=false MEASURE=true
 LABEL=compare-$(date +%Y%m%d-%H%M%S)
 while [ $# -gt 0 ]; do
@@ -41,6 +41,9 @@ declare -A DRIVER=([kafka]=$HERE/kit/kafka.sh [ottla]=$HERE/driver.sh)
 . "$HERE/kit/rounds.sh"
 . "$HERE/kit/security.sh"
 
+# From JDK 25 the launcher uses an ahead-of-time cache, so starts have their own tables.
+if [[ $(java_version) == 25* ]]; then parts=("${parts[@]/#cold/jdk25-cold}"); fi
+
 drive() {
   case $1 in
     kafka | ottla) "${DRIVER[$1]}" "${@:2}" ;;
@@ -61,10 +64,10 @@ chosen() {
   echo "$list"
 }
 
-# measure PART BROKER NODES WORKLOADS [REPETITIONS]: runs the kit against newly started nodes.
+# measure PART BROKER NODES WORKLOADS [REPETITIONS [OPTION...]]: runs the kit, which starts the nodes.
 measure() {
   "$HERE/kit/bench.sh" --driver "${DRIVER[$2]}" --nodes "$3" --label "$2" --reps "${5:-1}" --scale "$SCALE" \
-    --only "$4" --out "$RESULTS/$1-$2.tsv" || mark_failed "$1" "$2"
+    --only "$4" --out "$RESULTS/$1-$2.tsv" "${@:6}" || mark_failed "$1" "$2"
 }
 
 kit_rounds() { # PART NODES WORKLOADS
@@ -95,18 +98,44 @@ idle_groups() {
   done
 }
 
-# Kafka needs about 9 s to replace a killed leader, so it is watched for longer.
+# One cluster of each broker takes all faults. All replicas are in sync before each.
 failover() {
-  local broker seconds victim round=1
-  for victim in other controller; do
-    for broker in $(in_turn "$round"); do
-      [ "$broker" = ottla ] && seconds=10 || seconds=20
-      echo "== failover: $broker, $KILLS kills and $PAUSES pauses; node of the leader: $victim" >&2
-      FAILOVER_S=$seconds FAILOVER_VICTIM=$victim measure failover "$broker" 3 w9-kill "$KILLS"
-      FAILOVER_S=22 FAILOVER_VICTIM=$victim measure failover "$broker" 3 w9-pause "$PAUSES"
+  local broker fault victim
+  local -A times=([kill]=$KILLS [pause]=$PAUSES)
+  for broker in "${BROKERS[@]}"; do
+    for fault in kill pause; do
+      for victim in other controller; do
+        echo "== failover: $broker, $fault; node of the leader: $victim" >&2
+        FAILOVER_VICTIM=$victim measure failover "$broker" 3 "w9-$fault" "${times[$fault]}" --keep
+      done
     done
-    round=2
+    drive "$broker" wipe
   done
+}
+
+idle() { # NODES WORKLOAD
+  local broker
+  [ -n "$(chosen "$2")" ] || return 0
+  for broker in "${BROKERS[@]}"; do
+    drive "$broker" prepare "$1"
+    time_start "$1" "$1" drive "$broker" >/dev/null || fail "$broker did not start"
+  done
+  python3 -B "$HERE/kit/idle.py" "$RESULTS/idle" "$2" "$FEW_ROUNDS" "${WARM_UP:-25}" "$(target_of kafka)" "$(target_of ottla)"
+  wipe_all
+}
+
+# Round 0 is the warm-up.
+partitions() {
+  local round broker metrics
+  for broker in "${BROKERS[@]}"; do start_broker "$broker" 1; done
+  for ((round = 0; round <= FEW_ROUNDS; round++)); do
+    for broker in $(in_turn "$round"); do
+      ((round == 0)) || await_quiet 15 # The last round's logs are deleted in the background.
+      metrics=$(LIMIT_S=180 program kit.BenchTool many --bootstrap "$(drive "$broker" bootstrap)" --topic "many$round" --records 0)
+      ((round == 0)) || sed "s/^/$broker\tw7\t$round\t/" <<<"$metrics" | tee -a "$RESULTS/partitions-$broker.raw.tsv" >&2
+    done
+  done
+  wipe_all
 }
 
 # Kafka runs first, because its maximum sets the rate of both.
@@ -134,8 +163,8 @@ run_part() {
   use_brokers kafka ottla
   broker_settings
   case $1 in
-    cold) cold_rounds cold $((ROUNDS < 3 ? ROUNDS : 3)) produce-1KiB ;;
-    cold3) COLD_NODES=3 cold_rounds cold3 $((ROUNDS < 3 ? ROUNDS : 3)) ;;
+    cold | jdk25-cold) cold_rounds "$1" $((ROUNDS < 3 ? ROUNDS : 3)) produce-1KiB ;;
+    cold3 | jdk25-cold3) COLD_NODES=3 cold_rounds "$1" $((ROUNDS < 3 ? ROUNDS : 3)) ;;
     warm) warm warm 1 produce-1KiB,produce-100B,fetch,end-to-end 400 ;;
     warm3) warm warm3 3 replicate-1KiB 240 ;;
     tls) tls_rounds "$(chosen produce-1KiB,fetch)" "$FEW_ROUNDS" "${WARM_UP:-110}" ;;
@@ -148,6 +177,8 @@ run_part() {
     fsync) broker_settings log.flush.interval.messages=1; kit_rounds fsync 1 w1,w6us ;;
     openloop) open_loop ;;
     floor) floor ;;
+    idle) idle 1 one-node; idle 3 three-nodes ;;
+    partitions) partitions ;;
   esac
 }
 

@@ -9,10 +9,21 @@ idle_noise() {
     awk '{busy = $2 + $3 + $4 + $7 + $8 + $9 - busy; idle = $5 + $6 - idle} END {printf "%.1f\n", 100 * busy / (busy + idle)}'
 }
 
+# await_quiet LIMIT_S: waits until the machine is nearly idle.
+await_quiet() {
+  local noise deadline=$((SECONDS + $1))
+  while ((SECONDS < deadline)); do
+    noise=$(idle_noise 0.5)
+    ((${noise%.*} >= PUBLISH_NOISE_MAX)) || break
+  done
+}
+
+java_version() { "$JAVA" -version 2>&1 | sed -n 's/.* version "\([^"]*\)".*/\1/p'; }
+
 machine() {
   echo "$(nproc) cores ($(sed -n '/^model name/{s/.*: //p;q}' /proc/cpuinfo))," \
     "$(awk '/^MemTotal/ {printf "%.0f", $2 / 1048576}' /proc/meminfo) GiB, Linux," \
-    "Java $("$JAVA" -version 2>&1 | sed -n 's/.* version "\([^"]*\)".*/\1/p')"
+    "Java $(java_version)"
 }
 
 probe_noise() { printf 'machine\tidle\t0\tothers_pct\t%s\n' "$(idle_noise 1)" >>"$RESULTS/$1-machine.raw.tsv"; }

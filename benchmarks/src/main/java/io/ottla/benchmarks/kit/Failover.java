@@ -16,6 +16,9 @@ import org.apache.kafka.common.serialization.*;
  * acknowledged is there once and in order, at once and after the node is back.
  */
 final class Failover extends BenchTool {
+    /** Writing ends when records of this many seconds after the fault and the election are acknowledged. */
+    private static final int RECOVERED_S = 2;
+
     static void failover() throws Exception {
         String t = o("topic", "failover"), mode = o("mode", "kill");
         int seconds = i("seconds", 40),
@@ -83,10 +86,12 @@ final class Failover extends BenchTool {
         long t0 = System.nanoTime();
         fault.start();
         watch.start();
-        int seq = 0;
+        int seq = 0, lastNeeded = -1;
         while (true) {
             long now = System.nanoTime() - t0;
             if (now > seconds * 1_000_000_000L || seq >= max) break;
+            if (lastNeeded < 0 && newLeaderNs.get() != 0 && !fault.isAlive()) lastNeeded = seq + RECOVERED_S * rate;
+            if (lastNeeded >= 0 && lastNeeded < seq && ackAt.get(lastNeeded) != 0) break;
             if (seq > now / 1e9 * rate) {
                 Thread.sleep(1);
                 continue;
@@ -110,6 +115,7 @@ final class Failover extends BenchTool {
         fault.join();
         stop.set(true);
         watch.join(3000);
+        if (newLeaderNs.get() == 0) throw new IllegalStateException("no new leader within " + seconds + " s");
         long prev = 0, gap = 0, before = 0, gapStart = 0;
         for (long x : acks) {
             if (prev != 0) {
@@ -124,7 +130,7 @@ final class Failover extends BenchTool {
         out("longest_ack_gap_ms", ms(gap));
         out("gap_before_fault_ms", ms(before));
         out("gap_start_after_fault_ms", ms(gapStart - faultNs.get()));
-        out("new_leader_seen_ms", newLeaderNs.get() == 0 ? -1 : ms(newLeaderNs.get() - faultNs.get()));
+        out("new_leader_seen_ms", ms(newLeaderNs.get() - faultNs.get()));
         out("victim_was_controller", controller ? 1 : 0);
         out("sent", seq);
         out("acked", acks.size());
