@@ -13,7 +13,7 @@ declare -A SIZES=([partitions]="100 2000 20000" [connections]="10 100 1000 10000
   [bytes]="10 100 1024 32768 1048576")
 declare -A METRICS=([partitions]="idle_cpu_pct,loaded_cpu_pct,rss_MiB,restart_ms" [connections]="idle_cpu_pct,loaded_cpu_pct,rss_MiB"
   [groups]="groups_settle_s,broker_cpu_s_per_minute,broker_rss_MiB" [bytes]="records_per_s,broker_cpu_s_per_GB,rss_MiB")
-DURATION_S=3 HEARTBEAT_S=5 ROUNDS=3 WARM_UP=15 LIMIT_S=100
+DURATION_S=3 HEARTBEAT_S=5 ROUNDS=3 WARM_UP=75 LIMIT_S=300
 if $SMOKE; then
   SIZES=([partitions]="100 200" [connections]="10 100" [groups]="10 20" [bytes]="10 1048576")
   DURATION_S=1 ROUNDS=1 WARM_UP=0

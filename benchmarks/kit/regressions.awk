@@ -3,9 +3,9 @@
 BEGIN { FS = " *[|] *" }
 $0 == "<!-- begin " part " -->" { inside = 1 }
 $0 == "<!-- end " part " -->" { inside = 0 }
-NF == 8 && $6 + 0 > 0 && $3 !~ /p99\.9/ {
+NF == 8 && $6 ~ /^[0-9.]+$/ && $3 !~ /p99\.9/ {
   if (NR != FNR) measured[$2 " " $3] = $6
-  else if (inside) { keys[++count] = $2 " " $3; published[count] = $6 }
+  else if (inside && $6 > 0) { keys[++count] = $2 " " $3; published[count] = $6 }
 }
 function complain(what) { print part ": " what; failed = 1 }
 END {

@@ -57,6 +57,7 @@ final class GroupLoad {
     private GroupLoad() {}
 
     public static void main(String[] arguments) throws Exception {
+        Failures.exitOnAny();
         new GroupLoad()
                 .run(
                         arguments[0],
@@ -157,7 +158,7 @@ final class GroupLoad {
             socket.setTcpNoDelay(true);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-            for (int correlation = 0; !over; correlation++) {
+            for (int correlation = 0; !over && !due.isEmpty(); correlation++) {
                 Member next = due.remove();
                 long wait = next.dueAtMs - System.currentTimeMillis();
                 if (wait > 0) {

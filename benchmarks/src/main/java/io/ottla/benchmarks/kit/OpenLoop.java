@@ -1,5 +1,6 @@
 package io.ottla.benchmarks.kit;
 
+import io.ottla.benchmarks.Failures;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +52,9 @@ final class OpenLoop {
     private final byte[][] keys = new byte[KEYS][];
     private volatile boolean over;
 
+    /** Records due before this time warm up the consumer and the broker's fetch path. */
+    private volatile long measuredFrom;
+
     private OpenLoop(String[] arguments) {
         for (int i = 0; i + 1 < arguments.length; i += 2) {
             options.put(arguments[i].replaceFirst("^--", ""), arguments[i + 1]);
@@ -61,6 +65,7 @@ final class OpenLoop {
     }
 
     public static void main(String[] arguments) throws Exception {
+        Failures.exitOnAny();
         new OpenLoop(arguments).run();
         System.exit(0);
     }
@@ -129,17 +134,23 @@ final class OpenLoop {
             Thread.sleep(10);
         }
         byte[] payload = payload();
-        long due = (long) (rate * forNanos / 1e9);
+        failed.set(0);
+        long unmeasured = (long) (rate * number("warm-up-s", 30) / 2);
+        long due = unmeasured + (long) (rate * forNanos / 1e9);
         long latest = 0;
         long begin;
         try (KafkaProducer<byte[], byte[]> producer = producer()) {
             producer.partitionsFor(topic);
-            pauses.start();
             begin = System.nanoTime();
+            measuredFrom = begin + (long) (unmeasured * 1e9 / rate);
             for (long next = 0; next < due; next++) {
                 long at = begin + (long) (next * 1e9 / rate);
                 while (System.nanoTime() < at) {
                     LockSupport.parkNanos(500_000);
+                }
+                if (next == unmeasured) {
+                    pauses.start();
+                    latest = 0;
                 }
                 latest = Math.max(latest, System.nanoTime() - at);
                 send(producer, topic, next, at, payload);
@@ -152,6 +163,10 @@ final class OpenLoop {
         }
         over = true;
         consumer.join();
+        // Leaving out the records that never arrived would improve the percentiles.
+        while (latencies.all < due - unmeasured) {
+            latencies.add(STRAGGLERS_NANOS);
+        }
         print("records_per_s", due / seconds);
         for (double percent : new double[] {50, 99, 99.9, 99.99}) {
             print(
@@ -200,10 +215,12 @@ final class OpenLoop {
             received.set(0);
             while (!over) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(100))) {
-                    long nanos =
-                            System.nanoTime() - ByteBuffer.wrap(record.value()).getLong();
-                    latencies.add(nanos);
-                    pauses.add(nanos);
+                    long dueAt = ByteBuffer.wrap(record.value()).getLong();
+                    if (dueAt - measuredFrom >= 0) {
+                        long nanos = System.nanoTime() - dueAt;
+                        latencies.add(nanos);
+                        pauses.add(nanos);
+                    }
                     received.incrementAndGet();
                 }
             }
