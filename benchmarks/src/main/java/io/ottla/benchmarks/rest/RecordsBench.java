@@ -216,8 +216,8 @@ final class RecordsBench {
 
     /** Reads lines until so many as there are records have the mark. */
     private void count(HttpConnection connection, String mark) throws IOException {
-        BufferedReader lines =
-                new BufferedReader(new InputStreamReader(connection.chunkedBody(), StandardCharsets.ISO_8859_1), 64 << 10);
+        BufferedReader lines = new BufferedReader(
+                new InputStreamReader(connection.chunkedBody(), StandardCharsets.ISO_8859_1), 64 << 10);
         int seen = 0;
         while (seen < records) {
             String line = lines.readLine();

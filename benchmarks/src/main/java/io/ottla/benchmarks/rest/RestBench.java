@@ -30,7 +30,13 @@ final class RestBench {
         List<URI> nodes =
                 Arrays.stream(arguments[2].split(",")).map(URI::create).toList();
         switch (arguments[0]) {
-            case "records" -> records(rounds, nodes.get(0), Broker.parse(arguments[3]), Integer.parseInt(arguments[4]), Integer.parseInt(arguments[5]));
+            case "records" ->
+                records(
+                        rounds,
+                        nodes.get(0),
+                        Broker.parse(arguments[3]),
+                        Integer.parseInt(arguments[4]),
+                        Integer.parseInt(arguments[5]));
             case "idle" ->
                 new IdleStreams(nodes.get(0), Long.parseLong(arguments[3]), cluster(nodes.get(0)))
                         .measure(rounds, Integer.parseInt(arguments[4]));

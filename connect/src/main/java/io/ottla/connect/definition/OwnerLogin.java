@@ -20,7 +20,8 @@ public record OwnerLogin(Map<String, String> kafka, Map<String, String> registry
     private static final String REGISTRY = OWNER + ".registry.";
     private static final String BOOTSTRAP = "bootstrap.servers";
     private static final String CONNECTION = "bootstrap\\.(servers|controllers)|(security|ssl|sasl)\\..*";
-    private static final String CREDENTIALS = "sasl\\.jaas\\.config|sasl\\.oauthbearer\\.(client|assertion).*|ssl\\.key.*";
+    private static final String CREDENTIALS =
+            "sasl\\.jaas\\.config|sasl\\.oauthbearer\\.(client|assertion).*|ssl\\.key.*";
 
     /** The login in a configuration that the node has sent. */
     public static OwnerLogin of(Map<String, String> config) {

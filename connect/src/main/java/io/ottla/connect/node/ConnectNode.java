@@ -45,7 +45,8 @@ public final class ConnectNode implements AutoCloseable {
      * @param clients the node's clients, which give the logins of connectors' owners
      * @param key the cluster's key
      */
-    public record Host(Supplier<String> url, Predicate<String> hasTopic, ClusterClients clients, Supplier<NodeKey> key) {
+    public record Host(
+            Supplier<String> url, Predicate<String> hasTopic, ClusterClients clients, Supplier<NodeKey> key) {
         String workerId() {
             return URI.create(url.get()).getAuthority();
         }
@@ -112,8 +113,8 @@ public final class ConnectNode implements AutoCloseable {
         if (existing == null) {
             Message.Start start =
                     settings.start(Map.of("schema.registry.url", host.url().get()));
-            existing =
-                    new Workers(() -> new WorkerJvm(settings, start, this::receive), levels, owners, settings.isExactlyOnce());
+            existing = new Workers(
+                    () -> new WorkerJvm(settings, start, this::receive), levels, owners, settings.isExactlyOnce());
             workers = existing;
             jobs.every(RETRY_MS, "supervision", existing::supervise);
         }

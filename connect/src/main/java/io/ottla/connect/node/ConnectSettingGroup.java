@@ -65,7 +65,12 @@ public final class ConnectSettingGroup {
                 .define("config", text, "", medium, "A `connect-distributed.properties` file with worker properties.")
                 .define("heap", text, "512m", medium, "The maximum heap of each worker process.")
                 .define("jvm.options", text, "", medium, "JVM options of worker processes, separated by spaces.")
-                .define("user", text, "", medium, "The SASL user for source offsets and for connectors without an owner.")
+                .define(
+                        "user",
+                        text,
+                        "",
+                        medium,
+                        "The SASL user for source offsets and for connectors without an owner.")
                 .define("password", ConfigDef.Type.PASSWORD, "", medium, "That user's password.")
                 .define(
                         "password.file",

@@ -51,9 +51,11 @@ class ConnectorOwnersTest {
         Map<String, String> client = login.client(WORKER, Map.of("acks", "1"));
         assertThat(client).isEqualTo(Map.of("bootstrap.servers", "two", JAAS, "User:alice", "acks", "1"));
         assertThat(login.isUsedBy(client)).isTrue();
-        String password = login.registry().getOrDefault("basic.auth.user.info", "").split(":", 2)[1];
+        String password =
+                login.registry().getOrDefault("basic.auth.user.info", "").split(":", 2)[1];
         assertThat(WorkerPasswords.principal(password)).contains("User:alice");
-        assertThat(WorkerPasswords.principal(stored.getOrDefault(OwnerLogin.OWNER, ""))).isEmpty();
+        assertThat(WorkerPasswords.principal(stored.getOrDefault(OwnerLogin.OWNER, "")))
+                .isEmpty();
         assertThat(OwnerLogin.strip(sent)).isEqualTo(CONFIG);
     }
 
@@ -61,7 +63,8 @@ class ConnectorOwnersTest {
     void theLastCallerOwnsTheConnectorWhateverTheSettingsSay() {
         Map<String, String> changed = owners.ownedBy(caller("bob"), "sink", stored);
         assertThat(login("sink", changed).kafka()).containsEntry(JAAS, "User:bob");
-        assertThat(login("sink", Map.of("ottla.owner.kafka." + JAAS, "x")).kafka()).isEmpty();
+        assertThat(login("sink", Map.of("ottla.owner.kafka." + JAAS, "x")).kafka())
+                .isEmpty();
     }
 
     @Test

@@ -270,7 +270,8 @@ class HttpRightsTest {
         awaitBody("dave", status, "User:dave is not authorized");
         grant("dave", "TOPIC", "subject:a-greetings-value", "WRITE");
         awaitBody("dave", status, "TopicAuthorizationException");
-        assertThat(expect(200, "admin", "PUT /connectors/greeter/config", config)).doesNotContain("ottla.owner");
+        assertThat(expect(200, "admin", "PUT /connectors/greeter/config", config))
+                .doesNotContain("ottla.owner");
 
         awaitBody("admin", "GET /connectors/greeter/offsets", "greeted");
         awaitBody(
@@ -302,8 +303,12 @@ class HttpRightsTest {
         awaitMetadataOnBothNodes();
         CompletableFuture<String> events = openStream("carol", "c-live");
 
-        expect(200, "admin", "DELETE " + v3 + "/acls?resource_type=TOPIC&resource_name=c-live&pattern_type=LITERAL"
-                + "&operation=READ&permission=ALLOW", "");
+        expect(
+                200,
+                "admin",
+                "DELETE " + v3 + "/acls?resource_type=TOPIC&resource_name=c-live&pattern_type=LITERAL"
+                        + "&operation=READ&permission=ALLOW",
+                "");
         awaitMetadataOnBothNodes();
         produce("admin", "c-live", RECORD);
 
@@ -315,12 +320,18 @@ class HttpRightsTest {
     @Test
     void streamsEndWithTheReasonWhenTheirUserIsDeleted() throws Exception {
         try (Admin admin = Admin.create(Map.<String, Object>of(
-                "bootstrap.servers", cluster.listener("SASL_SSL"),
-                "security.protocol", "SASL_SSL",
-                "sasl.mechanism", "SCRAM-SHA-512",
-                "sasl.jaas.config", ScramLoginModule.class.getName() + " required username=admin password=secret;",
-                "ssl.truststore.type", "PEM",
-                "ssl.truststore.location", authority.certificateFile().toString()))) {
+                "bootstrap.servers",
+                cluster.listener("SASL_SSL"),
+                "security.protocol",
+                "SASL_SSL",
+                "sasl.mechanism",
+                "SCRAM-SHA-512",
+                "sasl.jaas.config",
+                ScramLoginModule.class.getName() + " required username=admin password=secret;",
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                authority.certificateFile().toString()))) {
             ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
             admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("erin", scram, "secret")))
                     .all()
@@ -350,7 +361,8 @@ class HttpRightsTest {
                 .headers("Authorization", basic(user + ":secret"), "Accept", "text/event-stream")
                 .build();
         HttpResponse<Stream<String>> response = soon().until(
-                () -> client.send(request, HttpResponse.BodyHandlers.ofLines()), opened -> opened.statusCode() == 200);
+                        () -> client.send(request, HttpResponse.BodyHandlers.ofLines()),
+                        opened -> opened.statusCode() == 200);
         return CompletableFuture.supplyAsync(
                 () -> response.body().collect(Collectors.joining("\n")), task -> new Thread(task).start());
     }
@@ -373,10 +385,11 @@ class HttpRightsTest {
             }
         };
         URI uri = URI.create((cluster.httpUrl(1) + v3 + path).replaceFirst("^http", "ws"));
-        soon().ignoreExceptions().untilAsserted(() -> client.newWebSocketBuilder()
-                .header("Authorization", basic(user + ":secret"))
-                .buildAsync(uri, listener)
-                .get());
+        soon().ignoreExceptions()
+                .untilAsserted(() -> client.newWebSocketBuilder()
+                        .header("Authorization", basic(user + ":secret"))
+                        .buildAsync(uri, listener)
+                        .get());
         return closed;
     }
 

@@ -112,7 +112,8 @@ class SecuredMirrorTest {
         }
         Map<String, String> file = flowFile("refunds");
         file.put("west.offset.storage.topic", "refunds-progress");
-        login("PLAIN", PlainLoginModule.class, "carol", "secret").forEach((name, value) -> file.put("west." + name, value));
+        login("PLAIN", PlainLoginModule.class, "carol", "secret")
+                .forEach((name, value) -> file.put("west." + name, value));
 
         try (Mirror mirror = Mirror.start(file, List.of(), new SimpleMeterRegistry())) {
             west.awaitRecords("east.refunds", "0:a");

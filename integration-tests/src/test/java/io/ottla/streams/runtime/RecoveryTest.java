@@ -370,7 +370,8 @@ class RecoveryTest extends OnCluster {
         assertThat(streams.addStreamThread()).isPresent();
         awaitValue(streams, "b", 1L);
         awaitValue(streams, "a", 2L);
-        assertThat(streams.queryMetadataForKey("store", "a", new StringSerializer()).activeHost())
+        assertThat(streams.queryMetadataForKey("store", "a", new StringSerializer())
+                        .activeHost())
                 .isEqualTo(new HostInfo("localhost", 7070));
     }
 

@@ -27,12 +27,18 @@ final class ProducerDefaults {
         int batchBytes = batchBytes(
                 plan.topicIds().size(), topicLimitBytes(plan, target), settings.client(settings.target, "producer"));
         return Map.of(
-                "batch.size", batchBytes,
-                "linger.ms", 20,
-                "send.buffer.bytes", -1,
-                "max.request.size", 32 << 20,
-                "buffer.memory", 48L << 20,
-                "retry.backoff.ms", 20);
+                "batch.size",
+                batchBytes,
+                "linger.ms",
+                20,
+                "send.buffer.bytes",
+                -1,
+                "max.request.size",
+                32 << 20,
+                "buffer.memory",
+                48L << 20,
+                "retry.backoff.ms",
+                20);
     }
 
     /** A batch above a topic's limit is refused, split and sent again. One above {@code buffer.memory} is never sent. */

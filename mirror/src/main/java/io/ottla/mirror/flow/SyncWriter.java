@@ -35,7 +35,8 @@ record SyncWriter(Producer<byte[], byte[]> producer, String alias, String topic,
     }
 
     private String reason(Exception error) {
-        return "cannot write to " + topic + " in " + alias + " (" + error.getClass().getSimpleName()
+        return "cannot write to " + topic + " in " + alias + " ("
+                + error.getClass().getSimpleName()
                 + "): check the topic and its ACLs, or change offset-syncs.topic.location";
     }
 }

@@ -108,7 +108,8 @@ final class TargetWriter {
     /** Does not block, and may run during a {@link #write}. That hides the round trip to the source. */
     Pending prepare(List<SourceReader.Chunk> chunks) {
         Map<String, String> originals = new HashMap<>();
-        chunks.forEach(chunk -> originals.put(chunk.partition().topic(), ids(chunk.partition()).original()));
+        chunks.forEach(chunk ->
+                originals.put(chunk.partition().topic(), ids(chunk.partition()).original()));
         return new Pending(chunks, TopicIdCheck.start(sourceAdmin, originals));
     }
 
@@ -116,7 +117,8 @@ final class TargetWriter {
     void write(Pending pending) {
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch = new HashMap<>();
         for (SourceReader.Chunk chunk : pending.chunks()) {
-            batch.computeIfAbsent(chunk.partition(), unused -> new ArrayList<>()).addAll(chunk.records());
+            batch.computeIfAbsent(chunk.partition(), unused -> new ArrayList<>())
+                    .addAll(chunk.records());
         }
         // No transaction is open yet, because a dead source answers only with a timeout.
         pending.originals().await();
@@ -139,7 +141,9 @@ final class TargetWriter {
     private void checkCopies(Set<TopicPartition> partitions) {
         Map<String, String> copies = new HashMap<>();
         for (TopicPartition partition : partitions) {
-            copies.put(plan.flow().rules().remote(partition.topic()), ids(partition).copy());
+            copies.put(
+                    plan.flow().rules().remote(partition.topic()),
+                    ids(partition).copy());
         }
         TopicIdCheck.start(targetAdmin, copies).await();
     }

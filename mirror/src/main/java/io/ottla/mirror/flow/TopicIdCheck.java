@@ -23,7 +23,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * @param byId a lookup of these ids, which takes one round trip
  * @param byName starts a lookup of the names, which takes two round trips but also works before Kafka 3.1
  */
-record TopicIdCheck(Map<String, String> expected, Future<?> byId, Supplier<Future<Map<String, TopicDescription>>> byName) {
+record TopicIdCheck(
+        Map<String, String> expected, Future<?> byId, Supplier<Future<Map<String, TopicDescription>>> byName) {
     /** Does not block. Topics with an empty id are not checked. */
     static TopicIdCheck start(Admin admin, Map<String, String> idsByName) {
         Map<String, String> known = new HashMap<>(idsByName);
@@ -32,7 +33,8 @@ record TopicIdCheck(Map<String, String> expected, Future<?> byId, Supplier<Futur
         Future<Map<Uuid, TopicDescription>> byId = ids.isEmpty()
                 ? CompletableFuture.completedFuture(Map.of())
                 : admin.describeTopics(TopicCollection.ofTopicIds(ids)).allTopicIds();
-        return new TopicIdCheck(known, byId, () -> admin.describeTopics(known.keySet()).allTopicNames());
+        return new TopicIdCheck(
+                known, byId, () -> admin.describeTopics(known.keySet()).allTopicNames());
     }
 
     /** Throws {@link CopyPlan.Outdated} if a topic was deleted or recreated. */
@@ -51,7 +53,8 @@ record TopicIdCheck(Map<String, String> expected, Future<?> byId, Supplier<Futur
     private boolean matchesByName() {
         try {
             return result(byName.get()).values().stream()
-                    .noneMatch(topic -> Progress.differ(expected.getOrDefault(topic.name(), ""), Cluster.topicId(topic)));
+                    .noneMatch(
+                            topic -> Progress.differ(expected.getOrDefault(topic.name(), ""), Cluster.topicId(topic)));
         } catch (UnknownTopicOrPartitionException e) {
             return false;
         }

@@ -15,7 +15,9 @@ class ProducerDefaultsTest {
     @Test
     void aBatchFitsTheTopicsAndTheUsersLimits() {
         assertThat(ProducerDefaults.batchBytes(1, 100_000, Map.of())).isEqualTo(100_000);
-        assertThat(ProducerDefaults.batchBytes(1, 100_000, Map.of("buffer.memory", "80000"))).isEqualTo(40_000);
-        assertThat(ProducerDefaults.batchBytes(1, 100_000, Map.of("max.request.size", "60000"))).isEqualTo(30_000);
+        assertThat(ProducerDefaults.batchBytes(1, 100_000, Map.of("buffer.memory", "80000")))
+                .isEqualTo(40_000);
+        assertThat(ProducerDefaults.batchBytes(1, 100_000, Map.of("max.request.size", "60000")))
+                .isEqualTo(30_000);
     }
 }

@@ -22,7 +22,8 @@ class SyncWriterTest {
     private final MockProducer<byte[], byte[]> producer =
             new MockProducer<>(true, null, new ByteArraySerializer(), new ByteArraySerializer()) {
                 @Override
-                public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> sync, Callback callback) {
+                public synchronized Future<RecordMetadata> send(
+                        ProducerRecord<byte[], byte[]> sync, Callback callback) {
                     if (topicExists) {
                         return super.send(sync, callback);
                     }

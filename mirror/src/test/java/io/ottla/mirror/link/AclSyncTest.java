@@ -62,7 +62,8 @@ class AclSyncTest {
 
     @Test
     void aFailedOverTopicStaysSparedAfterItsDeletionUntilItIsMirroredAgain() {
-        Link link = new Link("east", Map.of("keeper.failed_over.1", "deleted=", "keeper.failed_over.2", "again="), Set.of());
+        Link link = new Link(
+                "east", Map.of("keeper.failed_over.1", "deleted=", "keeper.failed_over.2", "again="), Set.of());
         List<MirrorTopic> mirrors = List.of(
                 new MirrorTopic("again", Map.of("state", MirrorTopic.MIRRORING)),
                 new MirrorTopic("promoted", Map.of("state", MirrorTopic.WRITABLE)));

@@ -103,7 +103,8 @@ final class SourceFetcher {
     private int fetchBytes() {
         InetSocketAddress first = lanes.keySet().iterator().next().broker();
         boolean oneBroker = lanes.keySet().stream().allMatch(key -> key.broker().equals(first));
-        return FetchSize.bytes(context.network().memoryBytes(), context.settings().bytesPerSecond(), lanes.size(), oneBroker);
+        return FetchSize.bytes(
+                context.network().memoryBytes(), context.settings().bytesPerSecond(), lanes.size(), oneBroker);
     }
 
     private long lookUpLeaders() {

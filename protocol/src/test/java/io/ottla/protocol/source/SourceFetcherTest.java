@@ -163,7 +163,9 @@ class SourceFetcherTest {
     @Test
     void tenThousandPartitionsSurviveAFlappingConnection() {
         source.partitions = 10_000;
-        List<SourcePartition> all = IntStream.range(0, source.partitions).mapToObj(number -> ask(number, 50)).toList();
+        List<SourcePartition> all = IntStream.range(0, source.partitions)
+                .mapToObj(number -> ask(number, 50))
+                .toList();
         for (int flap = 0; flap < 3; flap++) {
             source.reachable = false;
             run(500);

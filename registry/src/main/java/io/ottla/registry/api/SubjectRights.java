@@ -70,7 +70,9 @@ public final class SubjectRights {
     static void requireReferences(Call call, SubjectName target, ObjectNode body) {
         body.path("references")
                 .forEach(reference -> requireUse(
-                        call, SubjectName.within(target.context(), reference.path("subject").asText())));
+                        call,
+                        SubjectName.within(
+                                target.context(), reference.path("subject").asText())));
     }
 
     /** A compatibility test quotes the schemas of an alias's target and of references, so it needs rights on them. */

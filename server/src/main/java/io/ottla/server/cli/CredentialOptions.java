@@ -92,7 +92,8 @@ final class CredentialOptions {
             all.putAll(readProperties("OTTLA_CLIENT_CONFIG", Path.of(inherited)));
         }
         // The JDK takes its store types in any case, but Kafka's clients know PEM in capitals only.
-        all.replaceAll((name, value) -> name.endsWith("store.type") && value.strip().equalsIgnoreCase("PEM") ? "PEM" : value);
+        all.replaceAll(
+                (name, value) -> name.endsWith("store.type") && value.strip().equalsIgnoreCase("PEM") ? "PEM" : value);
         if (authority != null) {
             if (!Files.isReadable(authority)) {
                 throw new CommandFailure("--tls-ca " + authority + " does not exist or is not readable");

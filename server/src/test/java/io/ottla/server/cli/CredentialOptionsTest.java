@@ -18,7 +18,10 @@ class CredentialOptionsTest {
                 "sasl.mechanism=OAUTHBEARER\nsasl.login.callback.handler.class=a.B\nssl.truststore.type=${env:type}\n");
 
         CredentialOptions options = CommandLine.populateCommand(
-                new CredentialOptions(), "--login=bob", "--login-password-file=" + password, "--client-config=" + config);
+                new CredentialOptions(),
+                "--login=bob",
+                "--login-password-file=" + password,
+                "--client-config=" + config);
 
         assertThat(options.settings())
                 .containsEntry("sasl.mechanism", "SCRAM-SHA-512")

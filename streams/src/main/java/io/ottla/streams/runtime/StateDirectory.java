@@ -101,7 +101,8 @@ final class StateDirectory implements AutoCloseable {
 
     /** Whether Kafka's library has used the task more recently than this one. */
     boolean libraryCopyIsNewer(String task) {
-        return application.resolve(task).toFile().lastModified() > folder(task).toFile().lastModified();
+        return application.resolve(task).toFile().lastModified()
+                > folder(task).toFile().lastModified();
     }
 
     void deleteLibraryCopy(String task) {

@@ -271,7 +271,8 @@ final class StreamThread extends Thread {
                 failingSinceMs = app.time.milliseconds();
             }
             if (!firstRestore
-                    && app.time.milliseconds() - failingSinceMs >= app.config.getLong(StreamsConfig.TASK_TIMEOUT_MS_CONFIG)) {
+                    && app.time.milliseconds() - failingSinceMs
+                            >= app.config.getLong(StreamsConfig.TASK_TIMEOUT_MS_CONFIG)) {
                 throw new StreamsException("No progress within task.timeout.ms: " + error.getMessage(), error);
             }
         }

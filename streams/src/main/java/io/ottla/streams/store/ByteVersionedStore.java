@@ -118,7 +118,9 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
 
     private static byte[] timestamped(KeyValue<byte[], byte[]> version) {
         return isRetractable(version.value)
-                ? ByteBuffer.wrap(version.value.clone()).putLong(timeOf(version.key)).array()
+                ? ByteBuffer.wrap(version.value.clone())
+                        .putLong(timeOf(version.key))
+                        .array()
                 : version.value;
     }
 

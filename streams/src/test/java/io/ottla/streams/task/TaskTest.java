@@ -93,7 +93,10 @@ class TaskTest {
         var config = LocalHost.config(new Properties());
         Task task = new Task(
                 new TaskId(0, 0),
-                TopologyPlan.of(builder.build(), config).subtopologies().iterator().next(),
+                TopologyPlan.of(builder.build(), config)
+                        .subtopologies()
+                        .iterator()
+                        .next(),
                 config,
                 new LocalHost(id -> folder.toFile(), new CacheBudget(0)));
         task.start();

@@ -139,8 +139,8 @@ public final class AccessGate implements Gate {
         if (passage instanceof Passage.Pending pending) {
             return pending.decision().thenCompose(decided -> admits(decided, principal));
         }
-        return CompletableFuture.completedFuture(
-                passage instanceof Passage.Through through && Caller.of(through.request()).equals(principal));
+        return CompletableFuture.completedFuture(passage instanceof Passage.Through through
+                && Caller.of(through.request()).equals(principal));
     }
 
     @Override

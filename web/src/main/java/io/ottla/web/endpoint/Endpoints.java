@@ -76,7 +76,9 @@ public final class Endpoints {
         return completeWithFuture(handled(endpoint, call).handle((response, failure) -> {
             long nanos = System.nanoTime() - begin;
             try {
-                HttpResponse answer = failure == null ? StreamGuard.response(call, response) : HttpError.answer(failure, HttpError::response);
+                HttpResponse answer = failure == null
+                        ? StreamGuard.response(call, response)
+                        : HttpError.answer(failure, HttpError::response);
                 observer.answered(endpoint, answer.status().intValue(), nanos);
                 log.atDebug()
                         .addKeyValue("caller", call.caller())

@@ -61,14 +61,16 @@ public final class StreamGuard {
         if (login.isEmpty()) {
             return response;
         }
-        boolean events = response.entity().getContentType().mediaType().subType().equals("event-stream");
+        boolean events =
+                response.entity().getContentType().mediaType().subType().equals("event-stream");
         // A forwarded stream may be cut within a line, so the error starts a new one.
-        Function<String, ByteString> last =
-                error -> ByteString.fromString(events ? "\nevent: error\ndata: " + error + "\n\n" : "\n" + error + "\n");
+        Function<String, ByteString> last = error ->
+                ByteString.fromString(events ? "\nevent: error\ndata: " + error + "\n\n" : "\n" + error + "\n");
         // transformEntityDataBytes has a bypass for trailers, which would carry failures around the guard.
         Flow<ByteString, ByteString, NotUsed> guard = guard(call, login.get(), last);
         return response.withEntity(HttpEntities.createChunked(
-                response.entity().getContentType(), response.entity().getDataBytes().via(guard)));
+                response.entity().getContentType(),
+                response.entity().getDataBytes().via(guard)));
     }
 
     private static <T> Flow<T, T, NotUsed> guard(Call call, Login login, Function<String, T> last) {
@@ -77,7 +79,8 @@ public final class StreamGuard {
             Runnable check = () -> check(login, stream);
             Cancellable checks = call.system()
                     .scheduler()
-                    .scheduleWithFixedDelay(CHECK_INTERVAL, CHECK_INTERVAL, check, call.system().executionContext());
+                    .scheduleWithFixedDelay(
+                            CHECK_INTERVAL, CHECK_INTERVAL, check, call.system().executionContext());
             AkkaStages.inPlace(ended).whenComplete((done, failure) -> checks.cancel());
             return NotUsed.getInstance();
         });

@@ -91,12 +91,11 @@ final class PeerClient {
                                     pool.getConnectionSettings(),
                                     system.classicSystem().log(),
                                     SystemMaterializer.get(system).materializer());
-            Source<Message, NotUsed> received = Source.fromPublisher(opened.second().first());
+            Source<Message, NotUsed> received =
+                    Source.fromPublisher(opened.second().first());
             Flow<Message, Message, NotUsed> other = Flow.fromSinkAndSourceCoupled(
                     Sink.fromSubscriber(opened.second().second()),
-                    call.exchange()
-                            .delivery()
-                            .track(received.via(StreamGuard.messages(call))));
+                    call.exchange().delivery().track(received.via(StreamGuard.messages(call))));
             return AkkaStages.inPlace(opened.first())
                     .thenApply(answer -> answer.isValid() ? upgrade.handleMessagesWith(other) : answer.response());
         });

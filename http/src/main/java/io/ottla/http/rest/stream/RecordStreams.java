@@ -65,12 +65,10 @@ public final class RecordStreams {
                                             live ? Long.MAX_VALUE : bounds.end().getOrDefault(partition, 0L)))
                                     .toList();
                             Opened all = opened(cursors, key, live && starts.equals(bounds.end()));
-                            return new Opened(
-                                    all.positions(),
-                                    all.records().map(batch -> {
-                                        rights.requireStill(AclOperation.READ, resource);
-                                        return batch;
-                                    }));
+                            return new Opened(all.positions(), all.records().map(batch -> {
+                                rights.requireStill(AclOperation.READ, resource);
+                                return batch;
+                            }));
                         })));
     }
 

@@ -80,7 +80,8 @@ final class ProduceEndpoints {
                         .via(answers)
                         .<String>mapConcat(lines -> lines.utf8String().lines().toList())
                         .filter(line -> !line.isBlank())
-.map(line -> (Message) TextMessage.create(line)).via(StreamGuard.messages(call))));
+                        .map(line -> (Message) TextMessage.create(line))
+                        .via(StreamGuard.messages(call))));
     }
 
     private static Source<ByteString, ?> bytes(Message message) {
