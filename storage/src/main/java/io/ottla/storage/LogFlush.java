@@ -83,21 +83,28 @@ final class LogFlush {
     boolean isDue(SegmentList segments, long endOffset, LogConfig config, long nowMs) {
         // A clock that was set back must not hold flushes up until it has caught up.
         lastFlushMs = Math.min(lastFlushMs, nowMs);
+        return isDueBySettings(endOffset, config, nowMs) || segments.active().baseOffset() > flushedOffset;
+    }
+
+    boolean isDueBySettings(long endOffset, LogConfig config, long nowMs) {
         long unflushed = endOffset - flushedOffset;
-        return unflushed > 0
-                && (unflushed >= config.flushMessages()
-                        || nowMs - lastFlushMs >= config.flushMs()
-                        || segments.active().baseOffset() > flushedOffset);
+        return unflushed > 0 && (unflushed >= config.flushMessages() || nowMs - lastFlushMs >= config.flushMs());
+    }
+
+    /** Leaves the active segment out, because the file system can block appends to a file while it writes that file back. */
+    FlushTicket prepareSealed(SegmentList segments, long truncations) {
+        int sealed = segments.size() - 1;
+        return prepare(segments, segments.active().baseOffset(), truncations, sealed, sealed);
     }
 
     FlushTicket prepare(SegmentList segments, long endOffset, long truncations, long nowMs) {
         lastFlushMs = nowMs;
-        return prepare(segments, endOffset, truncations, segments.size() - 1);
+        return prepare(segments, endOffset, truncations, segments.size(), segments.size() - 1);
     }
 
     /** As {@link #prepare}, with the indexes of the active segment: after a clean shutdown they are believed. */
     FlushTicket prepareClosing(SegmentList segments, long endOffset, long truncations) {
-        return prepare(segments, endOffset, truncations, segments.size());
+        return prepare(segments, endOffset, truncations, segments.size(), segments.size());
     }
 
     /** The log is being closed: waits for forcing that is under way, and notes what nobody will force any more. Throws what that threw. */
@@ -117,11 +124,11 @@ final class LogFlush {
         unforcedBase = Math.max(unforcedBase, ticket.indexedTo());
     }
 
-    private FlushTicket prepare(SegmentList segments, long endOffset, long truncations, int indexesUpTo) {
+    private FlushTicket prepare(SegmentList segments, long endOffset, long truncations, int logsUpTo, int indexesUpTo) {
         List<OpenFile> logs = new ArrayList<>();
         List<Path> smallFiles = new ArrayList<>();
         int first = Math.min(segments.floorIndex(flushedOffset), segments.floorIndex(unforcedBase));
-        acquire(segments, first, logs);
+        acquire(segments, first, logsUpTo, logs);
         for (int index = first; index < segments.size(); index++) {
             Segment segment = segments.get(index);
             if (index < indexesUpTo) {
@@ -159,11 +166,11 @@ final class LogFlush {
         return ticket;
     }
 
-    /** Takes the files of all segments from this one on, or none. */
-    private static void acquire(SegmentList segments, int first, List<OpenFile> logs) {
+    /** Takes the files of all segments in the range, or none. */
+    private static void acquire(SegmentList segments, int first, int end, List<OpenFile> logs) {
         boolean all = false;
         try {
-            for (int index = first; index < segments.size(); index++) {
+            for (int index = first; index < end; index++) {
                 logs.add(segments.get(index).log().acquire());
             }
             all = true;

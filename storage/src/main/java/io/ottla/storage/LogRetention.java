@@ -25,8 +25,7 @@ final class LogRetention {
             return List.of();
         }
         List<Segment> removed = log.segments.removeFirst(count);
-        log.startOffset = Math.max(log.startOffset, log.segments.firstOffset());
-        log.changeEpochs(log.epochs().truncateFromStart(log.startOffset));
+        log.advanceStart(log.segments.firstOffset());
         log.flush.namesChanged();
         log.publish();
         return List.of(SegmentDeletion.of(log.context.disk(), log.directory, removed, log.config.fileDeleteDelayMs()));

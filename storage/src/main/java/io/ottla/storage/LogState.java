@@ -72,6 +72,15 @@ final class LogState {
         }
     }
 
+    /**
+     * Moves the log's start forward. The epoch checkpoint keeps its older entries, which loading drops: replacing the file
+     * would make the next append wait for the disk.
+     */
+    void advanceStart(long offset) {
+        startOffset = Math.max(startOffset, offset);
+        epochs = epochs.truncateFromStart(startOffset);
+    }
+
     /** Writes the checkpoint where it differs from these epochs or from those in force, and puts them in force. */
     void writeEpochs(LeaderEpochs next) throws IOException {
         if (epochsUnwritten || !next.equals(epochs)) {

@@ -223,8 +223,7 @@ public final class PartitionLog implements AutoCloseable {
         if (offset <= log.startOffset || offset > log.highWatermark) {
             return false;
         }
-        log.startOffset = offset;
-        log.changeEpochs(log.epochs().truncateFromStart(offset));
+        log.advanceStart(offset);
         log.publish();
         return true;
     }
@@ -324,6 +323,14 @@ public final class PartitionLog implements AutoCloseable {
     public FlushTicket prepareFlush(long nowMs) {
         requireOpen();
         return log.flush.prepare(log.segments, log.endOffset, log.truncations.count(), nowMs);
+    }
+
+    /** What {@link #isFlushDue} asks for: all records if the flush settings demand it, otherwise the sealed segments. */
+    public FlushTicket prepareDueFlush(long nowMs) {
+        requireOpen();
+        return log.flush.isDueBySettings(log.endOffset, log.config, nowMs)
+                ? prepareFlush(nowMs)
+                : log.flush.prepareSealed(log.segments, log.truncations.count());
     }
 
     /** Notes that a ticket has been forced. Returns false when a truncation came in between, so that it says nothing about the log as it is now. */

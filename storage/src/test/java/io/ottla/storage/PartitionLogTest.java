@@ -16,6 +16,7 @@ import static io.ottla.storage.Fixture.slice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.simulated.InMemoryDisk;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -401,5 +402,37 @@ class PartitionLogTest {
         disk.processGone();
 
         assertThat(Fixture.open(Fixture.directory(disk), SMALL).flushedOffset()).isLessThanOrEqualTo(5);
+    }
+
+    @Test
+    void flushesOnlySealedSegmentsAfterARoll() {
+        PartitionLog log = newLog(SMALL);
+        while (!log.isFlushDue(NOW)) {
+            appendMany(log, 1);
+        }
+
+        FlushTicket ticket = log.prepareDueFlush(NOW);
+        ticket.force();
+        log.flushed(ticket);
+
+        assertThat(log.flushedOffset()).isEqualTo(log.view().logEndOffset() - 1);
+        assertThat(log.isFlushDue(NOW)).isFalse();
+        log.updateConfig(LogConfig.builder().flushMessages(1).build());
+        assertThat(log.prepareDueFlush(NOW).endOffset()).isEqualTo(log.view().logEndOffset());
+    }
+
+    @Test
+    void doesNotRewriteTheEpochCheckpointWhenTheLogStartMoves() throws IOException {
+        InMemoryDisk disk = new InMemoryDisk();
+        PartitionLog log = Fixture.open(Fixture.directory(disk), SMALL);
+        appendMany(log, 100);
+        log.updateHighWatermark(100);
+        LeaderEpochFile checkpoint = new LeaderEpochFile(disk, log.directory());
+
+        log.advanceLogStart(50);
+        log.deleteExpired(NOW).forEach(Deletion::run);
+        appendMany(log, 1);
+
+        assertThat(checkpoint.read().orElseThrow().start(0)).isZero();
     }
 }

@@ -137,6 +137,16 @@ abstract class SequenceLog {
         }
     }
 
+    void flushIfDue() {
+        if (log.isFlushDue(now)) {
+            tell("flush what is due");
+            FlushTicket ticket = log.prepareDueFlush(now);
+            ticket.force();
+            assertThat(log.flushed(ticket)).isTrue();
+            safeEnd = Math.max(safeEnd, ticket.endOffset());
+        }
+    }
+
     void forced(long end) {
         safeEnd = Math.max(safeEnd, end);
         unforced.clear();

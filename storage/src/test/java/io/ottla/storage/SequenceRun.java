@@ -54,7 +54,11 @@ final class SequenceRun extends SequenceLog {
         } else if (choice < 52) {
             raiseWatermark();
         } else if (choice < 58) {
-            flush();
+            if (random.nextBoolean()) {
+                flush();
+            } else {
+                flushIfDue();
+            }
         } else if (choice < 62) {
             tell("checkpoint");
             directories.forEach(LogDirectory::checkpoint);

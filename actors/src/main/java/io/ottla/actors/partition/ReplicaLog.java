@@ -125,7 +125,7 @@ final class ReplicaLog implements MirrorLog {
             return;
         }
         forcing = true;
-        FlushTicket ticket = log.prepareFlush(now);
+        FlushTicket ticket = log.prepareDueFlush(now);
         PartitionLog forced = log;
         LogDirectory directory = replica.home().directory();
         context.pipeToSelf(CompletableFuture.runAsync(ticket::force, replica.flushes()), (done, failure) -> {
