@@ -1,5 +1,6 @@
 package io.ottla.benchmarks.streams;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,8 +27,8 @@ final class Load implements AutoCloseable {
     /** A prime, so that its multiples visit all keys in a scattered order. */
     private static final long KEY_STEP = 1_000_003;
 
-    private static final long SETTLE_MS = 1500;
-    private static final long LATENCY_MS = 3000;
+    private static final long SETTLE_MS = 3000;
+    private static final long LATENCY_MS = 6000;
 
     private final KafkaProducer<String, byte[]> producer;
     private final KafkaConsumer<byte[], byte[]> consumer;
@@ -94,7 +95,9 @@ final class Load implements AutoCloseable {
     }
 
     /** Each key occurs once in the measured span, so each record has one result, however late. */
-    double p99Ms(String input, String output) {
+    double p99Ms(String input, String output) throws IOException, InterruptedException {
+        // The write-back of the backlog must not fall into the measurement.
+        new ProcessBuilder("sync").start().waitFor();
         begin(input, output);
         long fromMs = sentUntilMs;
         List<Long> latencies = new ArrayList<>();

@@ -35,7 +35,8 @@ final class GlobalThread extends Thread {
         super(app.clientId + "-GlobalStreamThread");
         this.app = app;
         this.supervisor = supervisor;
-        consumer = app.clients.getGlobalConsumer(app.config.getGlobalConsumerConfigs(app.clientId));
+        consumer = app.clients.getGlobalConsumer(
+                ClientDefaults.consumer(app.config.getGlobalConsumerConfigs(app.clientId)));
     }
 
     @Override

@@ -41,8 +41,8 @@ final class Membership {
 
     Membership(Instance app, String thread, int index, Function<Consumer<byte[], byte[]>, ThreadTasks> newTasks) {
         this.app = app;
-        Map<String, Object> settings =
-                app.config.getMainConsumerConfigs(app.applicationId, thread + "-consumer", index);
+        Map<String, Object> settings = ClientDefaults.consumer(
+                app.config.getMainConsumerConfigs(app.applicationId, thread + "-consumer", index));
         reset = new OffsetReset(app, OffsetReset.parse(String.valueOf(settings.put("auto.offset.reset", "none"))));
 
         protocol = app.streamsGroup ? new StreamsProtocol(app, this) : new ClassicProtocol(app, this);

@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The producer of one thread and its transaction. The first failed send blocks every later commit. */
 final class Output implements AutoCloseable {
-    private static final int BATCH_BYTES = 64 << 10;
-    private static final int LINGER_MS = 20;
 
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private volatile @Nullable Producer<byte[], byte[]> producer;
@@ -55,8 +53,7 @@ final class Output implements AutoCloseable {
     Producer<byte[], byte[]> connect() {
         Producer<byte[], byte[]> current = producer;
         if (current == null) {
-            Map<String, Object> settings = app.config.getProducerConfigs(thread + "-producer");
-            tuneBatches(settings);
+            Map<String, Object> settings = ClientDefaults.producer(app.config, thread + "-producer");
             if (app.exactlyOnce) {
                 settings.put("transactional.id", app.applicationId + "-" + app.directory.processId() + "-" + index);
             }
@@ -67,17 +64,6 @@ final class Output implements AutoCloseable {
             }
         }
         return current;
-    }
-
-    /** Larger batches save requests under load, and a shorter linger cuts the latency without load. */
-    private void tuneBatches(Map<String, Object> settings) {
-        if (!settings.containsKey("buffer.memory") && !settings.containsKey("max.request.size")) {
-            settings.putIfAbsent("batch.size", BATCH_BYTES);
-        }
-        Map<String, Object> given = app.config.originals();
-        if (!given.containsKey("linger.ms") && !given.containsKey("producer.linger.ms")) {
-            settings.put("linger.ms", LINGER_MS);
-        }
     }
 
     int partitionCount(String topic) {

@@ -65,8 +65,8 @@ final class StreamThread extends Thread {
         checkpointTimer = new Interval(app.time, CHECKPOINT_MS);
         purgeTimer = new Interval(app.time, app.config.getLong(StreamsConfig.REPARTITION_PURGE_INTERVAL_MS_CONFIG));
         output = new Output(app, getName(), index, app.config.productionExceptionHandler());
-        restoreConsumer =
-                app.clients.getRestoreConsumer(app.config.getRestoreConsumerConfigs(getName() + "-restore-consumer"));
+        restoreConsumer = app.clients.getRestoreConsumer(
+                ClientDefaults.consumer(app.config.getRestoreConsumerConfigs(getName() + "-restore-consumer")));
         restorer = new Restorer(app, restoreConsumer);
         try {
             group = new Membership(

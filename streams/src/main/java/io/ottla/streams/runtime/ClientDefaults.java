@@ -1,0 +1,36 @@
+package io.ottla.streams.runtime;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.streams.StreamsConfig;
+
+/** The client settings in which the engine differs from Kafka Streams. An application's own settings win. */
+final class ClientDefaults {
+    private static final int BATCH_BYTES = 64 << 10;
+    private static final int LINGER_MS = 10;
+
+    /** The system sizes the socket buffer. A poll that does not wait reads one buffer, so a small one starves a busy thread. */
+    private static final int AUTO_TUNED = -1;
+
+    private ClientDefaults() {}
+
+    /** Larger batches save requests under load, and a shorter linger cuts the latency without load. */
+    static Map<String, Object> producer(StreamsConfig config, String clientId) {
+        Map<String, Object> settings = config.getProducerConfigs(clientId);
+        settings.putIfAbsent("send.buffer.bytes", AUTO_TUNED);
+        if (!settings.containsKey("buffer.memory") && !settings.containsKey("max.request.size")) {
+            settings.putIfAbsent("batch.size", BATCH_BYTES);
+        }
+        Map<String, Object> given = config.originals();
+        if (!given.containsKey("linger.ms") && !given.containsKey("producer.linger.ms")) {
+            settings.put("linger.ms", LINGER_MS);
+        }
+        return settings;
+    }
+
+    static Map<String, Object> consumer(Map<String, Object> given) {
+        Map<String, Object> settings = new HashMap<>(given);
+        settings.putIfAbsent("receive.buffer.bytes", AUTO_TUNED);
+        return settings;
+    }
+}
