@@ -31,6 +31,10 @@ import org.apache.kafka.connect.mirror.TopicFilter;
 
 /** Decides which topics, settings, ACLs and groups a flow copies, and under which names. */
 final class TopicRules implements AutoCloseable {
+    /** Kafka 4 and Ottla refuse a topic with these settings. On older targets, an old format rules out transactions. */
+    private static final Set<String> REMOVED_SETTINGS =
+            Set.of("message.format.version", "message.downconversion.enable", "message.timestamp.difference.max.ms");
+
     final ReplicationPolicy policy;
     final GroupFilter groups;
     private final TopicFilter topics;
@@ -124,6 +128,7 @@ final class TopicRules implements AutoCloseable {
     private boolean isCopied(ConfigEntry entry) {
         return !entry.isReadOnly()
                 && !entry.isSensitive()
+                && !REMOVED_SETTINGS.contains(entry.name())
                 && entry.source() != ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG
                 && configs.shouldReplicateConfigProperty(entry.name());
     }

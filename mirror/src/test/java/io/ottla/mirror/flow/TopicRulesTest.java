@@ -53,6 +53,15 @@ class TopicRulesTest {
     }
 
     @Test
+    void leavesOutSettingsThatKafka4Removed() {
+        Config old = new Config(List.of(
+                new ConfigEntry("retention.ms", "1"),
+                new ConfigEntry("message.format.version", "0.10.2"),
+                new ConfigEntry("message.downconversion.enable", "false")));
+        assertThat(rules.wanted(old)).containsOnlyKeys("retention.ms");
+    }
+
+    @Test
     void aclsNeverAllowWrites() {
         assertThat(rules.remoteAcl(acl("t", AclOperation.WRITE))).isEmpty();
         assertThat(rules.remoteAcl(acl("t", AclOperation.ALL))).contains(acl("a.t", AclOperation.READ));
