@@ -76,20 +76,40 @@ final class TargetWriter {
         try {
             takeover.fence(plan.share());
             created.initTransactions();
+            probeOldTarget(plan, created);
             return Optional.of(created);
         } catch (KafkaException e) {
             created.close(Duration.ZERO);
             if (plan.besideMirrorMaker() || !(isDenial(e) || isDenial(e.getCause()))) {
                 throw e;
             }
+            boolean tooOld =
+                    e instanceof UnsupportedVersionException || e.getCause() instanceof UnsupportedVersionException;
+            String advice = tooOld
+                    ? "upgrade it to Kafka 2.5 or newer"
+                    : "allow the transactional ids " + takeover.idPrefix() + "*";
             plan.flow()
                     .problems()
-                    .report(
-                            "delivery",
-                            "the target denies transactions, so records are copied at least once: allow the transactional ids "
-                                    + takeover.idPrefix() + "*");
+                    .report("delivery", "the target denies transactions, so records are copied at least once: " + advice);
             return Optional.empty();
         }
+    }
+
+    /** Kafka before 2.5 starts transactions but refuses {@link #sendGeneration}. A target with topic ids is newer. */
+    private static void probeOldTarget(CopyPlan plan, Producer<byte[], byte[]> producer) {
+        if (plan.topicIds().values().stream().anyMatch(ids -> ids.copy().isEmpty())) {
+            producer.beginTransaction();
+            sendGeneration(plan, producer);
+            producer.abortTransaction();
+        }
+    }
+
+    /** Adds an offset to the transaction. The group refuses it once the share has moved to another task. */
+    private static void sendGeneration(CopyPlan plan, Producer<byte[], byte[]> producer) {
+        TopicPartition slot = new TopicPartition(
+                plan.flow().settings().progressTopic(), plan.share().slots().get(0));
+        producer.sendOffsetsToTransaction(
+                Map.of(slot, new OffsetAndMetadata(0)), plan.share().generation());
     }
 
     private static boolean isDenial(@Nullable Throwable error) {
@@ -238,12 +258,8 @@ final class TargetWriter {
         producer.flush();
         sends.forEach(sent -> result(sent));
         if (transactional) {
-            // The group refuses this offset once the share has moved. If it moves later, the progress is already in the
-            // log, and the new owner waits for the outcome of this transaction.
-            TopicPartition slot = new TopicPartition(
-                    settings.progressTopic(), plan.share().slots().get(0));
-            producer.sendOffsetsToTransaction(
-                    Map.of(slot, new OffsetAndMetadata(0)), plan.share().generation());
+            // If the share moves after this, the new owner finds the progress in the log and waits for its outcome.
+            sendGeneration(plan, producer);
             if (plan.besideMirrorMaker()) {
                 takeover.checkStillFenced();
             }
