@@ -25,7 +25,12 @@ final class SourceResponses {
     static Problem problem(short errorCode) {
         Errors error = Errors.forCode(errorCode);
         return switch (error) {
-            case TOPIC_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED ->
+            case CLUSTER_AUTHORIZATION_FAILED ->
+                new Problem(
+                        Trouble.Kind.FAILED,
+                        "The source answers " + error
+                                + ". Before Kafka 2.3, the link's user needs CLUSTER_ACTION on the cluster.");
+            case TOPIC_AUTHORIZATION_FAILED ->
                 new Problem(
                         Trouble.Kind.FAILED, "The source answers " + error + ". Let the link's user read the topic.");
             case UNKNOWN_TOPIC_OR_PARTITION ->

@@ -61,6 +61,12 @@ class SourceFetcherTest {
     }
 
     @Test
+    void namesTheRightThatOldBrokersDemandForEpochs() {
+        Problem problem = SourceResponses.problem(Errors.CLUSTER_AUTHORIZATION_FAILED.code());
+        assertThat(problem.reason()).contains("CLUSTER_ACTION");
+    }
+
+    @Test
     void refusesAnOlderBroker() {
         source.versions = Map.of(ApiKeys.FETCH, 8);
         ask(0, 50);
