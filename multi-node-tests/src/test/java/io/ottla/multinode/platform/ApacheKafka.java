@@ -86,7 +86,7 @@ public final class ApacheKafka {
         return new Node(addresses.get(0), process);
     }
 
-    private static void awaitAnswer(String bootstrap) {
+    static void awaitAnswer(String bootstrap) {
         try (Admin admin = JavaClients.admin(bootstrap)) {
             Awaitility.await("Apache Kafka")
                     .atMost(Duration.ofSeconds(90))
