@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Apache Kafka as the source, and real clients that change over in the middle of a topic. */
 @Tag("long")
 class LinkFromApacheKafkaIT {
+    private static final String RELAY = "../../benchmarks/src/main/java/io/ottla/benchmarks/mirror/Relay.java";
     private static final String PASSWORD = "test-password";
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
@@ -77,6 +78,24 @@ class LinkFromApacheKafkaIT {
             assertThat(operator.command("describe", "--json").output()
                             + HERE.process().log())
                     .doesNotContain(PASSWORD);
+        }
+    }
+
+    @Test
+    void copiesAHistoryOverARoundTripOf200Ms() {
+        List<String> addresses = FreePorts.addresses(2);
+        String far = addresses.get(0);
+        String behindRelay = addresses.get(1);
+        peers.startSource(peers.folder("relay"), "kafka-server", RELAY, far.split(":")[1], behindRelay.split(":")[1], "200");
+        String near = ApacheKafka.start(peers, "distant-kafka", usual -> {
+            Map<String, String> all = new HashMap<>(usual);
+            all.put("advertised.listeners", usual.get("listeners") + ",FAR://" + far);
+            all.merge("listeners", ",FAR://" + behindRelay, String::concat);
+            all.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,FAR:PLAINTEXT");
+            return all;
+        });
+        try (Workload workload = Workload.single(near, "distant", 3)) {
+            Operator.link(HERE.process(), "distant", far).finish(workload, Optional.empty());
         }
     }
 
