@@ -15,17 +15,17 @@ final class MirrorMaker {
      * Starts one that looks after changes every second. Everything else is as it comes, except for what a single node needs, and
      * exactly-once.
      */
-    static PeerProcess start(Peers peers, String alias, String from, String to) {
+    static PeerProcess start(Peers peers, String alias, String from, String to, String... overrides) {
         Path dir = peers.folder("mirror");
         return peers.start(
                 dir,
                 "kafka-connect",
                 "org.apache.kafka.connect.mirror.MirrorMaker",
-                file(dir, alias, from, to).toString());
+                file(dir, alias, from, to, overrides).toString());
     }
 
-    /** Writes its properties file into a folder. */
-    static Path file(Path dir, String alias, String from, String to) {
+    /** Writes its properties file into a folder. Overrides have the form NAME=VALUE. */
+    static Path file(Path dir, String alias, String from, String to, String... overrides) {
         Path file = dir.resolve("mm2.properties");
         Map<String, String> settings = new TreeMap<>(Map.of(
                 "clusters",
@@ -64,6 +64,10 @@ final class MirrorMaker {
         settings.put("heartbeat.interval.ms", "1000");
         settings.put("scheduled.rebalance.max.delay.ms", "0");
         settings.put("plugin.discovery", "service_load");
+        for (String override : overrides) {
+            String[] setting = override.split("=", 2);
+            settings.put(setting[0], setting[1]);
+        }
         PropertiesFile.write(file, settings);
         return file;
     }

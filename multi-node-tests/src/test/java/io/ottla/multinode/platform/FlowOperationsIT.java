@@ -1,0 +1,124 @@
+package io.ottla.multinode.platform;
+
+import static io.ottla.multinode.platform.ClusterPair.TOPIC;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.multinode.harness.Build;
+import io.ottla.multinode.harness.ClientProcess;
+import io.ottla.multinode.harness.Clients;
+import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.NodeSettings;
+import io.ottla.multinode.harness.OttlaProcess;
+import io.ottla.multinode.harness.PeerProcess;
+import io.ottla.multinode.harness.Peers;
+import io.ottla.multinode.workload.Workload;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A flow between two Ottla nodes: killed brokers, a running MirrorMaker, a throttle and a plugin. */
+@Tag("long")
+class FlowOperationsIT {
+    @RegisterExtension
+    final Peers peers = new Peers();
+
+    private final OttlaProcess source = OttlaProcess.start(NodeSettings.named("flow-east"));
+    private final OttlaProcess target = OttlaProcess.start(NodeSettings.named("flow-west"));
+    private final ClusterPair pair = new ClusterPair(source.bootstrap(), target.bootstrap());
+
+    @AfterEach
+    void stopNodes() {
+        source.close();
+        target.close();
+    }
+
+    @Test
+    void theCopyStaysExactWhenTheSourceIsKilled() {
+        copyThroughAKillOf(source);
+    }
+
+    @Test
+    void theCopyStaysExactWhenTheTargetIsKilled() {
+        copyThroughAKillOf(target);
+    }
+
+    @Test
+    void waitsForAMirrorMakerWithoutExactlyOnceAndContinuesAtItsProgress() {
+        JavaClients.createTopic(pair.source(), TOPIC, 1, Map.of());
+        PeerProcess mirrorMaker = MirrorMaker.start(
+                peers,
+                "east",
+                pair.source(),
+                pair.target(),
+                "here.exactly.once.source.support=disabled",
+                "here.task.shutdown.graceful.timeout.ms=30000",
+                "emit.heartbeats.enabled=false");
+        writeAndAwaitCopy(100);
+
+        PeerProcess flow = pair.startFlow(peers, "emit.heartbeats.enabled=false");
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(flow.log()).contains("waiting until the Connect group east-mm2 is empty"));
+        writeAndAwaitCopy(100);
+        mirrorMaker.terminate();
+        writeAndAwaitCopy(100);
+    }
+
+    /** 200 records count more than 22,000 bytes. The bound is a lower one, so a slow machine cannot fail it. */
+    @Test
+    void keepsToItsThrottleAndLogsMissingAclsOnce() {
+        JavaClients.createTopic(pair.source(), TOPIC, 1, Map.of());
+        PeerProcess flow = pair.startFlow(
+                peers,
+                "ottla.bytes.per.second=2000",
+                "sync.topic.acls.interval.seconds=1",
+                "emit.heartbeats.enabled=false");
+        writeAndAwaitCopy(1);
+
+        long startNanos = System.nanoTime();
+        writeAndAwaitCopy(200);
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofSeconds(8));
+        assertThat(flow.log()).containsOnlyOnce("copies no ACLs");
+    }
+
+    @Test
+    void loadsAFilterForMirrorMakerFromAJarInThePluginPath() {
+        Path plugins = peers.folder("plugins");
+        String classes = peers.folder("classes").toString();
+        String filter = Build.peerSources().resolve("OrdersFilter.java").toString();
+        String mirrorMaker = Clients.requirePeer("kafka-connect") + "/*";
+        ClientProcess.command(jdkTool("javac"), "-proc:none", "-cp", mirrorMaker, "-d", classes, filter)
+                .output();
+        ClientProcess.command(jdkTool("jar"), "cf", plugins + "/filter.jar", "-C", classes, ".")
+                .output();
+
+        JavaClients.createTopic(pair.source(), TOPIC, 1, Map.of());
+        pair.startFlow(peers, "plugin.path=" + plugins, "topic.filter.class=OrdersFilter", "east->here.topics=none");
+        writeAndAwaitCopy(10);
+    }
+
+    private void copyThroughAKillOf(OttlaProcess broker) {
+        try (Workload workload = Workload.single(pair.source(), TOPIC, 3)) {
+            pair.startFlow(peers);
+            pair.awaitProgress();
+            broker.kill9();
+            broker.restart();
+            workload.awaitProgress(500);
+            workload.finish();
+        }
+        pair.awaitExactCopy();
+    }
+
+    private void writeAndAwaitCopy(int records) {
+        JavaClients.produce(pair.source(), TOPIC, 0, records);
+        pair.awaitExactCopy();
+    }
+
+    private static String jdkTool(String name) {
+        return Path.of(System.getProperty("java.home"), "bin", name).toString();
+    }
+}
