@@ -129,6 +129,7 @@ class LinkRequestsTest {
 
         new OffsetCommitHandler(node.broker()).handle(link, commit, reply::complete);
 
+        assertThat(reply.isDone()).as("refused before the coordinator is asked").isTrue();
         assertThat(reply.join().topics().get(0).partitions().get(0).errorCode())
                 .isEqualTo(Errors.POLICY_VIOLATION.code());
     }
