@@ -16,6 +16,7 @@ import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.MissingSourceTopicException;
 import org.apache.kafka.streams.errors.TaskCorruptedException;
@@ -49,10 +50,28 @@ final class GlobalThread extends Thread {
                 maintain();
             }
         } catch (RuntimeException | Error e) {
-            supervisor.failed(e, false, () -> {});
+            supervisor.failed(e, false, this::announceShutdown);
             loaded.completeExceptionally(e);
         } finally {
             loaded.complete(false);
+        }
+    }
+
+    /**
+     * This thread is not in the group, so a temporary member carries the request. As in Kafka, a failed first load
+     * stops only this instance.
+     */
+    private void announceShutdown() {
+        if (!loaded.isDone() || app.plan.subtopologies().isEmpty()) {
+            return;
+        }
+        // Working threads count from 1. This one is never started.
+        StreamThread member = new StreamThread(app, supervisor, 0);
+        member.requestStop(CloseOptions.GroupMembershipOperation.LEAVE_GROUP);
+        try {
+            member.group.announceShutdown();
+        } finally {
+            member.closeClients();
         }
     }
 
