@@ -26,6 +26,7 @@ import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.QueryableStoreTypes;
 import org.apache.kafka.streams.state.Stores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LocalStateTest extends OnCluster {
@@ -217,5 +218,27 @@ class LocalStateTest extends OnCluster {
         Files.createDirectories(folder.resolve(id + "/0_0"));
         awaitValue(start(counter()), "a", 1L);
         assertThat(oldFile).doesNotExist();
+    }
+
+    @Tag("long")
+    @Test
+    void aCheckpointBeyondTheChangelogKeepsAStoreWithoutChangelog() {
+        write("a");
+        KafkaStreams first = start(loggedAndUnlogged());
+        awaitValue(first, "a", 1L);
+        first.close();
+        Path task = folder.resolve(id + "/ottla/0_0");
+        new Checkpoint(task).write(Map.of(new TopicPartition(id + "-logged-changelog", 0), 1000L), Set.of("logged"));
+        write("a");
+        awaitValue(start(loggedAndUnlogged()), "a", 2L);
+    }
+
+    private StreamsBuilder loggedAndUnlogged() {
+        StreamsBuilder builder = new StreamsBuilder();
+        var grouped = builder.<String, String>stream(id).groupByKey();
+        grouped.count(Materialized.as("logged"));
+        grouped.count(Materialized.<String, Long>as(Stores.persistentTimestampedKeyValueStore("store"))
+                .withLoggingDisabled());
+        return builder;
     }
 }

@@ -117,8 +117,8 @@ final class LocalTask implements TaskHost {
     }
 
     private void refuseUnreadableState() {
-        List<String> lost = part.stores().keySet().stream()
-                .filter(store -> !part.changelogs().containsKey(store) && app.directory.onlyLibraryHolds(folder, store))
+        List<String> lost = unloggedStores().stream()
+                .filter(store -> app.directory.onlyLibraryHolds(folder, store))
                 .toList();
         if (!lost.isEmpty() && !app.mayAbandonState()) {
             throw new TopologyException("the stores " + lost + " of task " + id
@@ -179,8 +179,19 @@ final class LocalTask implements TaskHost {
         }
     }
 
+    /** Stores without a changelog stay, except under exactly once, where they may hold uncommitted data. */
     void wipe() {
-        app.directory.wipe(folder);
+        if (app.exactlyOnce || restorable()) {
+            app.directory.wipe(folder);
+        } else {
+            app.directory.wipeExcept(folder, unloggedStores());
+        }
+    }
+
+    private List<String> unloggedStores() {
+        return part.stores().keySet().stream()
+                .filter(store -> !part.changelogs().containsKey(store))
+                .toList();
     }
 
     void close() {

@@ -87,7 +87,11 @@ final class StateDirectory implements AutoCloseable {
     }
 
     private static Stream<String> tasksIn(Path folder) {
-        return Stream.ofNullable(folder.toFile().list()).flatMap(Arrays::stream).filter(TASK.asMatchPredicate());
+        return namesIn(folder).filter(TASK.asMatchPredicate());
+    }
+
+    private static Stream<String> namesIn(Path folder) {
+        return Stream.ofNullable(folder.toFile().list()).flatMap(Arrays::stream);
     }
 
     boolean onlyLibraryHolds(String task, String store) {
@@ -113,6 +117,19 @@ final class StateDirectory implements AutoCloseable {
     void wipe(String task) {
         new Checkpoint(folder(task)).delete();
         delete(folder(task));
+    }
+
+    /** Like {@link #wipe}, but keeps the folders of these stores. A database without its CURRENT file is unusable and goes. */
+    void wipeExcept(String task, List<String> stores) {
+        Path folder = folder(task);
+        Path databases = folder.resolve("rocksdb");
+        new Checkpoint(folder).delete();
+        namesIn(folder)
+                .filter(name -> !name.equals("rocksdb") && !stores.contains(name))
+                .forEach(name -> delete(folder.resolve(name)));
+        namesIn(databases)
+                .filter(name -> !stores.contains(name) || Files.notExists(databases.resolve(name + "/CURRENT")))
+                .forEach(name -> delete(databases.resolve(name)));
     }
 
     void deleteAll() {
