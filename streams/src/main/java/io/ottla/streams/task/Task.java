@@ -139,7 +139,7 @@ public final class Task {
     /** Processes the buffered record with the smallest timestamp, if there is one. */
     public boolean process() {
         while (!arrived.isEmpty()) {
-            if (arrived.element().headTime() >= 0) {
+            if (decodeFirstArrived()) {
                 byTime.add(arrived.element());
             }
             arrived.remove();
@@ -158,6 +158,20 @@ public final class Task {
             }
         }
         return true;
+    }
+
+    /** An unreadable record leaves the buffer, because a test may go on after its exception. */
+    private boolean decodeFirstArrived() {
+        InputQueue input = arrived.element();
+        try {
+            return input.headTime() >= 0;
+        } catch (RuntimeException e) {
+            input.records.remove();
+            if (input.records.isEmpty()) {
+                arrived.remove();
+            }
+            throw e;
+        }
     }
 
     public boolean punctuateStreamTime() {

@@ -232,6 +232,11 @@ public final class Graph {
         copartitioned.add(topics);
     }
 
+    /** The stores that the application added itself, connected or not. */
+    public Set<String> userStoreNames() {
+        return Set.copyOf(userStores.keySet());
+    }
+
     Set<String> storesOf(String name) {
         return nodes.get(name) instanceof ProcessorSpec processor ? processor.stores() : Set.of();
     }

@@ -93,4 +93,10 @@ public class TestInputTopic<K, V> {
     public void pipeValueList(List<V> list, Instant first, Duration advance) {
         driver.createInputTopic(topic, keys, values, first, advance).pipeValueList(list);
     }
+
+    @Override
+    public String toString() {
+        return "TestInputTopic[topic='" + topic + "', keySerializer=" + keys.getClass().getSimpleName()
+                + ", valueSerializer=" + values.getClass().getSimpleName() + "]";
+    }
 }

@@ -39,7 +39,7 @@ public class TestOutputTopic<K, V> {
 
     public TestRecord<K, V> readRecord() {
         if (isEmpty()) {
-            throw new NoSuchElementException("Empty topic: " + topic);
+            throw new NoSuchElementException((outputs.containsKey(topic) ? "Empty" : "Uninitialized") + " topic: " + topic);
         }
         var raw = outputs.get(topic).remove();
         return new TestRecord<>(
@@ -87,5 +87,11 @@ public class TestOutputTopic<K, V> {
             list.add(next.get());
         }
         return list;
+    }
+
+    @Override
+    public String toString() {
+        return "TestOutputTopic[topic='" + topic + "', keyDeserializer=" + keys.getClass().getSimpleName()
+                + ", valueDeserializer=" + values.getClass().getSimpleName() + ", size=" + getQueueSize() + "]";
     }
 }

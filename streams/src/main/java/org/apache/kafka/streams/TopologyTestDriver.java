@@ -2,6 +2,7 @@ package org.apache.kafka.streams;
 
 import io.ottla.streams.store.CacheBudget;
 import io.ottla.streams.task.Task;
+import io.ottla.streams.testing.IdleInputs;
 import io.ottla.streams.testing.LocalHost;
 import io.ottla.streams.testing.PlainValues;
 import io.ottla.streams.topology.Durations;
@@ -38,6 +39,9 @@ import org.apache.kafka.streams.errors.ProcessorStateException;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.state.KeyValueStore;
+import org.apache.kafka.streams.state.ReadOnlyKeyValueStore;
+import org.apache.kafka.streams.state.ReadOnlySessionStore;
+import org.apache.kafka.streams.state.ReadOnlyWindowStore;
 import org.apache.kafka.streams.state.SessionStore;
 import org.apache.kafka.streams.state.TimestampedKeyValueStore;
 import org.apache.kafka.streams.state.TimestampedWindowStore;
@@ -53,6 +57,8 @@ public class TopologyTestDriver implements Closeable {
     private final Subtopology global;
     private final Task task;
     private final Task globalTask;
+    private final IdleInputs idleInputs;
+    private final Set<String> addedStores;
     private final Map<String, Long> offsets = new HashMap<>();
     private final Map<String, Queue<ProducerRecord<byte[], byte[]>>> outputs = new HashMap<>();
 
@@ -80,6 +86,8 @@ public class TopologyTestDriver implements Closeable {
         global = plan.asOneTask(true);
         globalTask = new Task(new TaskId(-1, -1), global, config, host);
         task = new Task(new TaskId(0, 0), local, config, host);
+        idleInputs = new IdleInputs(task, local.sourceTopics(), config.getLong(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG));
+        addedStores = topology.graph().userStoreNames();
         try {
             globalTask.openStores();
             host.globals.putAll(globalTask.stores());
@@ -161,8 +169,8 @@ public class TopologyTestDriver implements Closeable {
                                 offsets.merge(topic, 1L, Long::sum) - 1,
                                 Objects.requireNonNullElse(record.timestamp(), host.now),
                                 TimestampType.CREATE_TIME,
-                                -1,
-                                -1,
+                                record.key() == null ? -1 : record.key().length,
+                                record.value() == null ? -1 : record.value().length,
                                 record.key(),
                                 record.value(),
                                 new RecordHeaders(record.headers()),
@@ -176,7 +184,7 @@ public class TopologyTestDriver implements Closeable {
     private void drain() {
         try {
             collect();
-            while (task.process()) {
+            while (!idleInputs.mustWait(host.now) && task.process()) {
                 task.punctuateStreamTime();
                 task.flushCaches();
                 collect();
@@ -189,36 +197,55 @@ public class TopologyTestDriver implements Closeable {
     private void collect() {
         while (!host.sent.isEmpty()) {
             var record = host.sent.remove();
-            outputs.computeIfAbsent(record.topic(), topic -> new ArrayDeque<>()).add(record);
+            addOutput(record);
             deliver(record);
         }
     }
 
+    private void addOutput(ProducerRecord<byte[], byte[]> record) {
+        outputs.computeIfAbsent(record.topic(), topic -> new ArrayDeque<>()).add(record);
+    }
+
+    /** A store that no processor uses has the value null. */
     public Map<String, StateStore> getAllStateStores() {
         Map<String, StateStore> all = new HashMap<>(host.globals);
         all.putAll(task.stores());
+        addedStores.forEach(name -> all.putIfAbsent(name, null));
         return all;
     }
 
+    /** Returns a custom store. Throws IllegalArgumentException for a kind of store that has its own getter. */
     public StateStore getStateStore(String name) {
+        StateStore store = find(name);
+        if (store instanceof ReadOnlyKeyValueStore
+                || store instanceof ReadOnlyWindowStore
+                || store instanceof ReadOnlySessionStore
+                || store instanceof VersionedKeyValueStore) {
+            throw new IllegalArgumentException(
+                    "Store " + name + " is of a built-in kind; use the getter of that kind, such as getKeyValueStore()");
+        }
+        return store;
+    }
+
+    private StateStore find(String name) {
         return getAllStateStores().get(name);
     }
 
     @SuppressWarnings("unchecked")
     private <S> S store(String name, Class<? super S> type) {
-        StateStore store = getStateStore(name);
+        StateStore store = find(name);
         return type.isInstance(store) ? (S) store : null;
     }
     /** The store without timestamps, or null if no key-value store has this name. */
     public <K, V> KeyValueStore<K, V> getKeyValueStore(String name) {
-        return getStateStore(name) instanceof TimestampedKeyValueStore
-                ? PlainValues.of(getStateStore(name), KeyValueStore.class)
+        return find(name) instanceof TimestampedKeyValueStore
+                ? PlainValues.of(find(name), KeyValueStore.class)
                 : store(name, KeyValueStore.class);
     }
 
     public <K, V> WindowStore<K, V> getWindowStore(String name) {
-        return getStateStore(name) instanceof TimestampedWindowStore
-                ? PlainValues.of(getStateStore(name), WindowStore.class)
+        return find(name) instanceof TimestampedWindowStore
+                ? PlainValues.of(find(name), WindowStore.class)
                 : store(name, WindowStore.class);
     }
 
@@ -249,6 +276,9 @@ public class TopologyTestDriver implements Closeable {
         } finally {
             globalTask.close();
         }
+        // Processors may forward records while they close.
+        host.sent.forEach(this::addOutput);
+        host.sent.clear();
         try {
             Utils.delete(directory);
         } catch (IOException e) {

@@ -27,6 +27,11 @@ class OracleTest {
         compare(VersionedScenario.class, IntStream.range(0, 4), directory);
     }
 
+    @Test
+    void theTestDriverBehavesAsKafkas(@TempDir Path directory) throws Exception {
+        compare(DriverScenario.class, IntStream.of(0, 1000), directory);
+    }
+
     private static void compare(Class<?> scenario, IntStream seeds, Path directory) throws Exception {
         var runOurs = scenario.getMethod("run", int.class, String.class);
         Thread thread = Thread.currentThread();
