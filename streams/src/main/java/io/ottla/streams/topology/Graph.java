@@ -178,8 +178,24 @@ public final class Graph {
         require(nodes.get(processor) instanceof ProcessorSpec, processor + " is not a processor of this topology.");
         for (String store : names) {
             require(stores.containsKey(store), "StateStore " + store + " is not added yet.");
+            requireNotGlobal(store, processor);
             storesOf(processor).add(store);
         }
+    }
+
+    /** A shared store would merge a global sub-topology with an ordinary one. */
+    private void requireNotGlobal(String store, String processor) {
+        for (String other : nodes.keySet()) {
+            if (!other.equals(processor) && storesOf(other).contains(store)) {
+                require(
+                        !isGlobal(other) && !isGlobal(processor),
+                        "Store " + store + " is global; do not connect it, because every processor can read it.");
+            }
+        }
+    }
+
+    private boolean isGlobal(String processor) {
+        return parents.getOrDefault(processor, List.of()).stream().anyMatch(globalSources::contains);
     }
 
     public void addReadOnlyStateStore(
