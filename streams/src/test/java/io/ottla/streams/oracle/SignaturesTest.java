@@ -22,8 +22,6 @@ class SignaturesTest {
             "|",
             "[.]assignment[.]",
             "HeadersBytesStore|WithHeaders|ValueTimestampHeaders",
-            "processor[.]MockProcessorContext",
-            "kstream[.]((Value)?Transformer(Supplier)?|ForeachProcessor)$",
             "[.]Joined .* (gracePeriod|\\w+Serde)\\(\\)",
             " (parseStoreType|recordCollector)\\(",
             "EmitStrategy .* log$"));
