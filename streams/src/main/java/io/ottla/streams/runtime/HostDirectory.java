@@ -15,28 +15,11 @@ import org.apache.kafka.streams.StreamsMetadata;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.state.HostInfo;
+import org.apache.kafka.streams.state.internals.StreamsMetadataImpl;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which instance holds which stores and keys, as of the last rebalance. */
 public record HostDirectory(Instance app) {
-    private record Host(
-            HostInfo hostInfo,
-            Set<String> stateStoreNames,
-            Set<TopicPartition> topicPartitions,
-            Set<String> standbyStateStoreNames,
-            Set<TopicPartition> standbyTopicPartitions)
-            implements StreamsMetadata {
-        @Override
-        public String host() {
-            return hostInfo.host();
-        }
-
-        @Override
-        public int port() {
-            return hostInfo.port();
-        }
-    }
-
     public List<StreamsMetadata> all() {
         GroupMessages.Layout layout = app.layout;
         List<StreamsMetadata> hosts = new ArrayList<>();
@@ -44,7 +27,7 @@ public record HostDirectory(Instance app) {
             Set<TaskId> standby = layout.standby().getOrDefault(endpoint, Set.of());
             Set<String> stores = new HashSet<>(stores(active));
             stores.addAll(app.globalStores.keySet());
-            hosts.add(new Host(
+            hosts.add(new StreamsMetadataImpl(
                     HostInfo.buildFromEndpoint(endpoint),
                     stores,
                     inputs(layout, active),

@@ -113,6 +113,10 @@ public final class Instance {
         return clientId;
     }
 
+    public TopologyPlan plan() {
+        return plan;
+    }
+
     public Admin admin() {
         return admin;
     }

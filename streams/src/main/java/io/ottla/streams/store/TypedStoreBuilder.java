@@ -23,7 +23,7 @@ import org.apache.kafka.streams.state.WindowStore;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the typed stores, and knows the topic settings that their changelogs need. */
-public final class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> {
+public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> {
     private static final long COMPACTION_MARGIN_MS = Duration.ofDays(1).toMillis();
     private Map<String, String> logConfig = new HashMap<>();
     private boolean caching;
@@ -43,6 +43,15 @@ public final class TypedStoreBuilder<T extends StateStore> implements StoreBuild
         this.keys = keys;
         this.values = values;
         this.factory = factory;
+    }
+
+    /** Builds the same kind of store as a new builder from one of the factory methods. */
+    protected TypedStoreBuilder(StoreBuilder<T> builtIn) {
+        TypedStoreBuilder<T> model = (TypedStoreBuilder<T>) builtIn;
+        supplier = model.supplier;
+        keys = model.keys;
+        values = model.values;
+        factory = model.factory;
     }
 
     public static <K, V> StoreBuilder<KeyValueStore<K, V>> keyValue(

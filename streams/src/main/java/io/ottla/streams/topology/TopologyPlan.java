@@ -108,6 +108,14 @@ public final class TopologyPlan {
         return graph.reprocessed.contains(store);
     }
 
+    /** The inputs of the tasks that hold a store. Spring Cloud Stream calls this method by its name. */
+    public List<String> sourceTopicsForStore(String store) {
+        return Stream.concat(subtopologies.stream(), Stream.ofNullable(global))
+                .filter(part -> part.stores().containsKey(store))
+                .flatMap(part -> part.sourceTopics().stream())
+                .toList();
+    }
+
     private String fullName(String topic) {
         return graph.internalTopics.containsKey(topic) ? prefix + topic : topic;
     }

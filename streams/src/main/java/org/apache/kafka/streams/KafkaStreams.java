@@ -8,6 +8,7 @@ import io.ottla.streams.runtime.StoreQueries;
 import io.ottla.streams.runtime.Supervisor;
 import io.ottla.streams.runtime.ThreadReports;
 import io.ottla.streams.store.StoreTimes;
+import io.ottla.streams.topology.TopologyPlan;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -20,12 +21,12 @@ import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.errors.StreamsNotStartedException;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
 import org.apache.kafka.streams.processor.StandbyUpdateListener;
 import org.apache.kafka.streams.processor.StateRestoreListener;
 import org.apache.kafka.streams.processor.StreamPartitioner;
+import org.apache.kafka.streams.processor.internals.DefaultStreamPartitioner;
 import org.apache.kafka.streams.query.StateQueryRequest;
 import org.apache.kafka.streams.query.StateQueryResult;
 
@@ -101,6 +102,10 @@ public class KafkaStreams implements AutoCloseable {
     protected final StreamsConfig applicationConfigs;
     protected final Admin adminClient;
     protected volatile State state = State.CREATED;
+
+    /** Spring Cloud Stream finds this field by its name. */
+    protected final TopologyPlan topologyMetadata;
+
     private final Instance app;
     private final Supervisor supervisor;
     private final StoreQueries queries;
@@ -139,6 +144,7 @@ public class KafkaStreams implements AutoCloseable {
         clientId = app.clientId();
         applicationConfigs = config;
         adminClient = app.admin();
+        topologyMetadata = app.plan();
         supervisor = new Supervisor(app, topology.describe().toString(), (next, old) -> {
             state = next;
             if (listener != null) {
@@ -292,9 +298,7 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, Serializer<K> serializer) {
-        StreamPartitioner<K, Object> byHash = (topic, unused, value, count) ->
-                Optional.of(Set.of(Utils.toPositive(Utils.murmur2(serializer.serialize(topic, key))) % count));
-        return queryMetadataForKey(store, key, byHash);
+        return queryMetadataForKey(store, key, new DefaultStreamPartitioner<K, Object>(serializer));
     }
 
     public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, StreamPartitioner<? super K, ?> partitioner) {

@@ -32,6 +32,11 @@ class OracleTest {
         compare(DriverScenario.class, IntStream.of(0, 1000), directory);
     }
 
+    @Test
+    void commonInternalsBehaveAsKafkas(@TempDir Path directory) throws Exception {
+        compare(InternalsScenario.class, IntStream.range(0, 2), directory);
+    }
+
     private static void compare(Class<?> scenario, IntStream seeds, Path directory) throws Exception {
         var runOurs = scenario.getMethod("run", int.class, String.class);
         Thread thread = Thread.currentThread();

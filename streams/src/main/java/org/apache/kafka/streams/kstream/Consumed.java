@@ -1,6 +1,7 @@
 package org.apache.kafka.streams.kstream;
 
 import io.ottla.streams.topology.ResetPolicies;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.streams.AutoOffsetReset;
 import org.apache.kafka.streams.Topology;
@@ -111,5 +112,19 @@ public class Consumed<K, V> implements NamedOperation<Consumed<K, V>> {
         Consumed<K, V> result = new Consumed<>(this);
         result.valueSerde = valueSerde;
         return result;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Consumed<?, ?> that
+                && Objects.equals(keySerde, that.keySerde)
+                && Objects.equals(valueSerde, that.valueSerde)
+                && Objects.equals(timestampExtractor, that.timestampExtractor)
+                && Objects.equals(resetPolicy, that.resetPolicy);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(keySerde, valueSerde, timestampExtractor, resetPolicy);
     }
 }

@@ -1,5 +1,6 @@
 package org.apache.kafka.streams.kstream;
 
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 
@@ -78,5 +79,18 @@ public class Produced<K, V> implements NamedOperation<Produced<K, V>> {
     public Produced<K, V> withValueSerde(Serde<V> valueSerde) {
         this.valueSerde = valueSerde;
         return this;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Produced<?, ?> that
+                && Objects.equals(keySerde, that.keySerde)
+                && Objects.equals(valueSerde, that.valueSerde)
+                && Objects.equals(partitioner, that.partitioner);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(keySerde, valueSerde, partitioner);
     }
 }

@@ -1,5 +1,7 @@
 package org.apache.kafka.streams.processor;
 
+import java.util.Objects;
+
 /** The destination of a forwarded record. */
 public class To {
     protected String childName;
@@ -30,5 +32,17 @@ public class To {
     public To withTimestamp(long timestamp) {
         this.timestamp = timestamp;
         return this;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof To that
+                && Objects.equals(childName, that.childName)
+                && timestamp == that.timestamp;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(childName, timestamp);
     }
 }
