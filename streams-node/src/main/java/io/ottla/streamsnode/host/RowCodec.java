@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.BooleanSerializer;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.DoubleSerializer;
 import org.apache.kafka.common.serialization.FloatSerializer;
@@ -66,6 +67,11 @@ record RowCodec(StateSerdes<?, ?> serdes, boolean base64, boolean threadSafeSerd
             return doubles.serialize(serdes.topic(), Double.valueOf(text));
         } else if (keys instanceof FloatSerializer floats) {
             return floats.serialize(serdes.topic(), Float.valueOf(text));
+        } else if (keys instanceof BooleanSerializer booleans) {
+            if (!text.matches("true|false")) {
+                throw HttpError.of(400, "The key '" + text + "' must be true or false");
+            }
+            return booleans.serialize(serdes.topic(), Boolean.valueOf(text));
         }
         return keys instanceof StringSerializer strings
                 ? strings.serialize(serdes.topic(), text)

@@ -34,4 +34,11 @@ class RowCodecTest {
         };
         assertThat(value(endless, true).path("base64").asText()).isEqualTo("WzFd");
     }
+
+    @Test
+    void aBooleanKeyIsGivenAsItIsShown() {
+        var codec = new RowCodec(new StateSerdes<>("topic", Serdes.Boolean(), Serdes.Long()), false, false);
+        assertThat(codec.key("true").get()).isEqualTo(new byte[] {1});
+        assertThat(codec.key("false").get()).isEqualTo(new byte[] {0});
+    }
 }
