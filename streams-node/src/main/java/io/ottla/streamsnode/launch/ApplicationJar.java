@@ -24,6 +24,10 @@ record ApplicationJar(ClassLoader loader, Method main) {
                     .or(() -> Optional.ofNullable(manifest.getValue("Start-Class")))
                     .or(() -> Optional.ofNullable(manifest.getValue("Main-Class")))
                     .orElseThrow(() -> new LaunchException("its manifest has no Main-Class; name one with --class"));
+            if (name.equals("io.quarkus.bootstrap.runner.QuarkusEntryPoint")) {
+                throw new LaunchException("Quarkus' launcher would load the bundled Kafka Streams;"
+                        + " build it with quarkus.package.jar.type=uber-jar");
+            }
             List<URL> classPath = new ArrayList<>(List.of(file.toUri().toURL()));
             classPath.addAll(BootArchive.unpack(jar, workFolder));
             ClassLoader loader = new ApplicationLoader(classPath);

@@ -43,6 +43,7 @@ class ApplicationJarTest {
         assertRefused(folder.resolve("absent.jar"), Optional.empty(), "cannot read it as a jar");
         assertRefused(jar("readme"), Optional.empty(), "no Main-Class");
         assertRefused(jar("readme"), Optional.of("App"), "no class App");
+        assertRefused(jar("readme"), Optional.of("io.quarkus.bootstrap.runner.QuarkusEntryPoint"), "uber-jar");
         assertRefused(jar("App.class"), Optional.of("App"), "cannot load App");
         assertRefused(jar("BOOT-INF/../../" + folder.getFileName() + "/out"), Optional.of("App"), "outside the jar");
     }
