@@ -65,6 +65,8 @@ final class GlobalThread extends Thread {
         if (!loaded.isDone() || app.plan.subtopologies().isEmpty()) {
             return;
         }
+        // The global stores are closed, so a handler could otherwise skip good records meanwhile.
+        app.setPaused(true);
         // Working threads count from 1. This one is never started.
         StreamThread member = new StreamThread(app, supervisor, 0);
         member.requestStop(CloseOptions.GroupMembershipOperation.LEAVE_GROUP);
