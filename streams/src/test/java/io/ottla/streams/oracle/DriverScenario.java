@@ -35,7 +35,6 @@ public final class DriverScenario {
             var right = driver.createInputTopic("right", new StringSerializer(), new LongSerializer());
             var unreadable = driver.createInputTopic("left", new StringSerializer(), new StringSerializer());
             seen.add(left + " " + out + " " + new TreeSet<>(driver.getAllStateStores().keySet()));
-            seen.add(failureOf(() -> driver.getStateStore("used")));
             seen.add(failureOf(() -> unreadable.pipeInput("key", "bad")));
 
             left.pipeInput("late", 1L, 200L);
@@ -44,6 +43,7 @@ public final class DriverScenario {
             seen.add(out.readKeyValuesToList().toString());
             driver.advanceWallClockTime(Duration.ofMillis(seed));
             seen.add(out.readKeyValuesToList().toString());
+            seen.add(failureOf(() -> driver.getStateStore("used")));
         }
         seen.add(out.readKeyValuesToList().toString());
         return seen;
