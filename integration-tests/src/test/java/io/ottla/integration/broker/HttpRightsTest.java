@@ -244,6 +244,9 @@ class HttpRightsTest {
         expect(403, "alice", "POST /compatibility/subjects/a-link/versions?verbose=true", SCHEMA);
         String foreign = SCHEMA.replace("}", ",'references':[{'name':'n','subject':'b-value','version':1}]}");
         expect(403, "alice", "POST /compatibility/subjects/a-value/versions/1", foreign);
+        expect(200, "alice", "POST /subjects/a-value", SCHEMA);
+        expect(403, "alice", "POST /subjects/a-value", foreign);
+        expect(404, "alice", "POST /subjects/a-absent", foreign);
         expect(403, "alice", "POST /subjects/a-value/versions", foreign);
         String record = "{'value':{'type':'AVRO','subject':'a-link','schema':'\\'int\\'','data':1}}";
         assertThat(send(1, "alice", "POST " + v3 + "/topics/a-orders/records", record)

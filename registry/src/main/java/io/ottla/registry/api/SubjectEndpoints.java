@@ -61,6 +61,7 @@ final class SubjectEndpoints {
     private CompletionStage<HttpResponse> find(Call call) {
         return Bodies.object(call)
                 .thenCompose(body -> answers.read(call, image -> {
+                    SubjectRights.requireLookup(call, image, body);
                     SchemaVersion found = ContextSearch.first(
                             image,
                             Paths.subject(call),

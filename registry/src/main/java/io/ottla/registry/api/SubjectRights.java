@@ -84,6 +84,16 @@ public final class SubjectRights {
         }
     }
 
+    /**
+     * The error of a lookup can quote references. Only the asked subject's error is returned, and a subject without
+     * versions resolves none. A match in another context is checked by {@link #requireSchema}.
+     */
+    static void requireLookup(Call call, RegistryImage image, ObjectNode body) {
+        if (!image.versions(image.aliased(Paths.subject(call))).isEmpty()) {
+            requireComparable(call, image, body);
+        }
+    }
+
     /** Returns the body of a mode change if the caller may make it. An import chooses ids, which all subjects share. */
     static ObjectNode withPermittedMode(Call call, ObjectNode body) {
         if (Mode.named(body.path("mode").asText()).equals(Optional.of(Mode.IMPORT))) {
