@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.StatusCodes;
 import io.ottla.web.Caller;
 import io.ottla.web.Exchange;
 import io.ottla.web.Gate;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 /** Admits authenticated callers and allowed origins. Reloads the user, token and key files when they change. */
@@ -139,8 +141,12 @@ public final class AccessGate implements Gate {
         if (passage instanceof Passage.Pending pending) {
             return pending.decision().thenCompose(decided -> admits(decided, principal));
         }
-        return CompletableFuture.completedFuture(passage instanceof Passage.Through through
-                && Caller.of(through.request()).equals(principal));
+        if (passage instanceof Passage.Answered answered
+                && answered.response().status().equals(StatusCodes.SERVICE_UNAVAILABLE)) {
+            return CompletableFuture.failedFuture(new RejectedExecutionException("the login cannot be checked now"));
+        }
+        return CompletableFuture.completedFuture(
+                passage instanceof Passage.Through through && Caller.of(through.request()).equals(principal));
     }
 
     @Override

@@ -35,7 +35,7 @@ public final class StreamGuard {
     /** The credentials with which a request was admitted. */
     @FunctionalInterface
     public interface Login {
-        /** Whether they would be accepted now. Does not block. */
+        /** Whether they would be accepted now; fails if the node cannot tell. Does not block. */
         CompletionStage<Boolean> isValid();
     }
 
@@ -76,7 +76,7 @@ public final class StreamGuard {
     private static <T> Flow<T, T, NotUsed> guard(Call call, Login login, Function<String, T> last) {
         Flow<T, T, UniqueKillSwitch> stoppable = Flow.fromGraph(KillSwitches.<T>single());
         Flow<T, T, NotUsed> checked = stoppable.watchTermination((stream, ended) -> {
-            Runnable check = () -> check(login, stream);
+            Runnable check = new LoginWatch(login, reason -> stream.abort(HttpError.of(401, reason)));
             Cancellable checks = call.system()
                     .scheduler()
                     .scheduleWithFixedDelay(
@@ -92,15 +92,6 @@ public final class StreamGuard {
                     return last.apply(JsonError.text(error.code(), error.reason()));
                 })
                 .build());
-    }
-
-    private static void check(Login login, UniqueKillSwitch stream) {
-        login.isValid().exceptionally(failure -> false).thenAccept(valid -> {
-            if (!valid) {
-                stream.abort(HttpError.of(
-                        401, "The credentials of this stream have expired or were revoked; reconnect with valid ones"));
-            }
-        });
     }
 
     private static Optional<HttpError> denial(Throwable failure) {
