@@ -26,8 +26,9 @@ public record OwnerLogin(Map<String, String> kafka, Map<String, String> registry
     /** The login in a configuration that the node has sent. */
     public static OwnerLogin of(Map<String, String> config) {
         if (config.containsKey(OWNER)) {
-            throw new ConnectException("the configuration was changed outside this cluster's API, so its owner cannot"
-                    + " be verified; submit it again with PUT /connectors/NAME/config");
+            throw new ConnectException("the connector's owner cannot be verified, because cluster certificates were"
+                    + " switched on or the configuration was changed outside this cluster's API;"
+                    + " submit it again with PUT /connectors/NAME/config");
         }
         return new OwnerLogin(ConnectorKeys.below(config, KAFKA), ConnectorKeys.below(config, REGISTRY));
     }

@@ -24,7 +24,7 @@ class ConnectorOwnersTest {
     private static final Map<String, String> CONFIG = Map.of("topics", "orders");
     private static final Map<String, String> WORKER = Map.of(JAAS, "connect-user", "ssl.truststore.type", "JKS");
 
-    private final NodeKey key = NodeKey.random();
+    private NodeKey key = NodeKey.random();
     private final ConnectorOwners owners = node("one", Map.of());
     private final Map<String, String> stored = owners.ownedBy(caller("alice"), "sink", CONFIG);
 
@@ -75,6 +75,12 @@ class ConnectorOwnersTest {
         assertThatThrownBy(() -> login("copy", stored)).hasMessageContaining("submit it again");
         assertThatThrownBy(() -> login("sink", Map.of(OwnerLogin.OWNER, "User:admin")))
                 .hasMessageContaining("submit it again");
+    }
+
+    @Test
+    void aSignatureOfAReplacedClusterKeyNamesThatCause() {
+        key = NodeKey.random();
+        assertThatThrownBy(() -> login("sink", stored)).hasMessageContainingAll("cluster certificates", "submit it again");
     }
 
     @Test
