@@ -45,6 +45,8 @@ public record Tls(HttpsConnectionContext server, HttpsConnectionContext client, 
     }
 
     private static DefaultSslEngineFactory factory(Map<String, String> settings) {
+        // The JDK has only this process-wide switch, and reads it at the first handshake that it serves.
+        System.getProperties().putIfAbsent("jdk.tls.rejectClientInitiatedRenegotiation", "true");
         DefaultSslEngineFactory factory = new DefaultSslEngineFactory();
         try {
             factory.configure(config(settings));

@@ -2,6 +2,7 @@ package io.ottla.web.access;
 
 import static akka.http.javadsl.server.Directives.complete;
 import static akka.http.javadsl.server.Directives.path;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,8 @@ import io.ottla.web.RouteSource;
 import io.ottla.web.RunningFront;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -86,6 +90,30 @@ class TlsTest {
     void answersPlainHttpWithNothing() {
         try (RunningFront front = front()) {
             assertThatThrownBy(() -> front.get("/hello")).isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void disconnectsAClientThatRenegotiates() throws Exception {
+        try (RunningFront front = front()) {
+            assertThat(answersAfterHandshakes(1, front)).isTrue();
+            assertThat(answersAfterHandshakes(2, front)).isFalse();
+        }
+    }
+
+    private static boolean answersAfterHandshakes(int count, RunningFront front) throws Exception {
+        try (SSLSocket socket = (SSLSocket) client().sslContext()
+                .getSocketFactory()
+                .createSocket(InetAddress.getLoopbackAddress(), front.uri("/").getPort())) {
+            socket.setSoTimeout(60_000);
+            socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+            for (int i = 0; i < count; i++) {
+                socket.startHandshake();
+            }
+            socket.getOutputStream().write("GET /hello HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
+            return socket.getInputStream().read() >= 0;
+        } catch (SSLException | SocketException disconnected) {
+            return false;
         }
     }
 
