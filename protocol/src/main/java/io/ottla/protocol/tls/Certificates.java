@@ -10,6 +10,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,44 +22,77 @@ import java.util.stream.Collectors;
 public final class Certificates {
     private Certificates() {}
 
-    /** The key's certificate followed by its issuers, whatever order they were given in. */
+    /** The key's certificate followed by its issuers, whatever order they were given in. Valid certificates are preferred. */
     public static List<X509Certificate> chain(PrivateKey key, List<X509Certificate> given) throws KeyException {
         List<X509Certificate> left = new ArrayList<>(new LinkedHashSet<>(given));
+        left.sort(Comparator.comparing((X509Certificate one) -> validityFault(one).isPresent()));
+        byte[] signed = signSample(key);
+        List<X509Certificate> own =
+                left.stream().filter(one -> matches(key, signed, one)).toList();
+        if (own.isEmpty()) {
+            throw new KeyException("no certificate matches the private key; use the key that it was issued for");
+        }
+        left.removeAll(own);
         List<X509Certificate> chain = new ArrayList<>();
-        Optional<X509Certificate> next =
-                left.stream().filter(one -> matches(key, one)).findFirst();
+        Optional<X509Certificate> next = Optional.of(own.get(0));
         while (next.isPresent()) {
             X509Certificate last = next.get();
             left.remove(last);
             chain.add(last);
-            next = left.stream()
-                    .filter(one -> one.getSubjectX500Principal().equals(last.getIssuerX500Principal()))
-                    .findFirst();
-        }
-        if (chain.isEmpty()) {
-            throw new KeyException("no certificate matches the private key; use the key that it was issued for");
+            next = issuer(last, left);
         }
         return chain;
     }
 
-    private static boolean matches(PrivateKey key, X509Certificate certificate) {
-        String algorithm =
-                switch (key.getAlgorithm()) {
-                    case "EC" -> "SHA256withECDSA";
-                    case "RSA", "DSA" -> "SHA256with" + key.getAlgorithm();
-                    default -> key.getAlgorithm();
-                };
+    /** A renewed authority keeps its name, so the signature decides. The name suffices if the JDK can verify none. */
+    private static Optional<X509Certificate> issuer(X509Certificate issued, List<X509Certificate> candidates) {
+        List<X509Certificate> named = candidates.stream()
+                .filter(one -> one.getSubjectX500Principal().equals(issued.getIssuerX500Principal()))
+                .toList();
+        return named.stream()
+                .filter(one -> hasSigned(one, issued))
+                .findFirst()
+                .or(() -> named.stream().findFirst().filter(one -> !hasSigned(issued, issued)));
+    }
+
+    private static boolean hasSigned(X509Certificate issuer, X509Certificate issued) {
         try {
-            Signature signature = Signature.getInstance(algorithm);
+            issued.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException otherKey) {
+            return false;
+        }
+    }
+
+    private static byte[] signSample(PrivateKey key) throws KeyException {
+        try {
+            Signature signature = signature(key);
             signature.initSign(key);
             signature.update((byte) 1);
-            byte[] signed = signature.sign();
+            return signature.sign();
+        } catch (GeneralSecurityException e) {
+            throw new KeyException("this JVM cannot sign with the private key; " + Pem.SUPPORTED_KEYS, e);
+        }
+    }
+
+    private static boolean matches(PrivateKey key, byte[] signed, X509Certificate certificate) {
+        try {
+            Signature signature = signature(key);
             signature.initVerify(certificate.getPublicKey());
             signature.update((byte) 1);
             return signature.verify(signed);
         } catch (GeneralSecurityException otherKindOfKey) {
             return false;
         }
+    }
+
+    private static Signature signature(PrivateKey key) throws GeneralSecurityException {
+        return Signature.getInstance(
+                switch (key.getAlgorithm()) {
+                    case "EC" -> "SHA256withECDSA";
+                    case "RSA", "DSA" -> "SHA256with" + key.getAlgorithm();
+                    default -> key.getAlgorithm();
+                });
     }
 
     /** Why the certificate is not valid now; empty if it is. */

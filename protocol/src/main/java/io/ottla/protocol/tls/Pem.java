@@ -22,8 +22,10 @@ import java.util.regex.Pattern;
 
 /** Reads PEM text. Line breaks and text between the blocks do not matter. Messages never quote the input. */
 public final class Pem {
+    static final String SUPPORTED_KEYS = "use RSA without PSS, EdDSA, or EC with the named curve P-256, P-384 or P-521";
+
     private static final Pattern CERTIFICATE =
-            Pattern.compile("-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----(.*?)(-----END|\\z)", Pattern.DOTALL);
+            Pattern.compile("-----BEGIN (?:(?:X509 |TRUSTED )?CERTIFICATE|PKCS7)-----(.*?)(-----END|\\z)", Pattern.DOTALL);
     private static final Pattern KEY =
             Pattern.compile("-----BEGIN (RSA |EC |ENCRYPTED |)PRIVATE KEY-----(.*?)-----END", Pattern.DOTALL);
     private static final Pattern ENCRYPTION_HEADER = Pattern.compile("DEK-Info:([\\w-]+),");
@@ -39,7 +41,7 @@ public final class Pem {
         Matcher block = CERTIFICATE.matcher(text);
         while (block.find()) {
             try {
-                found.add(certificate(Base64.getDecoder().decode(withoutSpace(block.group(1)))));
+                found.addAll(fromDer(Base64.getDecoder().decode(withoutSpace(block.group(1)))));
             } catch (CertificateException | IllegalArgumentException e) {
                 throw new CertificateException("certificate " + (found.size() + 1) + " is damaged; copy it again", e);
             }
@@ -50,16 +52,31 @@ public final class Pem {
         return found;
     }
 
-    static X509Certificate certificate(byte[] der) throws CertificateException {
-        return (X509Certificate)
-                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
+    /** One certificate, or all of a PKCS#7 bundle. Windows labels such a bundle CERTIFICATE too. */
+    static List<X509Certificate> fromDer(byte[] der) throws CertificateException {
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        try {
+            // This ignores the trust settings that follow a TRUSTED CERTIFICATE.
+            return List.of((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(der)));
+        } catch (CertificateException notSingle) {
+            List<X509Certificate> bundle = factory.generateCertificates(new ByteArrayInputStream(der)).stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
+            if (bundle.isEmpty()) {
+                throw notSingle;
+            }
+            return bundle;
+        }
     }
 
     /** The first private key in the text: PKCS#8, PKCS#1 or SEC 1, encrypted or not. */
     public static PrivateKey privateKey(String text, Optional<String> password) throws GeneralSecurityException {
         Matcher block = KEY.matcher(text);
         if (!block.find()) {
-            throw new KeyException("it has no complete BEGIN PRIVATE KEY block; add the key");
+            throw new KeyException(
+                    text.contains("BEGIN OPENSSH PRIVATE") || text.contains("BEGIN DSA PRIVATE")
+                            ? "the private key's format is not supported; convert it to PKCS#8"
+                            : "it has no complete BEGIN PRIVATE KEY block; add the key");
         }
         String kind = block.group(1).strip();
         String body = withoutSpace(block.group(2));
@@ -77,14 +94,14 @@ public final class Pem {
             throw new KeyException(
                     encrypted
                             ? "the private key cannot be decrypted; check ssl.key.password"
-                            : "the private key is damaged; copy it again",
+                            : "the private key is damaged or not supported; copy it again, or " + SUPPORTED_KEYS,
                     e);
         }
     }
 
-    /** Environment variables often carry a line break as a backslash and a letter. */
+    /** Environment variables often carry a line break as a backslash and a letter, or keep the backslash before it. */
     private static String withoutSpace(String body) {
-        return body.replaceAll("\\\\[nr]|[\\s\\h]", "");
+        return body.replaceAll("\\\\[nr]|[\\\\\\s\\h]", "");
     }
 
     private static byte[] decode(String body, String password) throws GeneralSecurityException {

@@ -121,7 +121,7 @@ public final class TlsFiles {
             return trusting(Pem.certificates(pem.get()));
         }
         try {
-            return trusting(List.of(Pem.certificate(bytes)));
+            return trusting(Pem.fromDer(bytes));
         } catch (CertificateException notDer) {
             KeyStore store = open(TRUST, bytes);
             if (store.size() == 0) {
@@ -163,17 +163,30 @@ public final class TlsFiles {
     /** The JDK's JKS and PKCS12 stores each read both formats. */
     private KeyStore open(String kind, byte[] bytes) throws GeneralSecurityException {
         String type = settings.getString(kind + ".type");
-        KeyStore store = KeyStore.getInstance(type.equalsIgnoreCase("PEM") ? "PKCS12" : type);
+        String format = type.equalsIgnoreCase("PEM") ? "PKCS12" : type;
+        Optional<String> password = settings.findSecret(kind + ".password");
         try {
-            store.load(
-                    new ByteArrayInputStream(bytes),
-                    settings.findSecret(kind + ".password")
-                            .map(String::toCharArray)
-                            .orElse(null));
-            return store;
+            return password.isPresent() ? parse(format, bytes, password.get()) : parseWithoutPassword(format, bytes);
         } catch (IOException e) {
             throw new KeyException("it is not PEM, PKCS12 or JKS, or " + kind + ".password is wrong", e);
         }
+    }
+
+    /** A PKCS12 file that was exported without a password is encrypted with the empty one. */
+    private static KeyStore parseWithoutPassword(String format, byte[] bytes)
+            throws GeneralSecurityException, IOException {
+        try {
+            return parse(format, bytes, "");
+        } catch (IOException hasAPassword) {
+            return parse(format, bytes, null);
+        }
+    }
+
+    private static KeyStore parse(String format, byte[] bytes, @Nullable String password)
+            throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance(format);
+        store.load(new ByteArrayInputStream(bytes), password == null ? null : password.toCharArray());
+        return store;
     }
 
     private Optional<String> keyPassword() {

@@ -1,5 +1,6 @@
 package io.ottla.protocol.tls;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,9 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.X509TrustManager;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +30,7 @@ class TlsFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"rsa", "rsa-pkcs1", "rsa-pkcs1-aes", "ec", "ec-sec1-des3", "ec-aes", "ec-des3", "ec-pbes1"})
     void readsEveryKeyFormatFromSettingsAndFindsItsCertificate(String key) throws Exception {
-        for (String lineBreak : List.of("\n", " ", "", "\\n")) {
+        for (String lineBreak : List.of("\n", " ", "", "\\n", " \\\n")) {
             TlsFiles.Keys keys = keys(Map.of(
                     "ssl.keystore.key", TestKeys.text(key + ".key").replace("\n", lineBreak),
                     "ssl.keystore.certificate.chain",
@@ -75,6 +79,8 @@ class TlsFilesTest {
         "ec-aes.key ec.crt, hunter2, check ssl.key.password",
         "rsa-pkcs1-aes.key rsa.crt, '', set ssl.key.password",
         "rsa.key ec.crt, '', no certificate matches",
+        "secp256k1.key ec.crt, '', named curve P-256",
+        "ec-explicit.key ec.crt, '', named curve P-256",
         "rsa.key, '', add the certificate",
         "rsa.crt, '', add the key"
     })
@@ -85,6 +91,54 @@ class TlsFilesTest {
         assertThatThrownBy(() -> keys(Map.of("ssl.keystore.location", file, "ssl.key.password", password)))
                 .hasMessageContainingAll(file, advice)
                 .hasMessageNotContaining("hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "expired.crt ec.crt, ec.crt",
+        "namesake.crt ec.crt, ec.crt",
+        "namesake.crt rsa.crt issued.crt, issued.crt rsa.crt",
+        "trusted.crt, ec.crt"
+    })
+    void buildsTheChainFromValidCertificatesAndTheirSigners(String given, String chain) throws Exception {
+        assertThat(Certificates.chain(Pem.privateKey(TestKeys.text("ec.key"), Optional.empty()), certificates(given)))
+                .isEqualTo(certificates(chain));
+    }
+
+    @Test
+    void trustsAPkcs7BundleAsTextAndAsDer() throws Exception {
+        String text = TestKeys.text("bundle.p7b");
+        for (byte[] content : List.of(
+                text.getBytes(UTF_8),
+                text.replace("PKCS7", "CERTIFICATE").getBytes(UTF_8),
+                Base64.getMimeDecoder().decode(text.replaceAll("-----.*", "")))) {
+            String file = Files.write(folder.resolve("ca.p7b"), content).toString();
+            X509TrustManager trust =
+                    (X509TrustManager) new TlsFiles(BrokerSettings.of(Map.of("ssl.truststore.location", file)))
+                            .trust()
+                            .getTrustManagers()[0];
+
+            assertThat(trust.getAcceptedIssuers()).containsExactlyInAnyOrderElementsOf(certificates("ec.crt rsa.crt"));
+        }
+    }
+
+    @Test
+    void readsAPkcs12FileThatWasExportedWithoutAPassword() throws Exception {
+        Path file = Files.write(
+                folder.resolve("key.pfx"), Base64.getMimeDecoder().decode(TestKeys.text("no-password.p12.base64")));
+
+        assertThat(keys(Map.of("ssl.keystore.location", file.toString())).certificates())
+                .isEqualTo(certificates("ec.crt"));
+    }
+
+    @Test
+    void asksToConvertAnSshKey() {
+        assertThatThrownBy(() -> Pem.privateKey("-----BEGIN OPENSSH PRIVATE KEY-----", Optional.empty()))
+                .hasMessageContaining("convert it");
+    }
+
+    private static List<X509Certificate> certificates(String files) throws Exception {
+        return Pem.certificates(TestKeys.text(files.split(" ")));
     }
 
     private static TlsFiles.Keys keys(Map<String, String> settings) {

@@ -29,3 +29,10 @@ openssl ec -in ec.key -des3 -passout pass:secret -out ec-sec1-des3.key
 openssl pkcs8 -topk8 -in ec.key -v2 aes256 -passout pass:secret -out ec-aes.key
 openssl pkcs8 -topk8 -in ec.key -v2 des3 -v2prf hmacWithSHA1 -passout pass:secret -out ec-des3.key
 openssl pkcs8 -topk8 -in ec.key -v1 PBE-SHA1-3DES -passout pass:secret -out ec-pbes1.key
+openssl ecparam -name secp256k1 -genkey -noout -out secp256k1.key
+openssl ec -in ec.key -param_enc explicit -out ec-explicit.key
+openssl crl2pkcs7 -nocrl -certfile ec.crt -certfile rsa.crt -out bundle.p7b
+openssl x509 -in ec.crt -addtrust serverAuth -trustout -out trusted.crt
+openssl req -new -key ec.key -subj /CN=leaf | openssl x509 -req -set_serial 1 -CA rsa.crt -CAkey rsa.key -days 30000 -out issued.crt
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout /dev/null -subj /CN=broker -days 30000 -out namesake.crt
+openssl pkcs12 -export -in ec.crt -inkey ec.key -passout pass: | openssl base64 -out no-password.p12.base64
