@@ -5,6 +5,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
 import io.ottla.protocol.link.ClusterTls;
 import io.ottla.protocol.net.PortSecurity;
+import io.ottla.protocol.tls.KafkaPem;
 import io.ottla.protocol.tls.ServerTls;
 import io.ottla.web.access.Tls;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ final class HttpTls {
                 ssl.put(name.substring(PREFIX.length()), value);
             }
         });
-        return Tls.of(ssl);
+        return ssl.isEmpty() ? Optional.empty() : Tls.of(ssl, KafkaPem::inline);
     }
 
     /** The listener whose TLS the port shares. Throws an {@link IllegalArgumentException} if the named one has none. */

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads PEM text. Line breaks and text between the blocks do not matter. Messages never quote the input. */
+/** Reads and writes PEM text. Line breaks and text between the blocks do not matter. Messages never quote the input. */
 public final class Pem {
     static final String SUPPORTED_KEYS = "use RSA without PSS, EdDSA, or EC with the named curve P-256, P-384 or P-521";
 
@@ -97,6 +97,12 @@ public final class Pem {
                             : "the private key is damaged or not supported; copy it again, or " + SUPPORTED_KEYS,
                     e);
         }
+    }
+
+    /** A PEM block with a label such as {@code CERTIFICATE}. */
+    public static String block(String label, byte[] der) {
+        String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+        return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
     }
 
     /** Environment variables often carry a line break as a backslash and a letter, or keep the backslash before it. */

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Loads a listener's key store and trust store. A file's content decides its format. Blocks. */
 public final class TlsFiles {
-    private static final String KEYS = "ssl.keystore";
-    private static final String TRUST = "ssl.truststore";
+    static final String KEYS = "ssl.keystore";
+    static final String TRUST = "ssl.truststore";
     private static final int MAX_FILE_BYTES = 16 * 1024 * 1024;
 
     private final BrokerSettings settings;
@@ -33,7 +33,7 @@ public final class TlsFiles {
     /** Key managers and the certificates that they present. */
     record Keys(KeyManagerFactory managers, List<X509Certificate> certificates) {}
 
-    private interface Loader<T> {
+    interface Loader<T> {
         T load() throws GeneralSecurityException, IOException;
     }
 
@@ -211,7 +211,7 @@ public final class TlsFiles {
         return store;
     }
 
-    private static byte[] read(String name) throws IOException {
+    static byte[] read(String name) throws IOException {
         Path file = Path.of(name);
         if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > MAX_FILE_BYTES) {
             throw new IOException("it is not a readable file of at most 16 MiB; check the path and its permissions");
@@ -220,12 +220,12 @@ public final class TlsFiles {
     }
 
     /** PEM is ASCII. Dropping all other bytes reads UTF-16 too, and files that were joined from several encodings. */
-    private static Optional<String> pem(byte[] bytes) {
+    static Optional<String> pem(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1).replaceAll("[^\\x01-\\x7f]", "");
         return text.contains("-----BEGIN ") ? Optional.of(text) : Optional.empty();
     }
 
-    private static <T> T load(String source, Loader<T> loader) {
+    static <T> T load(String source, Loader<T> loader) {
         try {
             return loader.load();
         } catch (UnrecoverableKeyException e) {

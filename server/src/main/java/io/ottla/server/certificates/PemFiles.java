@@ -1,6 +1,7 @@
 package io.ottla.server.certificates;
 
 import io.ottla.protocol.link.ClusterTls;
+import io.ottla.protocol.tls.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
-import java.util.Base64;
 
 /** Generates keys, and writes keys and certificates as PEM files that only their owner can read. */
 public final class PemFiles {
@@ -25,16 +25,11 @@ public final class PemFiles {
     }
 
     static String text(PrivateKey key) {
-        return block("PRIVATE KEY", key.getEncoded());
+        return Pem.block("PRIVATE KEY", key.getEncoded());
     }
 
     static String text(X509Certificate certificate) throws GeneralSecurityException {
-        return block("CERTIFICATE", certificate.getEncoded());
-    }
-
-    private static String block(String label, byte[] der) {
-        String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
-        return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
+        return Pem.block("CERTIFICATE", certificate.getEncoded());
     }
 
     /** Writes a node's folder and returns its key file. That file comes last, so it marks a complete folder. */

@@ -2,13 +2,10 @@ package io.ottla.web.access;
 
 import akka.http.javadsl.ConnectionContext;
 import akka.http.javadsl.HttpsConnectionContext;
-import io.ottla.text.TextFiles;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SslConfigs;
@@ -28,11 +25,12 @@ public record Tls(HttpsConnectionContext server, HttpsConnectionContext client, 
     /**
      * TLS by these settings, whose names begin with {@code ssl.}; none if they name no keystore.
      *
+     * @param prepare adapts the settings for Kafka's engine factory, each time the files are read
      * @throws IllegalArgumentException that says what is wrong with them
      */
-    public static Optional<Tls> of(Map<String, String> settings) {
+    public static Optional<Tls> of(Map<String, String> settings, UnaryOperator<Map<String, String>> prepare) {
         return settings.containsKey(KEYSTORE)
-                ? Optional.of(new Tls(new ReloadingStores(settings, () -> factory(settings))))
+                ? Optional.of(new Tls(new ReloadingStores(settings, () -> factory(prepare.apply(settings)))))
                 : Optional.empty();
     }
 
@@ -62,26 +60,10 @@ public record Tls(HttpsConnectionContext server, HttpsConnectionContext client, 
     }
 
     private static Map<String, Object> config(Map<String, String> settings) {
-        Map<String, String> inlined = new HashMap<>(settings);
-        inlinePem(inlined, "ssl.keystore.", "key", "certificate.chain");
-        inlinePem(inlined, "ssl.truststore.", "certificates");
         ConfigDef known = new ConfigDef();
         SslConfigs.addClientSslSupport(known);
-        Map<String, Object> config = new HashMap<>(known.parse(inlined));
+        Map<String, Object> config = new HashMap<>(known.parse(settings));
         config.put(CLIENT_AUTH, settings.getOrDefault(CLIENT_AUTH, "none"));
         return config;
-    }
-
-    /** Passes a PEM file as text, because Kafka reads files as UTF-8 only. */
-    private static void inlinePem(Map<String, String> settings, String store, String... contents) {
-        String file = "PEM".equals(settings.get(store + "type")) ? settings.remove(store + "location") : null;
-        if (file != null) {
-            try {
-                String text = TextFiles.read(Path.of(file));
-                List.of(contents).forEach(name -> settings.put(store + name, text));
-            } catch (IOException e) {
-                throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage());
-            }
-        }
     }
 }

@@ -21,10 +21,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -32,8 +32,6 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class TlsTest {
     private static final RouteSource HELLO = () -> path("hello", () -> complete("hello"));
@@ -119,51 +117,25 @@ class TlsTest {
 
     @Test
     void saysWhatIsWrongWithTheSettings() {
-        assertThat(Tls.of(Map.of())).isEmpty();
-        assertThatThrownBy(() -> Tls.of(Map.of(
+        assertThat(tls(Map.of())).isEmpty();
+        assertThatThrownBy(() -> tls(Map.of(
                         "ssl.keystore.location", store.toString(),
                         "ssl.keystore.type", "PKCS12",
                         "ssl.keystore.password", "wrong")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("TLS cannot be set up")
                 .hasMessageNotContaining("wrong");
-        assertThatThrownBy(() -> Tls.of(
+        assertThatThrownBy(() -> tls(
                         Map.of("ssl.keystore.location", folder.resolve("none").toString())))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-    void readsPemWithAByteOrderMarkAndCrLf(String charset) throws Exception {
-        KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
-        String text = "\uFEFF"
-                + pem("PRIVATE KEY", keys.getKey("http", PASSWORD.toCharArray()).getEncoded())
-                + pem("CERTIFICATE", keys.getCertificate("http").getEncoded());
-        String file =
-                Files.write(folder.resolve("http.pem"), text.getBytes(charset)).toString();
-        Tls tls = Tls.of(Map.of(
-                        "ssl.keystore.location",
-                        file,
-                        "ssl.keystore.type",
-                        "PEM",
-                        "ssl.truststore.location",
-                        file,
-                        "ssl.truststore.type",
-                        "PEM"))
-                .orElseThrow();
-        try (RunningFront front =
-                RunningFront.guarded(system -> new FrontAccess(Optional.of(tls.server()), Gate.OPEN), HELLO)) {
-            assertThat(call(client(), front)).isEqualTo("hello");
-        }
-    }
-
-    private static String pem(String type, byte[] bytes) {
-        return "-----BEGIN " + type + "-----\r\n" + Base64.getMimeEncoder().encodeToString(bytes) + "\r\n-----END "
-                + type + "-----\r\n";
+    private static Optional<Tls> tls(Map<String, String> settings) {
+        return Tls.of(settings, UnaryOperator.identity());
     }
 
     private static RunningFront front() {
-        Tls tls = Tls.of(Map.of(
+        Tls tls = tls(Map.of(
                         "ssl.keystore.location",
                         store.toString(),
                         "ssl.keystore.type",
