@@ -34,7 +34,7 @@ final class HttpTls {
         Map<String, String> ssl = new HashMap<>();
         settings.given().forEach((name, value) -> {
             if (name.startsWith(PREFIX + "ssl.")) {
-                ssl.put(name.substring(PREFIX.length()), value);
+                ssl.put(name.substring(PREFIX.length()), value.trim());
             }
         });
         return ssl.isEmpty() ? Optional.empty() : Tls.of(ssl, KafkaPem::inline);

@@ -123,6 +123,7 @@ class ExposureTest {
     void trustsAnHttpPortThatAsksForUsersTokensOrCertificates() {
         List<Map<String, String>> guards = List.of(
                 Map.of("ottla.http.basic.users.file", "users"),
+                Map.of("ottla.http.ssl.keystore.location", "store", "ottla.http.ssl.client.auth", "required "),
                 Map.of("ottla.http.bearer.tokens.file", "tokens"),
                 Map.of("ottla.http.ssl.keystore.location", "store", "ottla.http.ssl.client.auth", "required"));
 

@@ -45,7 +45,8 @@ class CertifiedHttpTest {
                 .set("ottla.http.ssl.truststore.location", store.toString())
                 .set("ottla.http.ssl.truststore.type", "PKCS12")
                 .set("ottla.http.ssl.truststore.password", Certificates.PASSWORD)
-                .set("ottla.http.ssl.client.auth", "required")
+                // A properties file keeps a trailing space.
+                .set("ottla.http.ssl.client.auth", "required ")
                 .set("ottla.http.cors.origins", SITE)
                 .start();
         cluster = "/v3/clusters/"
