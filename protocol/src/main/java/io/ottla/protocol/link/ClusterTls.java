@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -55,7 +57,13 @@ public final class ClusterTls extends Setup implements SSLEngineProvider {
 
         String pem = Files.readString(folder.resolve(NODE_FILE));
         PrivateKey key = Pem.privateKey(pem, Optional.empty());
-        X509Certificate[] chain = Certificates.chain(key, Pem.certificates(pem)).toArray(X509Certificate[]::new);
+        List<X509Certificate> given = Pem.certificates(pem);
+        X509Certificate[] chain = Certificates.chain(key, given).toArray(X509Certificate[]::new);
+        // The node's Kafka clients read this file with Kafka's stricter parser.
+        if (!pem.contains("BEGIN PRIVATE KEY") || !given.get(0).equals(chain[0])) {
+            throw new KeyException(NODE_FILE + " needs a PKCS#8 key (openssl pkcs8 -topk8 -nocrypt), and the node's"
+                    + " certificate before any other");
+        }
         expiry = chain[0].getNotAfter().toInstant();
         ((X509TrustManager) trust.getTrustManagers()[0]).checkClientTrusted(chain, "UNKNOWN");
         KeyStore own = emptyStore();
