@@ -1,5 +1,6 @@
 package io.ottla.server;
 
+import io.ottla.protocol.net.LoginChecks;
 import io.ottla.protocol.sasl.LoginFailure;
 import io.ottla.protocol.sasl.PasswordLogin;
 import io.ottla.web.peer.NodeKey;
@@ -12,7 +13,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks the passwords of HTTP callers. Every request carries one, so correct passwords are cached as keyed hashes until the
- * user's credentials change. One thread derives the keys, so guessing takes at most one core. Thread-safe.
+ * user's credentials change. {@link LoginChecks} limits the CPU time of wrong passwords. Thread-safe.
  */
 final class HttpPasswords {
     private static final Logger LOG = LoggerFactory.getLogger(HttpPasswords.class);
@@ -37,13 +37,13 @@ final class HttpPasswords {
     private final NodeKey hashKey = NodeKey.random();
     private final Map<String, Object> verified = new ConcurrentHashMap<>();
     private final Map<Attempt, Check> pending = new HashMap<>();
-    private final Executor worker = new ThreadPoolExecutor(
+    private final LoginChecks checks = new LoginChecks(new ThreadPoolExecutor(
             0,
             1,
             1,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(MAX_WAITING),
-            task -> new Thread(task, "ottla-http-login"));
+            task -> new Thread(task, "ottla-http-login")));
 
     /** Requests with equal attempts share one check. */
     private record Attempt(String hash, Object credentials) {}
@@ -83,11 +83,26 @@ final class HttpPasswords {
         if (ofAddress >= MAX_WAITING_PER_ADDRESS || pending.size() >= MAX_WAITING) {
             return CompletableFuture.failedFuture(new RejectedExecutionException("too many logins are waiting"));
         }
-        CompletableFuture<Boolean> result = CompletableFuture.supplyAsync(work, worker)
+        CompletableFuture<Boolean> result = submit(address, work)
                 .thenCompose(valid -> new CompletableFuture<Boolean>()
                         .completeOnTimeout(valid, valid ? 0 : failureDelayMs, TimeUnit.MILLISECONDS));
         pending.put(attempt, new Check(address, result));
         return result;
+    }
+
+    private CompletableFuture<Boolean> submit(String address, Supplier<Boolean> work) {
+        CompletableFuture<Boolean> verdict = new CompletableFuture<>();
+        checks.submit(address, () -> {
+            try {
+                boolean valid = work.get();
+                verdict.complete(valid);
+                return valid;
+            } catch (RuntimeException e) {
+                verdict.completeExceptionally(e);
+                return false;
+            }
+        });
+        return verdict;
     }
 
     static void logFailure(String address, LoginFailure failure) {

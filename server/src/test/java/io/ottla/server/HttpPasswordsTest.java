@@ -1,9 +1,11 @@
 package io.ottla.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ottla.protocol.sasl.Login;
 import io.ottla.protocol.sasl.LoginFailure;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +48,7 @@ class HttpPasswordsTest {
         assertThat(slow.check("alice", "another", "one")).isCompletedExceptionally();
         assertThat(slow.check("alice", "first", "two").toCompletableFuture().join())
                 .isTrue();
-        assertThat(derivations).hasValue(HttpPasswords.MAX_WAITING_PER_ADDRESS + 1);
+        await().atMost(Duration.ofSeconds(60)).until(() -> derivations.get() == HttpPasswords.MAX_WAITING_PER_ADDRESS + 1);
     }
 
     private boolean accepts(String password) {

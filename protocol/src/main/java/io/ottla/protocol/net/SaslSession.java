@@ -106,9 +106,7 @@ final class SaslSession {
         try {
             listener.checks(current.mechanism()).submit(connection.caller().address(), () -> {
                 try {
-                    if (connection.isOpen()) {
-                        connection.eventLoop().execute(verify(current, token));
-                    }
+                    return !connection.isOpen() || verify(current, token);
                 } finally {
                     frame.release();
                 }
@@ -120,20 +118,25 @@ final class SaslSession {
         }
     }
 
-    /** Runs on the verifier's thread and returns what the event loop does next. */
-    private Runnable verify(Attempt current, SaslWire.Token token) {
+    /** Runs on the verifier's thread and passes the result to the event loop. Returns false if the login has failed. */
+    private boolean verify(Attempt current, SaslWire.Token token) {
+        boolean accepted = false;
+        Runnable next;
         try {
             byte[] challenge = current.conversation().respond(token.request().authBytes());
-            return () -> verified(current, token, challenge);
+            accepted = current.conversation().pendingFailure().isEmpty();
+            next = () -> verified(current, token, challenge);
         } catch (LoginFailure failure) {
-            return () -> refuse(current, token, failure);
+            next = () -> refuse(current, token, failure);
         } catch (RuntimeException | StackOverflowError e) {
             // The mechanisms parse with recursive regular expressions. An exception's message may quote a secret.
-            return () -> refuse(
+            next = () -> refuse(
                     current,
                     token,
                     new LoginFailure("the SASL message caused " + e.getClass().getName()));
         }
+        connection.eventLoop().execute(next);
+        return accepted;
     }
 
     private void verified(Attempt current, SaslWire.Token token, byte[] challenge) {

@@ -11,7 +11,7 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
 /** Derives SCRAM keys. */
 final class ScramDerivation {
-    private static final byte[] DECOY_SECRET = ScramFormatter.secureRandomBytes(new SecureRandom());
+    private static final byte[] PROCESS_SECRET = ScramFormatter.secureRandomBytes(new SecureRandom());
 
     private ScramDerivation() {}
 
@@ -26,13 +26,17 @@ final class ScramDerivation {
 
     /** A credential that no password matches. It has a stable salt, so an unknown name fails like a wrong password. */
     static ScramCredential decoy(ScramMechanism mechanism, String name) {
+        byte[] key = keyedHash(mechanism, name);
+        // Java clients write 130 random bits in base 36 as their salt.
+        String salt =
+                new BigInteger(1, key).shiftRight(key.length * Byte.SIZE - 130).toString(36);
+        return new ScramCredential(salt.getBytes(UTF_8), key, key, mechanism.minIterations());
+    }
+
+    /** An HMAC under a key that only this process has. */
+    static byte[] keyedHash(ScramMechanism mechanism, String text) {
         try {
-            byte[] key = new ScramFormatter(mechanism).hmac(DECOY_SECRET, name.getBytes(UTF_8));
-            // Java clients write 130 random bits in base 36 as their salt.
-            String salt = new BigInteger(1, key)
-                    .shiftRight(key.length * Byte.SIZE - 130)
-                    .toString(36);
-            return new ScramCredential(salt.getBytes(UTF_8), key, key, mechanism.minIterations());
+            return new ScramFormatter(mechanism).hmac(PROCESS_SECRET, text.getBytes(UTF_8));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM does not support " + mechanism, e);
         }

@@ -2,6 +2,9 @@ package io.ottla.protocol.sasl;
 
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.security.scram.ScramCredential;
@@ -9,20 +12,29 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
 /** Checks a clear password against a user's SCRAM keys. */
 public record ScramPasswords(Credentials credentials) implements PasswordLogin {
+    private static final WrongPasswords WRONG = new WrongPasswords();
+
     @Override
     public Login check(String user, String password, Optional<X509Certificate> peer) throws LoginFailure {
+        Map<ScramMechanism, ScramCredential> stored = new EnumMap<>(ScramMechanism.class);
         for (ScramMechanism mechanism : ScramMechanism.values()) {
-            ScramCredential stored =
-                    credentials.user(user, mechanism).orElseGet(() -> ScramDerivation.decoy(mechanism, user));
-            if (!password.isEmpty()
-                    && MessageDigest.isEqual(
-                            stored.storedKey(),
-                            ScramDerivation.derive(mechanism, password, stored.salt(), stored.iterations())
-                                    .storedKey())) {
-                return Login.ofUser(user, Login.NEVER);
-            }
+            stored.put(
+                    mechanism,
+                    credentials.user(user, mechanism).orElseGet(() -> ScramDerivation.decoy(mechanism, user)));
+        }
+        if (!password.isEmpty()
+                && WRONG.check(List.copyOf(stored.values()), password, () -> stored.entrySet().stream()
+                        .anyMatch(one -> matches(one.getKey(), one.getValue(), password)))) {
+            return Login.ofUser(user, Login.NEVER);
         }
         throw LoginFailure.ofUser(user, knows(user));
+    }
+
+    private static boolean matches(ScramMechanism mechanism, ScramCredential stored, String password) {
+        return MessageDigest.isEqual(
+                stored.storedKey(),
+                ScramDerivation.derive(mechanism, password, stored.salt(), stored.iterations())
+                        .storedKey());
     }
 
     @Override
