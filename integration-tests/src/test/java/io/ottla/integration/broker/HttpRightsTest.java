@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,7 @@ import org.jose4j.jwk.PublicJsonWebKey;
 import org.jose4j.keys.EllipticCurves;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +90,7 @@ class HttpRightsTest {
                                 + " user_dave=\"secret\";")
                 .set("sasl.oauthbearer.jwks.endpoint.url", keys.toUri().toString())
                 .set("sasl.oauthbearer.expected.audience", "kafka")
+                .set("sasl.oauthbearer.clock.skew.seconds", "0")
                 .set("sasl.oauthbearer.allow.unverified.issuer", "true")
                 .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .set("super.users", "User:admin")
@@ -321,6 +324,22 @@ class HttpRightsTest {
     }
 
     @Test
+    @Tag("long")
+    void aStreamEndsWithTheReasonWhenItsTokenExpires() throws Exception {
+        CompletableFuture<String> lasting = openStream(() -> bearer(3600), "a-orders");
+        CompletableFuture<String> expiring = openStream(() -> bearer(7), "a-orders");
+
+        assertThat(expiring.get(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .contains("event: error", "\"error_code\":401", "expired");
+        assertThat(lasting.isDone()).isFalse();
+    }
+
+    private static String bearer(int lifetimeSeconds) throws Exception {
+        return "Bearer " + SecuredListeners.signedToken(issuer, "alice", "kafka", lifetimeSeconds);
+    }
+
+    @Test
+    @Tag("long")
     void streamsEndWithTheReasonWhenTheirUserIsDeleted() throws Exception {
         try (Admin admin = Admin.create(Map.<String, Object>of(
                 "bootstrap.servers",
@@ -360,12 +379,15 @@ class HttpRightsTest {
 
     /** Returns once the server has accepted the stream. The result is its whole text. */
     private static CompletableFuture<String> openStream(String user, String topic) {
-        HttpRequest request = request(1, v3 + "/topics/" + topic + "/records")
-                .headers("Authorization", basic(user + ":secret"), "Accept", "text/event-stream")
+        return openStream(() -> basic(user + ":secret"), topic);
+    }
+
+    private static CompletableFuture<String> openStream(Callable<String> authorization, String topic) {
+        Callable<HttpRequest> request = () -> request(1, v3 + "/topics/" + topic + "/records")
+                .headers("Authorization", authorization.call(), "Accept", "text/event-stream")
                 .build();
         HttpResponse<Stream<String>> response = soon().until(
-                        () -> client.send(request, HttpResponse.BodyHandlers.ofLines()),
-                        opened -> opened.statusCode() == 200);
+                () -> client.send(request.call(), HttpResponse.BodyHandlers.ofLines()), opened -> opened.statusCode() == 200);
         return CompletableFuture.supplyAsync(
                 () -> response.body().collect(Collectors.joining("\n")), task -> new Thread(task).start());
     }

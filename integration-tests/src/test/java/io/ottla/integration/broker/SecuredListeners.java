@@ -91,10 +91,15 @@ final class SecuredListeners implements AutoCloseable {
     }
 
     static String signedToken(PublicJsonWebKey issuerKey, String user, String audience) throws JoseException {
+        return signedToken(issuerKey, user, audience, 3600);
+    }
+
+    static String signedToken(PublicJsonWebKey issuerKey, String user, String audience, int lifetimeSeconds)
+            throws JoseException {
         long now = Instant.now().getEpochSecond();
         JsonWebSignature jwt = new JsonWebSignature();
         jwt.setPayload(
-                "{\"sub\":\"%s\",\"aud\":\"%s\",\"iat\":%s,\"exp\":%s}".formatted(user, audience, now, now + 3600));
+                "{\"sub\":\"%s\",\"aud\":\"%s\",\"iat\":%s,\"exp\":%s}".formatted(user, audience, now, now + lifetimeSeconds));
         jwt.setKey(issuerKey.getPrivateKey());
         jwt.setAlgorithmHeaderValue("ES256");
         return jwt.getCompactSerialization();
@@ -124,15 +129,18 @@ final class SecuredListeners implements AutoCloseable {
 
     /** The certificate that a new connection is shown. */
     Certificate servedCertificate(String listener) throws IOException {
+        try (SSLSocket socket = connectWithTls(listener, mutualTls(listener, "carol"))) {
+            socket.startHandshake();
+            return socket.getSession().getPeerCertificates()[0];
+        }
+    }
+
+    SSLSocket connectWithTls(String listener, Map<String, Object> client) throws IOException {
         try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
-            factory.configure(new AdminClientConfig(tls(listener)).values());
-            try (Socket plain = connect(listener);
-                    SSLSocket socket = (SSLSocket) factory.sslContext()
-                            .getSocketFactory()
-                            .createSocket(plain, "127.0.0.1", plain.getPort(), true)) {
-                socket.startHandshake();
-                return socket.getSession().getPeerCertificates()[0];
-            }
+            factory.configure(new AdminClientConfig(client).values());
+            Socket plain = connect(listener);
+            return (SSLSocket)
+                    factory.sslContext().getSocketFactory().createSocket(plain, "127.0.0.1", plain.getPort(), true);
         }
     }
 

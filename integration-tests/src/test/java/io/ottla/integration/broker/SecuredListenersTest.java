@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -40,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's Java clients at listeners with TLS and SASL. */
 class SecuredListenersTest {
+    private static final byte[] API_VERSIONS_REQUEST = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, 0, 0};
     private static SecuredListeners broker;
 
     @BeforeAll
@@ -94,8 +98,7 @@ class SecuredListenersTest {
     @ValueSource(strings = {"AUTO", "JDK", "LOGIN"})
     void disconnectsAPlainClientAtATlsPort(String listener) throws Exception {
         try (Socket socket = broker.connect(listener)) {
-            byte[] apiVersionsRequest = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, 0, 0};
-            socket.getOutputStream().write(apiVersionsRequest);
+            socket.getOutputStream().write(API_VERSIONS_REQUEST);
             assertThat(socket.getInputStream().readAllBytes())
                     .as("at most a TLS alert")
                     .hasSizeLessThanOrEqualTo(7);
@@ -144,9 +147,16 @@ class SecuredListenersTest {
 
     @Test
     void reloadsCertificatesFromAChangedFileAndADynamicSetting() throws Exception {
-        Certificate first = broker.servedCertificate("LOGIN");
-        Files.write(broker.brokerKey(), Files.readAllBytes(broker.issue("broker")));
-        soon().until(() -> !broker.servedCertificate("LOGIN").equals(first));
+        try (SSLSocket auto = broker.connectWithTls("AUTO", broker.mutualTls("AUTO", "carol"));
+                SSLSocket jdk = broker.connectWithTls("JDK", broker.mutualTls("JDK", "carol"))) {
+            assertServed(auto, jdk);
+            Certificate first = broker.servedCertificate("LOGIN");
+            Files.write(broker.brokerKey(), Files.readAllBytes(broker.issue("broker")));
+            for (String listener : List.of("AUTO", "JDK", "LOGIN")) {
+                soon().until(() -> !broker.servedCertificate(listener).equals(first));
+            }
+            assertServed(auto, jdk);
+        }
 
         String location = "listener.name.login.ssl.keystore.location";
         assertThatThrownBy(() -> set(location, broker.brokerKey() + ".missing"))
@@ -164,6 +174,17 @@ class SecuredListenersTest {
 
         soon().ignoreExceptions()
                 .until(() -> principal(broker.password("PLAIN", "erin", "new")).equals("User:erin"));
+    }
+
+    /** Unlike a Kafka client, a socket cannot hide a disconnect by reconnecting. */
+    private static void assertServed(Socket... connections) throws IOException {
+        for (Socket connection : connections) {
+            connection.getOutputStream().write(API_VERSIONS_REQUEST);
+            DataInputStream in = new DataInputStream(connection.getInputStream());
+            assertThat(in.readNBytes(in.readInt()))
+                    .as("correlation id 1 without an error")
+                    .startsWith(new byte[] {0, 0, 0, 1, 0, 0});
+        }
     }
 
     /** The owner of a new delegation token shows who the broker takes the client for. */
