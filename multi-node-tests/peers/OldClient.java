@@ -7,7 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.UnsupportedCallbackException;
+import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.clients.admin.AdminClient;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -21,6 +25,9 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Utils;
@@ -201,7 +208,37 @@ public final class OldClient implements AutoCloseable {
         Map<String, Object> settings = new HashMap<>();
         given.forEach((name, value) -> settings.put(name.toString(), value));
         settings.put("bootstrap.servers", bootstrap);
+        if ("OAUTHBEARER".equals(settings.get("sasl.mechanism"))) {
+            // Kafka cannot load a class of a source-file program by name.
+            settings.put("sasl.login.callback.handler.class", PasswordAsToken.class);
+        }
         return settings;
+    }
+
+    /** Logs in with the JWT in the JAAS option {@code password}. Old clients have no handler for signed tokens. */
+    public static final class PasswordAsToken implements AuthenticateCallbackHandler {
+        private OAuthBearerToken token;
+
+        private record Jwt(String value, String principalName, Long startTimeMs, long lifetimeMs, Set<String> scope)
+                implements OAuthBearerToken {}
+
+        @Override
+        public void configure(Map<String, ?> settings, String mechanism, List<AppConfigurationEntry> modules) {
+            String jwt = (String) modules.get(0).getOptions().get("password");
+            long nowMs = System.currentTimeMillis();
+            token = new Jwt(jwt, "client", nowMs, nowMs + 3_600_000, Set.of());
+        }
+
+        @Override
+        public void handle(Callback[] callbacks) throws UnsupportedCallbackException {
+            if (!(callbacks[0] instanceof OAuthBearerTokenCallback callback)) {
+                throw new UnsupportedCallbackException(callbacks[0]);
+            }
+            callback.token(token);
+        }
+
+        @Override
+        public void close() {}
     }
 
     private static void expect(String what, Object wanted, Object found) {

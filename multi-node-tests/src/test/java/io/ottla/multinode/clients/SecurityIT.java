@@ -133,11 +133,17 @@ class SecurityIT {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "SSL"})
+    @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER", "SSL"})
     void oldJavaClientsLogIn(String mechanism) throws IOException, GeneralSecurityException {
         Path store = ClientIdentities.writeKeyStore(files);
         boolean sasl = !mechanism.equals("SSL");
-        String module = mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
+        String module =
+                switch (mechanism) {
+                    case "PLAIN" -> "plain.PlainLoginModule";
+                    case "OAUTHBEARER" -> "oauthbearer.OAuthBearerLoginModule";
+                    default -> "scram.ScramLoginModule";
+                };
+        String secret = mechanism.equals("OAUTHBEARER") ? Files.readString(files.resolve("alice.jwt")) : password;
         Path settings = Files.write(
                 files.resolve("old.properties"),
                 List.of(
@@ -146,7 +152,7 @@ class SecurityIT {
                         "ssl.keystore.location=" + store,
                         "ssl.keystore.password=" + ClientIdentities.STORE_PASSWORD,
                         "sasl.mechanism=" + mechanism,
-                        jaas(module, "alice", password) + ";"));
+                        jaas(module, "alice", secret) + ";"));
         for (String version : List.of("2.1.1", "2.8.2")) {
             String bootstrap = sasl ? node.bootstrap() : mutualTls;
             assertThat(Clients.oldClient(version, bootstrap, "alice-" + mechanism + version, settings.toString())
