@@ -19,6 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -110,8 +112,10 @@ final class AtLeastOnce implements Delivery {
     }
 
     private void refused(Ticket<Map<String, ?>, Map<String, ?>> ticket, SourceRecord source, Exception error) {
-        // An outage is no reason to skip a record. The restarted task sends it again.
+        // An outage or a refused client is no reason to skip a record. The restarted task sends it again.
         if (error instanceof org.apache.kafka.common.errors.RetriableException
+                || error instanceof AuthenticationException
+                || error instanceof ClusterAuthorizationException
                 || scope.control().isAbandoned()) {
             throw new ConnectException("cannot write a record: " + error, error);
         }

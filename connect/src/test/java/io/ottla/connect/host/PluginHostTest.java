@@ -12,11 +12,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -34,6 +42,7 @@ class PluginHostTest implements ClientFactory, TaskListener {
     private boolean owner = true;
     private boolean stalled;
     private Runnable abandon = () -> {};
+    private Optional<Exception> refusal = Optional.empty();
     private boolean acknowledging = true;
 
     @Test
@@ -95,6 +104,16 @@ class PluginHostTest implements ClientFactory, TaskListener {
     }
 
     @Test
+    void refusedClientSkipsNoRecord() {
+        config.put("errors.tolerance", "all");
+        for (Exception error :
+                List.of(new SaslAuthenticationException("refused"), new ClusterAuthorizationException("refused"))) {
+            refusal = Optional.of(error);
+            assertThat(run("disabled", "cannot write a record")).isEmpty();
+        }
+    }
+
+    @Test
     void poisonRecordAbortsItsTransaction() {
         assertThat(run("enabled", "Tolerance exceeded")).isEmpty();
     }
@@ -149,7 +168,16 @@ class PluginHostTest implements ClientFactory, TaskListener {
     @Override
     public Producer<byte[], byte[]> producer(Map<String, String> settings) {
         var producer = new MockProducer<byte[], byte[]>(
-                acknowledging, null, new ByteArraySerializer(), new ByteArraySerializer());
+                acknowledging, null, new ByteArraySerializer(), new ByteArraySerializer()) {
+            @Override
+            public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record, Callback callback) {
+                if (refusal.isEmpty() || !record.topic().equals("t")) {
+                    return super.send(record, callback);
+                }
+                callback.onCompletion(null, refusal.get());
+                return CompletableFuture.failedFuture(refusal.get());
+            }
+        };
         producers.add(producer);
         return producer;
     }
