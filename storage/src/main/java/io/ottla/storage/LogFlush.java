@@ -23,6 +23,7 @@ final class LogFlush {
     private boolean written;
     private long lastFlushMs;
     private final List<FlushTicket> handedOut = new ArrayList<>();
+    private final WriteBehind writeBehind = new WriteBehind();
 
     LogFlush(LogContext context, Path directory, Path epochFile, long flushedOffset, long unforcedBase, long nowMs) {
         this.context = context;
@@ -54,7 +55,8 @@ final class LogFlush {
         return written;
     }
 
-    void appended() {
+    void appended(int bytes, long nowMs) {
+        writeBehind.appended(bytes, nowMs);
         written = true;
     }
 
@@ -83,12 +85,15 @@ final class LogFlush {
     boolean isDue(SegmentList segments, long endOffset, LogConfig config, long nowMs) {
         // A clock that was set back must not hold flushes up until it has caught up.
         lastFlushMs = Math.min(lastFlushMs, nowMs);
-        return isDueBySettings(endOffset, config, nowMs) || segments.active().baseOffset() > flushedOffset;
+        return isFullFlushDue(endOffset, config, nowMs) || segments.active().baseOffset() > flushedOffset;
     }
 
-    boolean isDueBySettings(long endOffset, LogConfig config, long nowMs) {
+    boolean isFullFlushDue(long endOffset, LogConfig config, long nowMs) {
         long unflushed = endOffset - flushedOffset;
-        return unflushed > 0 && (unflushed >= config.flushMessages() || nowMs - lastFlushMs >= config.flushMs());
+        return unflushed > 0
+                && (unflushed >= config.flushMessages()
+                        || nowMs - lastFlushMs >= config.flushMs()
+                        || writeBehind.isDue(nowMs));
     }
 
     /** Leaves the active segment out, because the file system can block appends to a file while it writes that file back. */
@@ -163,6 +168,7 @@ final class LogFlush {
         namesUnforced = false;
         handedOut.removeIf(FlushTicket::isOver);
         handedOut.add(ticket);
+        writeBehind.flushStarted();
         return ticket;
     }
 

@@ -34,7 +34,7 @@ final class LogWriter {
             return false;
         }
         chunk.applyTo(log.producers);
-        log.flush.appended();
+        log.flush.appended(bytes.remaining(), nowMs);
         log.segments.active().written(bytes, log.config.indexIntervalBytes(), nowMs);
         log.endOffset = chunk.lastOffset() + 1;
         return true;

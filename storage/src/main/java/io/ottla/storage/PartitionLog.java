@@ -314,7 +314,7 @@ public final class PartitionLog implements AutoCloseable {
         return log.flush.recoveryPoint();
     }
 
-    /** Whether a flush is due by {@code flush.messages} or {@code flush.ms}, or a sealed segment waits for one. */
+    /** Whether a flush is due by {@code flush.messages}, {@code flush.ms} or {@link WriteBehind}, or a sealed segment waits for one. */
     public boolean isFlushDue(long nowMs) {
         return log.flush.isDue(log.segments, log.endOffset, log.config, nowMs);
     }
@@ -325,10 +325,10 @@ public final class PartitionLog implements AutoCloseable {
         return log.flush.prepare(log.segments, log.endOffset, log.truncations.count(), nowMs);
     }
 
-    /** What {@link #isFlushDue} asks for: all records if the flush settings demand it, otherwise the sealed segments. */
+    /** What {@link #isFlushDue} asks for: after a roll only the sealed segments, otherwise all records. */
     public FlushTicket prepareDueFlush(long nowMs) {
         requireOpen();
-        return log.flush.isDueBySettings(log.endOffset, log.config, nowMs)
+        return log.flush.isFullFlushDue(log.endOffset, log.config, nowMs)
                 ? prepareFlush(nowMs)
                 : log.flush.prepareSealed(log.segments, log.truncations.count());
     }

@@ -435,4 +435,22 @@ class PartitionLogTest {
 
         assertThat(checkpoint.read().orElseThrow().start(0)).isZero();
     }
+
+    @Test
+    void flushesABusyLogEveryFewSecondsAndLeavesAQuietOneAlone() {
+        PartitionLog log = newLog(LogConfig.builder().build());
+        long later = NOW + WriteBehind.INTERVAL_MS;
+        appendMany(log, 10);
+        assertThat(log.isFlushDue(later)).isFalse();
+
+        String large = "x".repeat(1 << 19);
+        for (long bytes = 0; bytes < WriteBehind.MIN_BYTES; bytes += large.length()) {
+            Fixture.append(log, Fixture.batch(large));
+        }
+
+        assertThat(log.isFlushDue(later - 1)).isFalse();
+        assertThat(log.isFlushDue(later)).isTrue();
+        assertThat(log.prepareDueFlush(later).endOffset()).isEqualTo(log.view().logEndOffset());
+        assertThat(log.isFlushDue(later)).isFalse();
+    }
 }

@@ -33,7 +33,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  *
  * <pre>
  *   OpenLoop --bootstrap H:P [--minutes 10] [--rate N] [--rf 1] [--min-isr 1] [--partitions 6] [--size 1024]
- *            [--warm-up-s 30] [--label BROKER] [--trace FILE_PREFIX]
+ *            [--segment-mib 64] [--warm-up-s 30] [--label BROKER] [--trace FILE_PREFIX]
  * </pre>
  */
 final class OpenLoop {
@@ -87,7 +87,7 @@ final class OpenLoop {
                             .configs(Map.of(
                                     "min.insync.replicas", text("min-isr", "1"),
                                     "retention.bytes", Long.toString(256L << 20),
-                                    "segment.bytes", Long.toString(64L << 20),
+                                    "segment.bytes", Long.toString((long) number("segment-mib", 64) << 20),
                                     "file.delete.delay.ms", "1000"))))
                     .all()
                     .get();
