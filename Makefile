@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test simulate oracle multi-node soak scale bench format run dist
+.PHONY: help build install test long simulate oracle multi-node soak scale bench format run dist
 
 help:            ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' Makefile
@@ -12,6 +12,9 @@ install:         ## testkit, serdes and streams into the local Maven repository,
 
 test:            ## what CI runs: unit, property, simulation and client tests
 	mvn -B verify
+
+long:            ## the tests that are too slow for CI, in all modules
+	mvn -B verify -Dgroups=long -DexcludedGroups=none
 
 simulate:        ## the simulations alone, with SEEDS=n seeds each
 	mvn -B verify -pl actors -am -Dtest='*Simulation' -Dsurefire.failIfNoSpecifiedTests=false $(if $(SEEDS),-Dottla.seeds=$(SEEDS))

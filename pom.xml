@@ -49,6 +49,8 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
     <forkCount>2</forkCount>
+    <!-- `make long` runs the tests with this tag. -->
+    <excludedGroups>long</excludedGroups>
     <!-- Most tests end before the optimising compiler pays off. Modules with long simulations switch it on. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <scala.binary>2.13</scala.binary>

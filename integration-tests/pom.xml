@@ -13,7 +13,6 @@
   <properties>
     <!-- Tests only: there is nothing to pack or to install. -->
     <maven.install.skip>true</maven.install.skip>
-    <excludedGroups>long</excludedGroups>
   </properties>
   <dependencies>
     <dependency>

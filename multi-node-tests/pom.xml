@@ -13,8 +13,6 @@
   <properties>
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
-    <!-- Tests tagged "long" have a shorter relative in the default run; `make multi-node` runs them too. -->
-    <excludedGroups>long</excludedGroups>
     <!-- Where the launcher is that the tests start. -->
     <ottla.home>${project.basedir}/..</ottla.home>
     <!-- Tests only: there is nothing to pack or to install. -->
