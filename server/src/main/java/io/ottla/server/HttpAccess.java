@@ -126,7 +126,10 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
                 || given.containsKey(USERS)
                 || given.containsKey(TOKENS)
                 || given.containsKey(KEYS)
-                || (HttpTls.hasOwnKeys(broker) && "required".equalsIgnoreCase(given.getOrDefault(SSL + "client.auth", "").trim()));
+                || (HttpTls.hasOwnKeys(broker)
+                        && "required"
+                                .equalsIgnoreCase(given.getOrDefault(SSL + "client.auth", "")
+                                        .trim()));
     }
 
     /** How URLs of the port begin, by these settings. */

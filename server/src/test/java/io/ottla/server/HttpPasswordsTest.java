@@ -48,7 +48,8 @@ class HttpPasswordsTest {
         assertThat(slow.check("alice", "another", "one")).isCompletedExceptionally();
         assertThat(slow.check("alice", "first", "two").toCompletableFuture().join())
                 .isTrue();
-        await().atMost(Duration.ofSeconds(60)).until(() -> derivations.get() == HttpPasswords.MAX_WAITING_PER_ADDRESS + 1);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> derivations.get() == HttpPasswords.MAX_WAITING_PER_ADDRESS + 1);
     }
 
     private boolean accepts(String password) {

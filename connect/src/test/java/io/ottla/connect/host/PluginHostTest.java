@@ -167,17 +167,19 @@ class PluginHostTest implements ClientFactory, TaskListener {
 
     @Override
     public Producer<byte[], byte[]> producer(Map<String, String> settings) {
-        var producer = new MockProducer<byte[], byte[]>(
-                acknowledging, null, new ByteArraySerializer(), new ByteArraySerializer()) {
-            @Override
-            public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record, Callback callback) {
-                if (refusal.isEmpty() || !record.topic().equals("t")) {
-                    return super.send(record, callback);
-                }
-                callback.onCompletion(null, refusal.get());
-                return CompletableFuture.failedFuture(refusal.get());
-            }
-        };
+        var producer =
+                new MockProducer<byte[], byte[]>(
+                        acknowledging, null, new ByteArraySerializer(), new ByteArraySerializer()) {
+                    @Override
+                    public synchronized Future<RecordMetadata> send(
+                            ProducerRecord<byte[], byte[]> record, Callback callback) {
+                        if (refusal.isEmpty() || !record.topic().equals("t")) {
+                            return super.send(record, callback);
+                        }
+                        callback.onCompletion(null, refusal.get());
+                        return CompletableFuture.failedFuture(refusal.get());
+                    }
+                };
         producers.add(producer);
         return producer;
     }

@@ -80,7 +80,8 @@ class ConnectorOwnersTest {
     @Test
     void aSignatureOfAReplacedClusterKeyNamesThatCause() {
         key = NodeKey.random();
-        assertThatThrownBy(() -> login("sink", stored)).hasMessageContainingAll("cluster certificates", "submit it again");
+        assertThatThrownBy(() -> login("sink", stored))
+                .hasMessageContainingAll("cluster certificates", "submit it again");
     }
 
     @Test

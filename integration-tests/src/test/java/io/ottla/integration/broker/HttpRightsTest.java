@@ -387,7 +387,8 @@ class HttpRightsTest {
                 .headers("Authorization", authorization.call(), "Accept", "text/event-stream")
                 .build();
         HttpResponse<Stream<String>> response = soon().until(
-                () -> client.send(request.call(), HttpResponse.BodyHandlers.ofLines()), opened -> opened.statusCode() == 200);
+                        () -> client.send(request.call(), HttpResponse.BodyHandlers.ofLines()),
+                        opened -> opened.statusCode() == 200);
         return CompletableFuture.supplyAsync(
                 () -> response.body().collect(Collectors.joining("\n")), task -> new Thread(task).start());
     }

@@ -98,8 +98,8 @@ final class SecuredListeners implements AutoCloseable {
             throws JoseException {
         long now = Instant.now().getEpochSecond();
         JsonWebSignature jwt = new JsonWebSignature();
-        jwt.setPayload(
-                "{\"sub\":\"%s\",\"aud\":\"%s\",\"iat\":%s,\"exp\":%s}".formatted(user, audience, now, now + lifetimeSeconds));
+        jwt.setPayload("{\"sub\":\"%s\",\"aud\":\"%s\",\"iat\":%s,\"exp\":%s}"
+                .formatted(user, audience, now, now + lifetimeSeconds));
         jwt.setKey(issuerKey.getPrivateKey());
         jwt.setAlgorithmHeaderValue("ES256");
         return jwt.getCompactSerialization();

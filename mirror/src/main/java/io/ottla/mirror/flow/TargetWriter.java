@@ -90,7 +90,9 @@ final class TargetWriter {
                     : "allow the transactional ids " + takeover.idPrefix() + "*";
             plan.flow()
                     .problems()
-                    .report("delivery", "the target denies transactions, so records are copied at least once: " + advice);
+                    .report(
+                            "delivery",
+                            "the target denies transactions, so records are copied at least once: " + advice);
             return Optional.empty();
         }
     }

@@ -86,7 +86,13 @@ class LinkFromApacheKafkaIT {
         List<String> addresses = FreePorts.addresses(2);
         String far = addresses.get(0);
         String behindRelay = addresses.get(1);
-        peers.startSource(peers.folder("relay"), "kafka-server", RELAY, far.split(":")[1], behindRelay.split(":")[1], "200");
+        peers.startSource(
+                peers.folder("relay"),
+                "kafka-server",
+                RELAY,
+                far.split(":")[1],
+                behindRelay.split(":")[1],
+                "200");
         String near = ApacheKafka.start(peers, "distant-kafka", usual -> {
             Map<String, String> all = new HashMap<>(usual);
             all.put("advertised.listeners", usual.get("listeners") + ",FAR://" + far);

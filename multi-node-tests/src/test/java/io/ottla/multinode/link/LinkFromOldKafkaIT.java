@@ -108,7 +108,10 @@ class LinkFromOldKafkaIT {
                     .all());
             JavaClients.produce(source.bootstrap(), TOPIC, 1, 5);
             Awaitility.await().untilAsserted(() -> {
-                List<String> settings = JavaClients.get(mirror.describeConfigs(List.of(topic)).all()).values().stream()
+                List<String> settings = JavaClients.get(
+                                mirror.describeConfigs(List.of(topic)).all())
+                        .values()
+                        .stream()
                         .flatMap(config -> config.entries().stream())
                         .map(entry -> entry.name() + "=" + entry.value())
                         .toList();

@@ -62,7 +62,8 @@ class FlowOperationsIT {
 
         PeerProcess flow = pair.startFlow(peers, "emit.heartbeats.enabled=false");
         Awaitility.await()
-                .untilAsserted(() -> assertThat(flow.log()).contains("waiting until the Connect group east-mm2 is empty"));
+                .untilAsserted(
+                        () -> assertThat(flow.log()).contains("waiting until the Connect group east-mm2 is empty"));
         writeAndAwaitCopy(100);
         mirrorMaker.terminate();
         writeAndAwaitCopy(100);

@@ -54,10 +54,11 @@ class FlowWithKafkaIT {
         try (Admin source = JavaClients.admin(pair.source());
                 Admin target = JavaClients.admin(pair.target())) {
             var position = Map.of(new TopicPartition(TOPIC, 0), new OffsetAndMetadata(4));
-            JavaClients.get(source.alterConsumerGroupOffsets("readers", position).all());
+            JavaClients.get(
+                    source.alterConsumerGroupOffsets("readers", position).all());
             Awaitility.await().untilAsserted(() -> {
-                Map<TopicPartition, OffsetAndMetadata> translated =
-                        JavaClients.get(target.listConsumerGroupOffsets("readers").partitionsToOffsetAndMetadata());
+                Map<TopicPartition, OffsetAndMetadata> translated = JavaClients.get(
+                        target.listConsumerGroupOffsets("readers").partitionsToOffsetAndMetadata());
                 assertThat(translated).containsValue(new OffsetAndMetadata(fifth));
             });
         }
@@ -65,7 +66,8 @@ class FlowWithKafkaIT {
 
     @Test
     void copiesAtLeastOnceToKafka21AndSaysSo() {
-        ClusterPair pair = new ClusterPair(ottla.bootstrap(), OldKafka.start(peers, "2.1.1").bootstrap());
+        ClusterPair pair = new ClusterPair(
+                ottla.bootstrap(), OldKafka.start(peers, "2.1.1").bootstrap());
         JavaClients.createTopic(pair.source(), TOPIC, 1, Map.of());
         JavaClients.produce(pair.source(), TOPIC, 0, 100);
         PeerProcess flow = pair.startFlow(peers);

@@ -63,7 +63,8 @@ class StreamsFullDiskIT {
         disk.fillUp();
         // The stores write their files every 30 s.
         Awaitility.await().atMost(Duration.ofSeconds(120)).until(() -> !application.isAlive());
-        assertThat(application.log()).contains("is ERROR", "RocksDB failed in " + disk.folder("state"), "No space left");
+        assertThat(application.log())
+                .contains("is ERROR", "RocksDB failed in " + disk.folder("state"), "No space left");
 
         disk.free();
         application.restart();

@@ -23,8 +23,11 @@ public record ScramPasswords(Credentials credentials) implements PasswordLogin {
                     credentials.user(user, mechanism).orElseGet(() -> ScramDerivation.decoy(mechanism, user)));
         }
         if (!password.isEmpty()
-                && WRONG.check(List.copyOf(stored.values()), password, () -> stored.entrySet().stream()
-                        .anyMatch(one -> matches(one.getKey(), one.getValue(), password)))) {
+                && WRONG.check(
+                        List.copyOf(stored.values()),
+                        password,
+                        () -> stored.entrySet().stream()
+                                .anyMatch(one -> matches(one.getKey(), one.getValue(), password)))) {
             return Login.ofUser(user, Login.NEVER);
         }
         throw LoginFailure.ofUser(user, knows(user));

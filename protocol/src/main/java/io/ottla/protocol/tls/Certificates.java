@@ -25,7 +25,8 @@ public final class Certificates {
     /** The key's certificate followed by its issuers, whatever order they were given in. Valid certificates are preferred. */
     public static List<X509Certificate> chain(PrivateKey key, List<X509Certificate> given) throws KeyException {
         List<X509Certificate> left = new ArrayList<>(new LinkedHashSet<>(given));
-        left.sort(Comparator.comparing((X509Certificate one) -> validityFault(one).isPresent()));
+        left.sort(
+                Comparator.comparing((X509Certificate one) -> validityFault(one).isPresent()));
         byte[] signed = signSample(key);
         List<X509Certificate> own =
                 left.stream().filter(one -> matches(key, signed, one)).toList();

@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 public final class Pem {
     static final String SUPPORTED_KEYS = "use RSA without PSS, EdDSA, or EC with the named curve P-256, P-384 or P-521";
 
-    private static final Pattern CERTIFICATE =
-            Pattern.compile("-----BEGIN (?:(?:X509 |TRUSTED )?CERTIFICATE|PKCS7)-----(.*?)(-----END|\\z)", Pattern.DOTALL);
+    private static final Pattern CERTIFICATE = Pattern.compile(
+            "-----BEGIN (?:(?:X509 |TRUSTED )?CERTIFICATE|PKCS7)-----(.*?)(-----END|\\z)", Pattern.DOTALL);
     private static final Pattern KEY =
             Pattern.compile("-----BEGIN (RSA |EC |ENCRYPTED |)PRIVATE KEY-----(.*?)-----END", Pattern.DOTALL);
     private static final Pattern ENCRYPTION_HEADER = Pattern.compile("DEK-Info:([\\w-]+),");

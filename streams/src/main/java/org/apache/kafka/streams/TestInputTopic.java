@@ -96,7 +96,8 @@ public class TestInputTopic<K, V> {
 
     @Override
     public String toString() {
-        return "TestInputTopic[topic='" + topic + "', keySerializer=" + keys.getClass().getSimpleName()
-                + ", valueSerializer=" + values.getClass().getSimpleName() + "]";
+        return "TestInputTopic[topic='" + topic + "', keySerializer="
+                + keys.getClass().getSimpleName() + ", valueSerializer="
+                + values.getClass().getSimpleName() + "]";
     }
 }

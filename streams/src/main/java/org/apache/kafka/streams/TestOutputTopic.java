@@ -39,7 +39,8 @@ public class TestOutputTopic<K, V> {
 
     public TestRecord<K, V> readRecord() {
         if (isEmpty()) {
-            throw new NoSuchElementException((outputs.containsKey(topic) ? "Empty" : "Uninitialized") + " topic: " + topic);
+            throw new NoSuchElementException(
+                    (outputs.containsKey(topic) ? "Empty" : "Uninitialized") + " topic: " + topic);
         }
         var raw = outputs.get(topic).remove();
         return new TestRecord<>(
@@ -91,7 +92,8 @@ public class TestOutputTopic<K, V> {
 
     @Override
     public String toString() {
-        return "TestOutputTopic[topic='" + topic + "', keyDeserializer=" + keys.getClass().getSimpleName()
-                + ", valueDeserializer=" + values.getClass().getSimpleName() + ", size=" + getQueueSize() + "]";
+        return "TestOutputTopic[topic='" + topic + "', keyDeserializer="
+                + keys.getClass().getSimpleName() + ", valueDeserializer="
+                + values.getClass().getSimpleName() + ", size=" + getQueueSize() + "]";
     }
 }

@@ -221,8 +221,8 @@ public class TopologyTestDriver implements Closeable {
                 || store instanceof ReadOnlyWindowStore
                 || store instanceof ReadOnlySessionStore
                 || store instanceof VersionedKeyValueStore) {
-            throw new IllegalArgumentException(
-                    "Store " + name + " is of a built-in kind; use the getter of that kind, such as getKeyValueStore()");
+            throw new IllegalArgumentException("Store " + name
+                    + " is of a built-in kind; use the getter of that kind, such as getKeyValueStore()");
         }
         return store;
     }

@@ -34,7 +34,8 @@ public final class DriverScenario {
             var left = driver.createInputTopic("left", new StringSerializer(), new LongSerializer());
             var right = driver.createInputTopic("right", new StringSerializer(), new LongSerializer());
             var unreadable = driver.createInputTopic("left", new StringSerializer(), new StringSerializer());
-            seen.add(left + " " + out + " " + new TreeSet<>(driver.getAllStateStores().keySet()));
+            seen.add(left + " " + out + " "
+                    + new TreeSet<>(driver.getAllStateStores().keySet()));
             seen.add(failureOf(() -> unreadable.pipeInput("key", "bad")));
 
             left.pipeInput("late", 1L, 200L);

@@ -29,7 +29,8 @@ public final class InternalsScenario {
         var origin = new ProcessorRecordContext(1, 2, 3, "topic", new RecordHeaders());
         var host = new StreamsMetadataImpl(new HostInfo("host", 1), Set.of("a"), Set.of(), Set.of("b"), Set.of());
         var keys = new KeyValueStoreBuilder<>(Stores.inMemoryKeyValueStore("k"), text, text, Time.SYSTEM);
-        var windows = new WindowStoreBuilder<>(Stores.inMemoryWindowStore("w", hour, hour, false), text, text, Time.SYSTEM);
+        var windows =
+                new WindowStoreBuilder<>(Stores.inMemoryWindowStore("w", hour, hour, false), text, text, Time.SYSTEM);
         var sessions = new SessionStoreBuilder<>(Stores.inMemorySessionStore("s", hour), text, text, Time.SYSTEM);
         var partitioner = new DefaultStreamPartitioner<String, String>(text.serializer());
         return List.of(

@@ -18,7 +18,7 @@ class OracleTest {
     @Test
     void generatedTopologiesBehaveAsOnKafkaStreams(@TempDir Path directory) throws Exception {
         int first = Integer.getInteger("ottla.firstSeed", 0);
-        IntStream range = IntStream.range(first, first + Integer.getInteger("ottla.seeds", 1000));
+        IntStream range = IntStream.range(first, first + Integer.getInteger("ottla.seeds", 2000));
         compare(Scenario.class, IntStream.concat(range, IntStream.of(RARE_CASES)), directory);
     }
 

@@ -22,7 +22,8 @@ class StateDirectoryTest {
     void aPartialWipeKeepsOnlyTheNamedStores(@TempDir Path folder) throws IOException {
         try (StateDirectory directory = new StateDirectory(folder, true)) {
             Path task = directory.folder("0_0");
-            for (String path : List.of("rocksdb/kept/CURRENT", "rocksdb/logged/CURRENT", "rocksdb/broken", "own", "other")) {
+            for (String path :
+                    List.of("rocksdb/kept/CURRENT", "rocksdb/logged/CURRENT", "rocksdb/broken", "own", "other")) {
                 Files.createDirectories(task.resolve(path));
             }
             Files.createFile(task.resolve("checkpoint"));

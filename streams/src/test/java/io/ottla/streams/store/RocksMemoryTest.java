@@ -43,7 +43,8 @@ class RocksMemoryTest {
 
             stores.forEach(store -> store.commit(Map.of()));
             for (KeyValueStore<Long, byte[]> store : stores) {
-                LongStream.range(0, keys).forEach(key -> assertThat(store.get(key)).hasSize(VALUE_BYTES));
+                LongStream.range(0, keys)
+                        .forEach(key -> assertThat(store.get(key)).hasSize(VALUE_BYTES));
             }
             // A cache for each store would hold a twelfth of the budget. Pinned entries may exceed it a little.
             assertThat(gauges(context, "block-cache-usage").max().orElseThrow())

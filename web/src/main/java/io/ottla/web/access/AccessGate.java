@@ -145,8 +145,8 @@ public final class AccessGate implements Gate {
                 && answered.response().status().equals(StatusCodes.SERVICE_UNAVAILABLE)) {
             return CompletableFuture.failedFuture(new RejectedExecutionException("the login cannot be checked now"));
         }
-        return CompletableFuture.completedFuture(
-                passage instanceof Passage.Through through && Caller.of(through.request()).equals(principal));
+        return CompletableFuture.completedFuture(passage instanceof Passage.Through through
+                && Caller.of(through.request()).equals(principal));
     }
 
     @Override

@@ -34,7 +34,8 @@ final class LoginWatch implements Runnable {
                     if (valid) {
                         undecided.set(0);
                     } else {
-                        end.accept("The credentials of this stream have expired or were revoked; reconnect with valid ones");
+                        end.accept(
+                                "The credentials of this stream have expired or were revoked; reconnect with valid ones");
                     }
                 });
     }

@@ -123,7 +123,8 @@ public class MockProcessorContext extends MockContext implements ProcessorContex
 
     public List<CapturedForward> forwarded(String child) {
         List<CapturedForward> list = forwarded();
-        list.removeIf(forward -> forward.childName() != null && !forward.childName().equals(child));
+        list.removeIf(
+                forward -> forward.childName() != null && !forward.childName().equals(child));
         return list;
     }
 

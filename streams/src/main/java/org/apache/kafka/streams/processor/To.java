@@ -36,9 +36,7 @@ public class To {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof To that
-                && Objects.equals(childName, that.childName)
-                && timestamp == that.timestamp;
+        return other instanceof To that && Objects.equals(childName, that.childName) && timestamp == that.timestamp;
     }
 
     @Override

@@ -7,7 +7,13 @@ import org.apache.kafka.streams.processor.api.RecordMetadata;
 /** The origin of a record, as tests of topic name extractors create it. */
 @SuppressWarnings("ArrayRecordComponent")
 public record ProcessorRecordContext(
-        long timestamp, long offset, int partition, String topic, Headers headers, byte[] sourceRawKey, byte[] sourceRawValue)
+        long timestamp,
+        long offset,
+        int partition,
+        String topic,
+        Headers headers,
+        byte[] sourceRawKey,
+        byte[] sourceRawValue)
         implements RecordContext, RecordMetadata {
     public ProcessorRecordContext(long timestamp, long offset, int partition, String topic, Headers headers) {
         this(timestamp, offset, partition, topic, headers, null, null);
