@@ -97,14 +97,12 @@ final class LogFlush {
     }
 
     /** Leaves the active segment out, because the file system can block appends to a file while it writes that file back. */
-    FlushTicket prepareSealed(SegmentList segments, long truncations) {
-        int sealed = segments.size() - 1;
+    FlushTicket prepareSealed(SegmentList segments, long truncations, long nowMs) { writeBehind.flushStarted(segments.active().size(), nowMs); int sealed = segments.size() - 1;
         return prepare(segments, segments.active().baseOffset(), truncations, sealed, sealed);
     }
 
     FlushTicket prepare(SegmentList segments, long endOffset, long truncations, long nowMs) {
-        lastFlushMs = nowMs;
-        return prepare(segments, endOffset, truncations, segments.size(), segments.size() - 1);
+lastFlushMs = nowMs; writeBehind.flushStarted(0, nowMs); return prepare(segments, endOffset, truncations, segments.size(), segments.size() - 1);
     }
 
     /** As {@link #prepare}, with the indexes of the active segment: after a clean shutdown they are believed. */
@@ -168,7 +166,7 @@ final class LogFlush {
         namesUnforced = false;
         handedOut.removeIf(FlushTicket::isOver);
         handedOut.add(ticket);
-        writeBehind.flushStarted();
+        
         return ticket;
     }
 

@@ -66,10 +66,10 @@ final class LogLoader {
         return atOrAfter(checkpointedStart, log);
     }
 
-    /** Whether the checkpoint found holds just these epochs, so that it need not be written. */
-    boolean isCheckpointed(LeaderEpochs epochs) {
+    /** Whether the checkpoint found holds the epochs of the log from its start on, so that it need not be written. */
+    boolean isCheckpointed(LoadedLog log) {
         // No file and no epochs say the same: a new log need not write one.
-        return epochsFound.orElse(LeaderEpochs.EMPTY).equals(epochs);
+        return epochsFound.orElse(LeaderEpochs.EMPTY).truncateFromStart(log.startOffset()).equals(log.epochs());
     }
 
     private LoadedLog believe(SegmentList segments, long endOffset) throws IOException {

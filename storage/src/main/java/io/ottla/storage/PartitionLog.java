@@ -53,7 +53,7 @@ public final class PartitionLog implements AutoCloseable {
                 log.flush.namesChanged();
                 log.flush.epochsChanged();
             }
-            if (!loader.isCheckpointed(loaded.epochs())) {
+            if (!loader.isCheckpointed(loaded)) {
                 log.epochsNotWritten();
             }
             log.tryWriteEpochs();
@@ -330,7 +330,7 @@ public final class PartitionLog implements AutoCloseable {
         requireOpen();
         return log.flush.isFullFlushDue(log.endOffset, log.config, nowMs)
                 ? prepareFlush(nowMs)
-                : log.flush.prepareSealed(log.segments, log.truncations.count());
+                : log.flush.prepareSealed(log.segments, log.truncations.count(), nowMs);
     }
 
     /** Notes that a ticket has been forced. Returns false when a truncation came in between, so that it says nothing about the log as it is now. */

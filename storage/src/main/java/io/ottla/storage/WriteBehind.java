@@ -20,7 +20,6 @@ final class WriteBehind {
         return bytes >= MIN_BYTES && nowMs - sinceMs >= INTERVAL_MS;
     }
 
-    void flushStarted() {
-        bytes = 0;
+    void flushStarted(long uncoveredBytes, long nowMs) { bytes = uncoveredBytes; sinceMs = nowMs;
     }
 }

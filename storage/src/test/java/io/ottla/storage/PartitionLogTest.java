@@ -443,7 +443,7 @@ class PartitionLogTest {
         appendMany(log, 10);
         assertThat(log.isFlushDue(later)).isFalse();
 
-        String large = "x".repeat(1 << 19);
+        String large = "x".repeat(1 << 18);
         for (long bytes = 0; bytes < WriteBehind.MIN_BYTES; bytes += large.length()) {
             Fixture.append(log, Fixture.batch(large));
         }

@@ -84,7 +84,10 @@ public final class PartitionActor {
      * The threads of a log directory for what waits for its disk.
      *
      * @param disk recovery, deletion, reads of cold files
-     * @param flushes forcing files
+     * @param flushes fsyncs that acknowledgements wait for
+     * @param writeBack all other fsyncs, which may be large
      */
-    public record DiskThreads(Executor disk, Executor flushes) {}
+    public record DiskThreads(Executor disk, Executor flushes, Executor writeBack) {
+/** With one executor for all fsyncs. */
+public DiskThreads(Executor disk, Executor flushes) { this(disk, flushes, flushes); } }
 }

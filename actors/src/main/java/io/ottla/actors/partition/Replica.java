@@ -51,8 +51,8 @@ record Replica(
     }
 
     /** Where files are forced: apart from the others, so that a recovery never delays an acknowledgement. */
-    Executor flushes() {
-        return home().threads().flushes();
+    Executor flushes(boolean awaited) {
+        return awaited ? home().threads().flushes() : home().threads().writeBack();
     }
 
     /** Something went wrong in this directory: the node is told if that is the disk's failure, and not only that of one log. */

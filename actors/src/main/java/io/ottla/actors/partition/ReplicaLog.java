@@ -128,7 +128,8 @@ final class ReplicaLog implements MirrorLog {
         FlushTicket ticket = log.prepareDueFlush(now);
         PartitionLog forced = log;
         LogDirectory directory = replica.home().directory();
-        context.pipeToSelf(CompletableFuture.runAsync(ticket::force, replica.flushes()), (done, failure) -> {
+        Executor thread = replica.flushes(settings.log().flushMessages() == 1);
+context.pipeToSelf(CompletableFuture.runAsync(ticket::force, thread), (done, failure) -> {
             if (failure != null) {
                 // Whatever has become of the replica meanwhile, the disk may have failed.
                 boolean unused = replica.suspect(directory, failure);
