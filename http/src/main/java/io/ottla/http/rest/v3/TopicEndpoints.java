@@ -103,7 +103,7 @@ final class TopicEndpoints {
 
     /** CREATE does not imply DESCRIBE. A caller without it gets the requested numbers, and 0 for broker defaults. */
     private CompletionStage<ObjectNode> describeCreated(Links links, TopicRequest request) {
-        return describe(request.name()).thenApply(topic -> topic(links, topic)).exceptionally(failure -> {
+        return ChangedTopic.await(() -> describe(request.name()), 1).thenApply(topic -> topic(links, topic)).exceptionally(failure -> {
             if (!(KafkaFailures.cause(failure) instanceof TopicAuthorizationException)) {
                 throw KafkaFailures.translate(failure);
             }
@@ -124,7 +124,7 @@ final class TopicEndpoints {
                                     Map.of(topic, NewPartitions.increaseTo(partitions)), new CreatePartitionsOptions())
                             .all());
                 })
-                .thenCompose(grown -> describe(topic))
+                .thenCompose(grown -> ChangedTopic.await(() -> describe(topic), partitions))
                 .thenApply(grown -> Json.response(200, topic(links, grown)));
     }
 
