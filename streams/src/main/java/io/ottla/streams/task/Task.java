@@ -138,12 +138,7 @@ public final class Task {
     }
     /** Processes the buffered record with the smallest timestamp, if there is one. */
     public boolean process() {
-        while (!arrived.isEmpty()) {
-            if (decodeFirstArrived()) {
-                byTime.add(arrived.element());
-            }
-            arrived.remove();
-        }
+decodeArrived();
         InputQueue oldest = byTime.poll();
         if (oldest == null) {
             return false;
@@ -159,6 +154,16 @@ public final class Task {
         }
         return true;
     }
+
+/** Deserializes the first record of each input that was empty. */
+public void decodeArrived() {
+        while (!arrived.isEmpty()) {
+            if (decodeFirstArrived()) {
+                byTime.add(arrived.element());
+            }
+            arrived.remove();
+        }
+}
 
     /** An unreadable record leaves the buffer, because a test may go on after its exception. */
     private boolean decodeFirstArrived() {
