@@ -14,7 +14,6 @@ while [ $# -gt 0 ]; do case $1 in
 [[ $PARTS, =~ ^((start|files|add|failover),)+$ && $PRODUCTS, =~ ^((ottla|kafka),)+$ ]] || usage
 RESULTS=$BENCH_HOME/results/$LABEL
 . "$HERE/kit/results.sh"
-PAGE=$CHECKOUT/docs/performance/connect.md
 PEERS=$CHECKOUT/multi-node-tests/target/peers
 PLUGINS=$BENCH_HOME/connect-plugins
 WORK=$BENCH_HOME/connect

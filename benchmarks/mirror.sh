@@ -8,7 +8,6 @@ COMMAND="benchmarks/mirror.sh $*"
 read_options link,flow,mm2 "$@"
 . "$HERE/kit/results.sh"
 . "$HERE/kit/rounds.sh"
-PAGE=$CHECKOUT/docs/performance/mirror.md
 MIRROR_LIB=$BENCH_HOME/lib/mirror-$TOOLS_VERSION
 RECORDS=1220000 DURATION_S=8 LIMIT_S=100 # 0.25 GB of warm-up, then 1 GB
 if $SMOKE; then RECORDS=200000 DURATION_S=2; fi

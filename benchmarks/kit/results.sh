@@ -1,7 +1,9 @@
 # shellcheck shell=bash
 # Records how and on what machine a part was measured, and publishes its tables. The caller sets RESULTS and COMMAND.
-PAGE=$CHECKOUT/docs/performance.md
 PUBLISH_NOISE_MAX=10
+
+# page_of PART: the page that has the part's markers.
+page_of() { grep -lx "<!-- begin $1 -->" "$CHECKOUT"/docs/performance/*.md || echo "$CHECKOUT/docs/performance.md"; }
 
 # idle_noise SECONDS: percent of the machine that is busy or taken by the hypervisor while the benchmark does nothing.
 idle_noise() {
@@ -59,8 +61,8 @@ objection() {
     echo "a workload failed or did not run; run it again with a new label"
   elif awk -v noise="$(noise_of "$1")" -v most="$PUBLISH_NOISE_MAX" 'BEGIN {exit !(noise > most)}'; then
     echo "other work took $(noise_of "$1") % of the machine (limit: $PUBLISH_NOISE_MAX %); run it again on a quiet machine"
-  elif [ "$(grep -cxE "<!-- (begin|end) $1 -->" "$PAGE")" != 2 ]; then
-    echo "$PAGE lacks its begin or end marker; restore them"
+  elif [ "$(grep -cxE "<!-- (begin|end) $1 -->" "$(page_of "$1")")" != 2 ]; then
+    echo "$(page_of "$1") lacks its begin or end marker; restore them"
   fi
 }
 
@@ -93,7 +95,7 @@ check_ratios() {
       echo "${0##*/}: '$part' cannot be checked: $reason" >&2
       status=1
     else
-      awk -v part="$part" -f "$BENCH_DIR/regressions.awk" "$PAGE" "$RESULTS/$part.md" >&2 || status=1
+      awk -v part="$part" -f "$BENCH_DIR/regressions.awk" "$(page_of "$part")" "$RESULTS/$part.md" >&2 || status=1
     fi
   done
   return $status
@@ -101,9 +103,10 @@ check_ratios() {
 
 # publish PART...: replaces the text between each part's markers. Fails if a part was refused.
 publish() {
-  local part reason status=0 plots=performance/
-  [[ $PAGE != */docs/performance/* ]] || plots=
+  local part reason status=0 page plots
   for part in "$@"; do
+    page=$(page_of "$part") plots=performance/
+    [[ $page != */docs/performance/* ]] || plots=
     reason=$(objection "$part")
     if [ -n "$reason" ]; then
       echo "${0##*/}: '$part' is not published: $reason" >&2
@@ -111,13 +114,13 @@ publish() {
       continue
     fi
     {
-      sed "/^<!-- begin $part -->/q" "$PAGE"
+      sed "/^<!-- begin $part -->/q" "$page"
       section "$part" | sed "s,($part.svg),($plots$part.svg),"
-      sed -n "/^<!-- end $part -->/,\$p" "$PAGE"
-    } >"$PAGE.new"
-    mv "$PAGE.new" "$PAGE"
-    [ ! -f "$RESULTS/$part.svg" ] || cp "$RESULTS/$part.svg" "${PAGE%/*}/$plots"
-    echo "${0##*/}: published '$part' in $PAGE" >&2
+      sed -n "/^<!-- end $part -->/,\$p" "$page"
+    } >"$page.new"
+    mv "$page.new" "$page"
+    [ ! -f "$RESULTS/$part.svg" ] || cp "$RESULTS/$part.svg" "${page%/*}/$plots"
+    echo "${0##*/}: published '$part' in $page" >&2
   done
   return $status
 }
