@@ -123,18 +123,16 @@ public final class AccessGate implements Gate {
         }
         if (passage instanceof Passage.Through through && (cluster.isPresent() || !callers.areAnybody())) {
             String principal = Caller.of(through.request());
-            return new Passage.Through(StreamGuard.attach(through.request(), () -> isStillValid(request, principal)));
+            StreamLogin login =
+                    new StreamLogin(() -> hasUnexpiredJwt(request), () -> admits(authenticate(request), principal));
+            return new Passage.Through(StreamGuard.attach(through.request(), login));
         }
         return passage;
     }
 
-    private CompletionStage<Boolean> isStillValid(HttpRequest request, String principal) {
-        // Verifying a signature again and again is too costly for thousands of streams.
-        if (callers.tokens().isEmpty()
-                && Presented.token(request).filter(SignedTokens::isUnexpired).isPresent()) {
-            return CompletableFuture.completedFuture(true);
-        }
-        return admits(authenticate(request), principal);
+    private boolean hasUnexpiredJwt(HttpRequest request) {
+        return callers.tokens().isEmpty()
+                && Presented.token(request).filter(SignedTokens::isUnexpired).isPresent();
     }
 
     private static CompletionStage<Boolean> admits(Passage passage, String principal) {
