@@ -9,9 +9,12 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.ws.Message;
 import akka.http.javadsl.model.ws.TextMessage;
 import akka.japi.pf.PFBuilder;
+import akka.stream.Graph;
 import akka.stream.KillSwitches;
+import akka.stream.SourceShape;
 import akka.stream.UniqueKillSwitch;
 import akka.stream.javadsl.Flow;
+import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.ottla.web.AkkaStages;
 import io.ottla.web.JsonError;
@@ -28,6 +31,9 @@ import org.apache.kafka.common.errors.AuthorizationException;
  */
 public final class StreamGuard {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+    /** An abort discards unsent bytes, so the error line gets this long to leave. */
+    private static final Duration ABORT_DELAY = Duration.ofSeconds(1);
+
     private static final AttributeKey<Login> LOGIN = AttributeKey.create("ottla-login", Login.class);
 
     private StreamGuard() {}
@@ -50,7 +56,7 @@ public final class StreamGuard {
         if (login.isEmpty()) {
             return Flow.create();
         }
-        return StreamGuard.<Message>guard(call, login.get(), error -> TextMessage.create(error));
+        return StreamGuard.<Message>guard(call, login.get(), error -> Source.<Message>single(TextMessage.create(json(error))));
     }
 
     static HttpResponse response(Call call, HttpResponse response) {
@@ -63,9 +69,7 @@ public final class StreamGuard {
         }
         boolean events =
                 response.entity().getContentType().mediaType().subType().equals("event-stream");
-        // A forwarded stream may be cut within a line, so the error starts a new one.
-        Function<String, ByteString> last = error ->
-                ByteString.fromString(events ? "\nevent: error\ndata: " + error + "\n\n" : "\n" + error + "\n");
+        Function<HttpError, Source<ByteString, NotUsed>> last = events ? StreamGuard::endEvents : StreamGuard::endLines;
         // transformEntityDataBytes has a bypass for trailers, which would carry failures around the guard.
         Flow<ByteString, ByteString, NotUsed> guard = guard(call, login.get(), last);
         return response.withEntity(HttpEntities.createChunked(
@@ -73,7 +77,25 @@ public final class StreamGuard {
                 response.entity().getDataBytes().via(guard)));
     }
 
-    private static <T> Flow<T, T, NotUsed> guard(Call call, Login login, Function<String, T> last) {
+    /** A forwarded stream may be cut within an event. That fragment ends first, under a type of its own. */
+    static Source<ByteString, NotUsed> endEvents(HttpError error) {
+        return Source.single(
+                ByteString.fromString("\nevent: incomplete\n\nevent: error\ndata: " + json(error) + "\n\n"));
+    }
+
+    /** Sends the error on a new line and then fails, so that the client sees an incomplete download. */
+    static Source<ByteString, NotUsed> endLines(HttpError error) {
+        Source<ByteString, NotUsed> abort =
+                Source.single(error).initialDelay(ABORT_DELAY).flatMapConcat(cause -> Source.<ByteString>failed(cause));
+        return Source.single(ByteString.fromString("\n" + json(error) + "\n"))
+                .concatLazy(Source.lazySource(() -> abort));
+    }
+
+    private static String json(HttpError error) {
+        return JsonError.text(error.code(), error.reason());
+    }
+
+    private static <T> Flow<T, T, NotUsed> guard(Call call, Login login, Function<HttpError, Source<T, NotUsed>> last) {
         Flow<T, T, UniqueKillSwitch> stoppable = Flow.fromGraph(KillSwitches.<T>single());
         Flow<T, T, NotUsed> checked = stoppable.watchTermination((stream, ended) -> {
             Runnable check = new LoginWatch(login, reason -> stream.abort(HttpError.of(401, reason)));
@@ -84,12 +106,11 @@ public final class StreamGuard {
             AkkaStages.inPlace(ended).whenComplete((done, failure) -> checks.cancel());
             return NotUsed.getInstance();
         });
-        return checked.recover(new PFBuilder<Throwable, T>()
+        return checked.recoverWithRetries(1, new PFBuilder<Throwable, Graph<SourceShape<T>, NotUsed>>()
                 .match(RuntimeException.class, failure -> denial(failure).isPresent(), failure -> {
-                    // The response ends normally, but records in transit were dropped and must not be committed.
+                    // The response may end normally, but records in transit were dropped and must not be committed.
                     call.exchange().markUndelivered();
-                    HttpError error = denial(failure).orElseThrow();
-                    return last.apply(JsonError.text(error.code(), error.reason()));
+                    return last.apply(denial(failure).orElseThrow());
                 })
                 .build());
     }
