@@ -23,6 +23,7 @@ import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
+import org.apache.kafka.streams.state.KeyValueBytesStoreSupplier;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.QueryableStoreTypes;
 import org.apache.kafka.streams.state.Stores;
@@ -220,6 +221,18 @@ class LocalStateTest extends OnCluster {
         assertThat(oldFile).doesNotExist();
     }
 
+    @Test
+    void aRunOnKafkasLibraryOutdatesLoggedStoresBesideAnUnloggedOne() throws Exception {
+        Path task = folder.resolve(id + "/ottla/0_0");
+        Path stale = Files.createDirectories(task.resolve("rocksdb/logged/stale"));
+        Files.setLastModifiedTime(task, FileTime.fromMillis(1000));
+        Path libraryCopy = Files.createDirectories(folder.resolve(id + "/0_0"));
+        write("a");
+        awaitValue(start(loggedAndUnlogged(Stores.inMemoryKeyValueStore("store"))), "a", 1L);
+        assertThat(stale).doesNotExist();
+        assertThat(libraryCopy).doesNotExist();
+    }
+
     @Tag("long")
     @Test
     void aCheckpointBeyondTheChangelogKeepsAStoreWithoutChangelog() {
@@ -234,11 +247,14 @@ class LocalStateTest extends OnCluster {
     }
 
     private StreamsBuilder loggedAndUnlogged() {
+        return loggedAndUnlogged(Stores.persistentTimestampedKeyValueStore("store"));
+    }
+
+    private StreamsBuilder loggedAndUnlogged(KeyValueBytesStoreSupplier unlogged) {
         StreamsBuilder builder = new StreamsBuilder();
         var grouped = builder.<String, String>stream(id).groupByKey();
         grouped.count(Materialized.as("logged"));
-        grouped.count(Materialized.<String, Long>as(Stores.persistentTimestampedKeyValueStore("store"))
-                .withLoggingDisabled());
+        grouped.count(Materialized.<String, Long>as(unlogged).withLoggingDisabled());
         return builder;
     }
 }

@@ -86,10 +86,11 @@ final class LocalTask implements TaskHost {
 
     void open() {
         refuseUnreadableState();
-        // While Kafka's library ran, the changelogs may have been reset or have lost deletions to compaction.
-        boolean outdated = restorable() && app.directory.libraryCopyIsNewer(folder);
-        if (outdated || (checkpoint.read().isEmpty() && (app.exactlyOnce || checkpoint.exists()))) {
+        if (checkpoint.read().isEmpty() && (app.exactlyOnce || checkpoint.exists())) {
             wipe();
+        } else if (app.directory.libraryCopyIsNewer(folder)) {
+            // While Kafka's library ran, the changelogs may have been reset or have lost deletions to compaction.
+            wipeLoggedStores();
         }
         try {
             openStores();
@@ -109,6 +110,15 @@ final class LocalTask implements TaskHost {
                         positions.put(changelog, persistent(changelog) ? saved.getOrDefault(changelog, 0L) : 0L));
 
         phase = Phase.STANDBY;
+    }
+
+    private void wipeLoggedStores() {
+        boolean committed = checkpoint.exists();
+        app.directory.wipeExcept(folder, unloggedStores());
+        if (committed && !restorable()) {
+            // Under exactly once, the next open would delete the kept stores if they had no checkpoint.
+            checkpoint.write(Map.of(), Set.copyOf(unloggedStores()));
+        }
     }
 
     private void openStores() {
@@ -153,9 +163,14 @@ final class LocalTask implements TaskHost {
 
     /** Deletes the task's files from Kafka's library, unless they are the only copy of a store. */
     void deleteLibraryCopy() {
-        if (restorable()) {
+        if (unloggedStores().stream().noneMatch(this::mayHaveLibraryFiles)) {
             app.directory.deleteLibraryCopy(folder);
         }
+    }
+
+    private boolean mayHaveLibraryFiles(String name) {
+        StateStore store = core().stores().get(name);
+        return store == null || store.persistent() || app.directory.onlyLibraryHolds(folder, name);
     }
 
     /** Call only when everything in the stores is committed. */
