@@ -45,8 +45,8 @@ final class StreamThread extends Thread {
     private final Interval checkpointTimer;
     private final Interval purgeTimer;
     private final Warmups warmups;
+    private final Retries retries = new Retries();
     private boolean busy;
-    private long failingSinceMs = -1;
 
     StreamThread(Instance app, Supervisor supervisor, int index) {
         super(app.clientId + "-StreamThread-" + index);
@@ -232,7 +232,7 @@ final class StreamThread extends Thread {
         }
         meters.commits.record(since(start));
         if (progress || (phase.equals("RUNNING") && since(group.assignedAtMs()) > CHECKPOINT_MS)) {
-            failingSinceMs = -1;
+            retries.reset();
         }
         if (purgeTimer.due()) {
             tasks.purge();
@@ -260,28 +260,23 @@ final class StreamThread extends Thread {
                 && damaged.map(tasks.open::get).filter(LocalTask::restorable).isEmpty()) {
             throw error;
         }
+        Set<TaskId> corruptTasks = error instanceof TaskCorruptedException corrupted
+                ? corrupted.corruptedTasks()
+                : damaged.map(id -> Set.of(id)).orElse(Set.of());
         if (!Failures.fenced(error)) {
             boolean corrupt = damaged.isPresent() || error instanceof TaskCorruptedException;
             if (!corrupt && !(error instanceof RetriableException)) {
                 throw error;
             }
-            // Corrupt state gets one restore even with task.timeout.ms=0, or every start would fail on it.
-            boolean firstRestore = corrupt && failingSinceMs < 0;
-            if (failingSinceMs < 0) {
-                failingSinceMs = app.time.milliseconds();
-            }
-            if (!firstRestore
-                    && app.time.milliseconds() - failingSinceMs
-                            >= app.config.getLong(StreamsConfig.TASK_TIMEOUT_MS_CONFIG)) {
+            long timeoutMs = app.config.getLong(StreamsConfig.TASK_TIMEOUT_MS_CONFIG);
+            if (!retries.allow(corruptTasks, app.time.milliseconds(), timeoutMs)) {
                 throw new StreamsException("No progress within task.timeout.ms: " + error.getMessage(), error);
             }
         }
         supervisor.remember(error);
         supervisor.restarts.incrementAndGet();
         LOG.warn("{} resumes from its last commit: {}", getName(), error.getMessage());
-        abandon(id -> error instanceof TaskCorruptedException corrupted
-                ? corrupted.corruptedTasks().contains(id)
-                : damaged.equals(Optional.of(id)));
+        abandon(corruptTasks::contains);
         output.close();
         app.time.sleep(app.config.getLong(StreamsConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG));
     }

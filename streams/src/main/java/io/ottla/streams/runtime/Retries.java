@@ -1,0 +1,24 @@
+package io.ottla.streams.runtime;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.kafka.streams.processor.TaskId;
+
+/** Decides whether a thread that makes no progress may try again. */
+final class Retries {
+    private final Set<TaskId> restored = new HashSet<>();
+    private long failingSinceMs = -1;
+
+    /** Each corrupt task gets one restore even after the time-out, or every start would fail on it. */
+    boolean allow(Set<TaskId> corrupt, long nowMs, long timeoutMs) {
+        if (failingSinceMs < 0) {
+            failingSinceMs = nowMs;
+        }
+        return restored.addAll(corrupt) || nowMs - failingSinceMs < timeoutMs;
+    }
+
+    void reset() {
+        failingSinceMs = -1;
+        restored.clear();
+    }
+}
