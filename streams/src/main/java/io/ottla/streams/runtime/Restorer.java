@@ -31,12 +31,14 @@ final class Restorer {
     private final Set<TopicPartition> limited = new HashSet<>();
 
     private final StandbyLimits limits;
+    private final ChangelogLags lags;
     private final Instance app;
     private final Consumer<byte[], byte[]> consumer;
 
     Restorer(Instance app, Consumer<byte[], byte[]> consumer) {
         this.app = app;
         limits = new StandbyLimits(app);
+        lags = new ChangelogLags(app.time, consumer::currentLag);
         this.consumer = consumer;
     }
 
@@ -73,6 +75,7 @@ final class Restorer {
     void remove(LocalTask task, StandbyUpdateListener.SuspendReason reason) {
         for (TopicPartition changelog : task.changelogs.keySet()) {
             limited.remove(changelog);
+            lags.forget(changelog);
             Reading reading = readings.remove(changelog);
             if (reading == null) {
                 continue;
@@ -102,7 +105,7 @@ final class Restorer {
                 .filter(readings::containsKey)
                 .mapToLong(changelog -> limited.contains(changelog)
                         ? limits.lag(changelog, task.position(changelog))
-                        : consumer.currentLag(changelog).orElse(Integer.MAX_VALUE))
+                        : lags.of(changelog).orElse(Integer.MAX_VALUE))
                 .sum();
     }
 
@@ -114,7 +117,7 @@ final class Restorer {
         Set<TopicPartition> paused = consumer.paused();
         return readings.keySet().stream()
                 .filter(changelog -> !paused.contains(changelog))
-                .anyMatch(changelog -> consumer.currentLag(changelog).orElse(1) > 0);
+                .anyMatch(changelog -> lags.of(changelog).orElse(1) > 0);
     }
 
     /** Returns the number of records read. */
@@ -164,6 +167,7 @@ final class Restorer {
             records.forEach(record -> task.core().restore(reading.store(), record));
         }
         if (!records.isEmpty()) {
+            lags.forget(changelog);
             long last = records.get(records.size() - 1).offset();
             task.positions.put(changelog, last + 1);
             reading.count().addAndGet(records.size());
