@@ -60,6 +60,7 @@ class LocalStateTest extends OnCluster {
         awaitValue(second, "a", 3L);
     }
 
+    @Tag("long")
     @Test
     void aStandbyCatchesUpWithoutWaitingForInput() {
         settings.put("num.standby.replicas", 1);

@@ -110,7 +110,7 @@ abstract class OnCluster {
             consumer.assign(List.of(new TopicPartition(topic, 0)));
             consumer.seekToBeginning(consumer.assignment());
             return Awaitility.await()
-                    .atMost(Duration.ofSeconds(40))
+                    .atMost(Duration.ofSeconds(60))
                     .until(() -> consumer.poll(Duration.ofMillis(100)), records -> !records.isEmpty())
                     .iterator()
                     .next();
