@@ -70,6 +70,27 @@ final class AclSync {
                 }));
     }
 
+    /** Forgets that the link created the ACLs that cover these topics, so that it never deletes them. */
+    void disown(Link link, LinkAdmin target, Set<String> topics) {
+        if (topics.isEmpty()) {
+            return;
+        }
+        Set<String> created = Notes.ACL.read(link).keySet();
+        if (!created.isEmpty()) {
+            acls(link, target, "this cluster")
+                    .ifPresent(present -> Notes.ACL.remove(target, link.name(), covering(present, created, topics)));
+        }
+    }
+
+    /** The keys of the created ACLs that cover one of the topics. */
+    static List<String> covering(Set<AclBinding> present, Set<String> created, Set<String> topics) {
+        return present.stream()
+                .filter(acl -> LinkSettings.covers(acl.pattern(), topics))
+                .map(AclSync::key)
+                .filter(created::contains)
+                .toList();
+    }
+
     /** A new DENY that also covers a failed-over topic is not copied. These ACLs apply it to each mirror by name. */
     static List<AclBinding> narrowedDenials(
             Set<AclBinding> wanted, Set<AclBinding> present, Set<String> mirrored, Set<String> failedOver) {

@@ -36,12 +36,8 @@ final class LinkSync {
         promotion.undoCancelled(link, source, mirrors.keySet());
         TopicSync topics = new TopicSync(link, source, target);
         Set<String> selected = new HashSet<>(topics.selected());
-        Notes.FAILED_OVER.remove(
-                target,
-                link.name(),
-                failedOver.stream()
-                        .filter(topic -> !mirrors.containsKey(topic) && !selected.contains(topic))
-                        .toList());
+        Set<String> gone = new HashSet<>(failedOver);
+        gone.removeIf(topic -> mirrors.containsKey(topic) || selected.contains(topic));
         selected.removeIf(topic -> mirrors.containsKey(topic) || failedOver.contains(topic));
         // A new mirror must not inherit the promote of a deleted one whose source is still frozen.
         selected.removeAll(Notes.PROMOTE.read(link).keySet());
@@ -54,6 +50,10 @@ final class LinkSync {
         Set<String> unchanged = topics.update(active).keySet();
         active.removeIf(mirror -> !unchanged.contains(mirror.name()));
         Map<String, String> problems = copyAclsAndGroups(link, source, all, active, false);
+        attempt("acls", problems, () -> {
+            acls.disown(link, target, gone);
+            Notes.FAILED_OVER.remove(target, link.name(), gone);
+        });
         topics.problems().forEach((topic, reason) -> problems.put(TOPIC + topic, reason));
 
         Set<String> requested = Promotion.topics(link, Promotion.REQUESTED);

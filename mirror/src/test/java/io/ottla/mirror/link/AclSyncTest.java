@@ -44,6 +44,13 @@ class AclSyncTest {
     }
 
     @Test
+    void disownsOnlyTheCreatedAclsThatCoverATopic() {
+        Set<String> created = Set.of(AclSync.key(acl("ord")), AclSync.key(acl("pay")));
+        assertThat(AclSync.covering(Set.of(acl("ord"), acl("orders"), acl("pay")), created, Set.of("orders")))
+                .containsExactly(AclSync.key(acl("ord")));
+    }
+
+    @Test
     void selectsTheAclsOfTheLinksTopicsAndPrincipals() {
         LinkSettings all = new LinkSettings(Map.of());
         assertThat(all.selectsAcl(acl("ord"), Set.of("orders"))).isTrue();
