@@ -100,6 +100,11 @@ final class FrameAssembler {
         return true;
     }
 
+    /** Whether an incomplete response holds a buffer. */
+    boolean holdsMemory() {
+        return frame != null;
+    }
+
     /** Gives up a response that is not all there, or waits for memory. */
     void close() {
         Frame begun = frame;

@@ -25,6 +25,9 @@ final class SourceLoop extends NodeLoop implements SourceNetwork.Connection {
     private static final Duration MEMORY_RETRY = Duration.ofMillis(5);
     private static final String MEMORY = "memory";
 
+    /** The silence limit within a response, whose memory other connections may be waiting for. */
+    private static final int STALL_MS = 10_000;
+
     private final String clientId;
     private final FrameBuffers buffers;
     private final int timeoutMs;
@@ -140,9 +143,13 @@ final class SourceLoop extends NodeLoop implements SourceNetwork.Connection {
                 assemble(frames::goOn);
             } else if (!isAwaited(correlationId.get())) {
                 activeAtMs = steadyMs.getAsLong();
-            } else if (steadyMs.getAsLong() - activeAtMs > timeoutMs) {
-                fail(new TimeoutException("no response for " + timeoutMs + " ms"));
+            } else if (steadyMs.getAsLong() - activeAtMs > silenceLimitMs()) {
+                fail(new TimeoutException("no response for " + silenceLimitMs() + " ms"));
             }
+        }
+
+        private int silenceLimitMs() {
+            return frames.holdsMemory() ? Math.min(timeoutMs, STALL_MS) : timeoutMs;
         }
 
         @Override

@@ -24,7 +24,7 @@ class SourceLoopTest {
     private final ActorTestKit kit = ActorTestKit.create();
     private final AtomicLong nowMs = new AtomicLong();
     private final FrameBuffers buffers = new FrameBuffers(1 << 20, 1 << 20);
-    private final SourceLoop loop = new SourceLoop("test", buffers, 1_000, nowMs::get, () -> {});
+    private final SourceLoop loop = new SourceLoop("test", buffers, 30_000, nowMs::get, () -> {});
 
     @AfterEach
     void stop() {
@@ -42,12 +42,12 @@ class SourceLoopTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2000000000, 1, exceed the limit", "10, 7, no Kafka protocol", "500, 1, no response for 1000 ms"})
+    @CsvSource({"2000000000, 1, exceed the limit", "10, 7, no Kafka protocol", "500, 1, no response for 10000 ms"})
     void failsOnAnOversizedForeignOrUnfinishedResponse(int length, int correlationId, String reason) {
         CompletableFuture<SourceNetwork.Response> response = call(length, correlationId);
 
         await().atMost(Duration.ofMinutes(1)).until(() -> {
-            nowMs.addAndGet(buffers.usedBytes() > 0 ? 2_000 : 0);
+            nowMs.addAndGet(buffers.usedBytes() > 0 ? 11_000 : 0);
             return response.isDone();
         });
 
