@@ -97,12 +97,16 @@ final class LogFlush {
     }
 
     /** Leaves the active segment out, because the file system can block appends to a file while it writes that file back. */
-    FlushTicket prepareSealed(SegmentList segments, long truncations, long nowMs) { writeBehind.flushStarted(segments.active().size(), nowMs); int sealed = segments.size() - 1;
+    FlushTicket prepareSealed(SegmentList segments, long truncations, long nowMs) {
+        writeBehind.flushStarted(segments.active().size(), nowMs);
+        int sealed = segments.size() - 1;
         return prepare(segments, segments.active().baseOffset(), truncations, sealed, sealed);
     }
 
     FlushTicket prepare(SegmentList segments, long endOffset, long truncations, long nowMs) {
-lastFlushMs = nowMs; writeBehind.flushStarted(0, nowMs); return prepare(segments, endOffset, truncations, segments.size(), segments.size() - 1);
+        lastFlushMs = nowMs;
+        writeBehind.flushStarted(0, nowMs);
+        return prepare(segments, endOffset, truncations, segments.size(), segments.size() - 1);
     }
 
     /** As {@link #prepare}, with the indexes of the active segment: after a clean shutdown they are believed. */
@@ -166,7 +170,7 @@ lastFlushMs = nowMs; writeBehind.flushStarted(0, nowMs); return prepare(segments
         namesUnforced = false;
         handedOut.removeIf(FlushTicket::isOver);
         handedOut.add(ticket);
-        
+
         return ticket;
     }
 

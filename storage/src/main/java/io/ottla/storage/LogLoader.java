@@ -69,7 +69,10 @@ final class LogLoader {
     /** Whether the checkpoint found holds the epochs of the log from its start on, so that it need not be written. */
     boolean isCheckpointed(LoadedLog log) {
         // No file and no epochs say the same: a new log need not write one.
-        return epochsFound.orElse(LeaderEpochs.EMPTY).truncateFromStart(log.startOffset()).equals(log.epochs());
+        return epochsFound
+                .orElse(LeaderEpochs.EMPTY)
+                .truncateFromStart(log.startOffset())
+                .equals(log.epochs());
     }
 
     private LoadedLog believe(SegmentList segments, long endOffset) throws IOException {

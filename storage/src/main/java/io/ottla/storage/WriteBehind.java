@@ -20,6 +20,8 @@ final class WriteBehind {
         return bytes >= MIN_BYTES && nowMs - sinceMs >= INTERVAL_MS;
     }
 
-    void flushStarted(long uncoveredBytes, long nowMs) { bytes = uncoveredBytes; sinceMs = nowMs;
+    void flushStarted(long uncoveredBytes, long nowMs) {
+        bytes = uncoveredBytes;
+        sinceMs = nowMs;
     }
 }

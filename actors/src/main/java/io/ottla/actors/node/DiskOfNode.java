@@ -22,7 +22,8 @@ final class DiskOfNode implements AutoCloseable {
     private final int number;
     private final LogDirectory directory;
     private final ExecutorService disk;
-    private final ExecutorService flushes; private final ExecutorService writeBack;
+    private final ExecutorService flushes;
+    private final ExecutorService writeBack;
     private int logs;
     private volatile boolean failed;
     private volatile Consumer<Throwable> onFailure = failure -> {};
@@ -31,7 +32,9 @@ final class DiskOfNode implements AutoCloseable {
         this.number = number;
         this.directory = directory;
         this.disk = pool("ottla-disk-" + number, recoveryThreads, this::workFailed);
-        this.flushes = pool("ottla-flush-" + number, 1, this::workFailed); this.writeBack = pool("ottla-write-back-" + number, 1, this::workFailed); }
+        this.flushes = pool("ottla-flush-" + number, 1, this::workFailed);
+        this.writeBack = pool("ottla-write-back-" + number, 1, this::workFailed);
+    }
 
     int number() {
         return number;
@@ -99,7 +102,8 @@ final class DiskOfNode implements AutoCloseable {
     @Override
     public void close() {
         boolean flushed = finish(flushes);
-        boolean written = finish(writeBack); boolean read = finish(disk);
+        boolean written = finish(writeBack);
+        boolean read = finish(disk);
         if (!flushed || !written || !read) {
             throw new IllegalStateException("threads are still at work on the log directory " + directory.path());
         }

@@ -88,6 +88,9 @@ public final class PartitionActor {
      * @param writeBack all other fsyncs, which may be large
      */
     public record DiskThreads(Executor disk, Executor flushes, Executor writeBack) {
-/** With one executor for all fsyncs. */
-public DiskThreads(Executor disk, Executor flushes) { this(disk, flushes, flushes); } }
+        /** With one executor for all fsyncs. */
+        public DiskThreads(Executor disk, Executor flushes) {
+            this(disk, flushes, flushes);
+        }
+    }
 }

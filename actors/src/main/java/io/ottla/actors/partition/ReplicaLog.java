@@ -129,7 +129,7 @@ final class ReplicaLog implements MirrorLog {
         PartitionLog forced = log;
         LogDirectory directory = replica.home().directory();
         Executor thread = replica.flushes(settings.log().flushMessages() == 1);
-context.pipeToSelf(CompletableFuture.runAsync(ticket::force, thread), (done, failure) -> {
+        context.pipeToSelf(CompletableFuture.runAsync(ticket::force, thread), (done, failure) -> {
             if (failure != null) {
                 // Whatever has become of the replica meanwhile, the disk may have failed.
                 boolean unused = replica.suspect(directory, failure);

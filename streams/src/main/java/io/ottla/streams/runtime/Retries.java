@@ -21,4 +21,11 @@ final class Retries {
         failingSinceMs = -1;
         restored.clear();
     }
+
+    /** Takes this time out of the time without progress. */
+    void discount(long ms) {
+        if (failingSinceMs >= 0) {
+            failingSinceMs += ms;
+        }
+    }
 }

@@ -164,9 +164,9 @@ final class StreamThread extends Thread {
         if (busy) {
             meters.restored(restored, since(restoreStart), restoring);
         }
-        if (busy && restoring && failingSinceMs >= 0) {
+        if (busy && restoring) {
             // Restoring does not count against task.timeout.ms.
-            failingSinceMs += app.time.milliseconds() - start;
+            retries.discount(app.time.milliseconds() - start);
         }
         if (answer != null) {
             enter(group.advance(answer) && answer.settled() ? "RUNNING" : "PARTITIONS_ASSIGNED");

@@ -138,7 +138,7 @@ public final class Task {
     }
     /** Processes the buffered record with the smallest timestamp, if there is one. */
     public boolean process() {
-decodeArrived();
+        decodeArrived();
         InputQueue oldest = byTime.poll();
         if (oldest == null) {
             return false;
@@ -155,15 +155,15 @@ decodeArrived();
         return true;
     }
 
-/** Deserializes the first record of each input that was empty. */
-public void decodeArrived() {
+    /** Deserializes the first record of each input that was empty. */
+    public void decodeArrived() {
         while (!arrived.isEmpty()) {
             if (decodeFirstArrived()) {
                 byTime.add(arrived.element());
             }
             arrived.remove();
         }
-}
+    }
 
     /** An unreadable record leaves the buffer, because a test may go on after its exception. */
     private boolean decodeFirstArrived() {

@@ -183,7 +183,9 @@ public class TopologyTestDriver implements Closeable {
 
     private void drain() {
         try {
-            collect(); task.decodeArrived(); while (!idleInputs.mustWait(host.now) && task.process()) {
+            collect();
+            task.decodeArrived();
+            while (!idleInputs.mustWait(host.now) && task.process()) {
                 task.punctuateStreamTime();
                 task.flushCaches();
                 collect();

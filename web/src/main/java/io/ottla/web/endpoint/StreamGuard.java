@@ -56,7 +56,8 @@ public final class StreamGuard {
         if (login.isEmpty()) {
             return Flow.create();
         }
-        return StreamGuard.<Message>guard(call, login.get(), error -> Source.<Message>single(TextMessage.create(json(error))));
+        return StreamGuard.<Message>guard(
+                call, login.get(), error -> Source.<Message>single(TextMessage.create(json(error))));
     }
 
     static HttpResponse response(Call call, HttpResponse response) {
@@ -106,13 +107,19 @@ public final class StreamGuard {
             AkkaStages.inPlace(ended).whenComplete((done, failure) -> checks.cancel());
             return NotUsed.getInstance();
         });
-        return checked.recoverWithRetries(1, new PFBuilder<Throwable, Graph<SourceShape<T>, NotUsed>>()
-                .match(RuntimeException.class, failure -> denial(failure).isPresent(), failure -> {
-                    // The response may end normally, but records in transit were dropped and must not be committed.
-                    call.exchange().markUndelivered();
-                    return last.apply(denial(failure).orElseThrow());
-                })
-                .build());
+        return checked.recoverWithRetries(
+                1,
+                new PFBuilder<Throwable, Graph<SourceShape<T>, NotUsed>>()
+                        .match(
+                                RuntimeException.class,
+                                failure -> denial(failure).isPresent(),
+                                failure -> {
+                                    // The response may end normally, but records in transit were dropped and must not
+                                    // be committed.
+                                    call.exchange().markUndelivered();
+                                    return last.apply(denial(failure).orElseThrow());
+                                })
+                        .build());
     }
 
     private static Optional<HttpError> denial(Throwable failure) {

@@ -103,14 +103,16 @@ final class TopicEndpoints {
 
     /** CREATE does not imply DESCRIBE. A caller without it gets the requested numbers, and 0 for broker defaults. */
     private CompletionStage<ObjectNode> describeCreated(Links links, TopicRequest request) {
-        return ChangedTopic.await(() -> describe(request.name()), 1).thenApply(topic -> topic(links, topic)).exceptionally(failure -> {
-            if (!(KafkaFailures.cause(failure) instanceof TopicAuthorizationException)) {
-                throw KafkaFailures.translate(failure);
-            }
-            return topic(links, new TopicDescription(request.name(), false, List.of()))
-                    .put("replication_factor", request.requestedReplicas())
-                    .put("partitions_count", request.requestedPartitions());
-        });
+        return ChangedTopic.await(() -> describe(request.name()), 1)
+                .thenApply(topic -> topic(links, topic))
+                .exceptionally(failure -> {
+                    if (!(KafkaFailures.cause(failure) instanceof TopicAuthorizationException)) {
+                        throw KafkaFailures.translate(failure);
+                    }
+                    return topic(links, new TopicDescription(request.name(), false, List.of()))
+                            .put("replication_factor", request.requestedReplicas())
+                            .put("partitions_count", request.requestedPartitions());
+                });
     }
 
     private CompletionStage<HttpResponse> grow(Links links, String topic, JsonNode body) {
