@@ -126,6 +126,7 @@ final class FetchLoop extends NodeLoop {
                 tryPull(in);
             } else {
                 scheduleOnce(Timer.MEMORY, LOOK_FOR_MEMORY_EVERY);
+                stream.buffers().onTurn(frames, firingEarly(Timer.MEMORY));
             }
             fetchIfDue();
         }

@@ -2,8 +2,10 @@ package io.ottla.protocol.link;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,7 @@ final class FrameBuffers {
     private final long largestBytes;
     private final List<ByteBuffer> free = new ArrayList<>();
     private final Set<Object> waiting = new LinkedHashSet<>();
+    private final Map<Object, Runnable> wakeUps = new HashMap<>();
     private long freeBytes;
     private long usedBytes;
 
@@ -55,7 +58,7 @@ final class FrameBuffers {
             waiting.add(who);
             return null;
         }
-        waiting.remove(who);
+        leave(who);
         ByteBuffer buffer = takeFree(bytes);
         if (buffer == null) {
             int capacity = capacityFor(bytes);
@@ -76,7 +79,21 @@ final class FrameBuffers {
 
     /** Waits no longer. */
     synchronized void leave(Object who) {
-        waiting.remove(who);
+        wakeUps.remove(who);
+        if (waiting.remove(who)) {
+            wakeFirst();
+        }
+    }
+
+    /** Runs {@code wakeUp}, which must not block, when asking again may succeed. A wake-up can be missed, so waiters also poll. */
+    synchronized void onTurn(Object who, Runnable wakeUp) {
+        wakeUps.put(who, wakeUp);
+    }
+
+    private void wakeFirst() {
+        if (!waiting.isEmpty()) {
+            wakeUps.getOrDefault(waiting.iterator().next(), () -> {}).run();
+        }
     }
 
     /** The smallest that fits. */
@@ -113,6 +130,7 @@ final class FrameBuffers {
             free.add(buffer);
             freeBytes += buffer.capacity();
         }
+        wakeFirst();
     }
 
     /** What is held at this moment. */

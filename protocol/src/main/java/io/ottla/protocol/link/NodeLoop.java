@@ -5,6 +5,7 @@ import akka.stream.Inlet;
 import akka.stream.Outlet;
 import akka.stream.stage.AbstractInHandler;
 import akka.stream.stage.AbstractOutHandler;
+import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.GraphStage;
 import akka.stream.stage.TimerGraphStageLogic;
 import akka.util.ByteString;
@@ -64,6 +65,17 @@ abstract class NodeLoop extends GraphStage<FlowShape<ByteString, ByteString>> {
 
         /** Called when the connection can take a request. */
         abstract void onWritable();
+
+        /** Returns an action for any thread that fires the timer now, if it is still pending. The scheduler's tick is 50 ms. */
+        final Runnable firingEarly(Object timer) {
+            AsyncCallback<Object> callback = createAsyncCallback(key -> {
+                if (isTimerActive(key)) {
+                    cancelTimer(key);
+                    onTimer(key);
+                }
+            });
+            return () -> callback.invoke(timer);
+        }
 
         final void fail(Throwable failure) {
             broken = failure;

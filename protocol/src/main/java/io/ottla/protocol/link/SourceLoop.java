@@ -117,6 +117,7 @@ final class SourceLoop extends NodeLoop implements SourceNetwork.Connection {
                     pull(in);
                 } else {
                     scheduleOnce(MEMORY, MEMORY_RETRY);
+                    buffers.onTurn(frames, firingEarly(MEMORY));
                 }
             } catch (RuntimeException | OutOfMemoryError failure) {
                 fail(new SourceNetwork.UnusableResponseException(failure));

@@ -112,4 +112,20 @@ class FrameAssemblerProperties {
                 .hasMessageContaining("no Kafka protocol");
         assertThat(buffers.usedBytes()).isZero();
     }
+
+    @Test
+    void waitersAreWokenInTurnWhenMemoryIsReleased() {
+        FrameBuffers buffers = new FrameBuffers(MEMORY);
+        Frame all = buffers.take(MEMORY, this);
+        List<String> woken = new ArrayList<>();
+        for (String waiter : List.of("first", "second")) {
+            assertThat(buffers.take(10, waiter)).isNull();
+            buffers.onTurn(waiter, () -> woken.add(waiter));
+        }
+
+        all.release();
+        assertThat(woken).containsExactly("first");
+        assertThat(buffers.take(10, "first")).isNotNull();
+        assertThat(woken).containsExactly("first", "second");
+    }
 }
