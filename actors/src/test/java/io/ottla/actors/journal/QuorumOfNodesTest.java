@@ -96,9 +96,10 @@ class QuorumOfNodesTest {
             nodes.journal(1).candidates(nodes.candidates());
 
             awaitVoters(nodes.journal(1), Set.of(1, 2, 3));
+            write(nodes.journal(1), 2, "commits the new voters");
             nodes.stop(1);
             get(nodes.journal(3).takeOver());
-            assertThat(events(nodes.journal(3))).hasSize(1);
+            assertThat(events(nodes.journal(3))).hasSize(2);
         }
     }
 
