@@ -16,6 +16,7 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -53,7 +54,10 @@ class UpgradeIT {
             roll(workload, Version.TODAY, 1);
             roll(workload, Version.TODAY, alsoRolledBack);
             assertThat(level()).isEqualTo(1);
-            setLevel(2, FeatureUpdate.UpgradeType.UPGRADE);
+            // The controller learns the restarted node's version from its first heartbeat.
+            await().atMost(ClusterOfProcesses.WITHIN)
+                    .ignoreExceptionsInstanceOf(InvalidUpdateVersionException.class)
+                    .untilAsserted(() -> setLevel(2, FeatureUpdate.UpgradeType.UPGRADE));
             await().atMost(ClusterOfProcesses.WITHIN).until(() -> level() == 2);
             assertThatThrownBy(() -> setLevel(1, FeatureUpdate.UpgradeType.UNSAFE_DOWNGRADE))
                     .hasStackTraceContaining(LEVEL);
