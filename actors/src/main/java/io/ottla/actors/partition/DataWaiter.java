@@ -3,7 +3,7 @@ package io.ottla.actors.partition;
 /**
  * A fetch that waits for a partition to reach its {@code min.bytes}.
  *
- * <p>Registered with any number of partitions at once; each calls {@link #wake} when it has something, on its own thread.
+ * <p>Registered with any number of partitions at once; each calls {@link #wake} when it has something, on any thread.
  */
 public interface DataWaiter {
     /** There may be more to read, or the partition can no longer be read here. May be called more than once. */

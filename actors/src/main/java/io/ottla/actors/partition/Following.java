@@ -20,7 +20,6 @@ import org.apache.kafka.common.protocol.Errors;
 final class Following extends OnlineReplica {
     private int leaderEpoch;
     private LeaderLink link = LeaderLink.NONE;
-    private final DataWaiters waiters = new DataWaiters();
 
     /** Whether the leader waits for this replica to say where to go on, and that waits for the disk. */
     private boolean owesFetch;
@@ -40,7 +39,6 @@ final class Following extends OnlineReplica {
                 .onMessage(Partition.FromLeader.class, this::onFromLeader)
                 .onMessage(Partition.Lead.class, this::onLead)
                 .onMessage(Partition.Follow.class, this::onFollow)
-                .onMessage(Partition.AwaitData.class, this::onAwaitData)
                 .onMessage(Partition.Configure.class, this::onConfigure)
                 .onMessage(Partition.Maintain.class, this::onMaintain)
                 .onMessage(ReplicaMove.Arrived.class, this::onArrived)
@@ -72,16 +70,8 @@ final class Following extends OnlineReplica {
         return this;
     }
 
-    /** Consumers may read here up to the watermark that this replica knows (KIP-392). */
-    private Behavior<Partition.Command> onAwaitData(Partition.AwaitData await) {
-        LogView view = log.view();
-        waiters.add(await, view.highWatermark(), view.lastStableOffset());
-        return this;
-    }
-
     private void unlink() {
         replica.handle().setFollowerLag(0);
-        waiters.wakeAll();
         link.close();
         link = LeaderLink.NONE;
         owesFetch = false;
@@ -204,7 +194,7 @@ final class Following extends OnlineReplica {
                 publish();
             }
             log.forceIfDue(getContext());
-            waiters.forgetFinished();
+            replica.handle().forgetFinishedWaiters();
         });
     }
 
@@ -231,6 +221,5 @@ final class Following extends OnlineReplica {
     void publish() {
         LogView view = log.view();
         replica.publish(PartitionView.Role.FOLLOWING, leaderEpoch, view, view.logEndOffset());
-        waiters.wake(view.highWatermark(), view.lastStableOffset());
     }
 }

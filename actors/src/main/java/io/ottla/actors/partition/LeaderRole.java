@@ -45,8 +45,7 @@ abstract class LeaderRole extends OnlineReplica {
 
     /** Adds the shared handlers behind those of the role. */
     final ReceiveBuilder<Partition.Command> withLeaderCommands(ReceiveBuilder<Partition.Command> role) {
-        return withLogCommands(role.onMessage(Partition.AwaitData.class, this::onAwaitData)
-                .onMessage(ReplicaLog.Forced.class, forced -> step(() -> leadership.forced(forced)))
+        return withLogCommands(role.onMessage(ReplicaLog.Forced.class, forced -> step(() -> leadership.forced(forced)))
                 .onMessage(Partition.FollowerLeft.class, left -> step(() -> leadership.left(left)))
                 .onMessage(Partition.CheckFollowers.class, check -> step(leadership::check))
                 .onMessage(Partition.IsrAnswered.class, answered -> step(() -> leadership.answered(answered)))
@@ -78,11 +77,6 @@ abstract class LeaderRole extends OnlineReplica {
 
     static AppendReply readOnly(String reason) {
         return new AppendReply.Refused(Errors.POLICY_VIOLATION, reason, List.of(), -1L);
-    }
-
-    private Behavior<Partition.Command> onAwaitData(Partition.AwaitData await) {
-        leadership.await(await);
-        return this;
     }
 
     private Behavior<Partition.Command> onLead(Partition.Lead lead) {
@@ -122,7 +116,7 @@ abstract class LeaderRole extends OnlineReplica {
                 leadership.progressed();
             }
             log.forceIfDue(getContext());
-            leadership.forgetFinishedWaiters();
+            replica.handle().forgetFinishedWaiters();
         });
     }
 

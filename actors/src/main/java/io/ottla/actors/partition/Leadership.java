@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * One term as leader: follower progress, and the requests that wait for records to be committed or readable. Every
- * change ends in {@link #progressed}, which publishes the view before it notifies waiters.
+ * One term as leader: follower progress, and the requests that wait for records to be committed. Every
+ * change ends in {@link #progressed}, which publishes the view before it answers them.
  */
 final class Leadership {
     private static final short ACKS_ALL = -1;
@@ -22,7 +22,6 @@ final class Leadership {
     private final Replica replica;
     private final ReplicaLog log;
     private final PendingReplies pending = new PendingReplies();
-    private final DataWaiters waiters = new DataWaiters();
     private final Deletions deletions = new Deletions();
     private final boolean mirrored;
     private int leaderEpoch;
@@ -224,30 +223,18 @@ final class Leadership {
         return state.lowWatermark(log.view().logStartOffset());
     }
 
-    /** Waits until the log grows. */
-    void await(Partition.AwaitData await) {
-        LogView view = log.view();
-        waiters.add(await, view.highWatermark(), view.lastStableOffset());
-    }
-
-    void forgetFinishedWaiters() {
-        waiters.forgetFinished();
-    }
-
-    /** Publishes where the log stands now, then answers and wakes everybody whose offset it has passed. */
+    /** Publishes where the log stands now, then answers everybody whose offset it has passed. */
     void progressed() {
         log.updateHighWatermark(state.highWatermark());
         LogView view = log.view();
         replica.publish(PartitionView.Role.LEADING, leaderEpoch, view, electedAtOffset);
         pending.complete(state.safeEnd(), state.highWatermark());
-        waiters.wake(view.highWatermark(), view.lastStableOffset());
     }
 
     /** Leads no more. What is in the log but not known to be safe is for the next leader to say. */
     void resign(Errors why) {
         pending.refuse(why);
         deletions.refuse(why);
-        waiters.wakeAll();
         replica.events().resigned(replica.handle());
     }
 }

@@ -27,7 +27,8 @@ abstract class OnlineReplica extends AbstractBehavior<Partition.Command> {
 
     /** Adds the common handlers behind those of the role, which are matched first because they are the frequent ones. */
     final ReceiveBuilder<Partition.Command> withLogCommands(ReceiveBuilder<Partition.Command> role) {
-        return role.onMessage(Partition.DescribeProducers.class, this::onDescribeProducers)
+        return role.onMessage(Partition.AwaitData.class, this::onAwaitData)
+                .onMessage(Partition.DescribeProducers.class, this::onDescribeProducers)
                 .onMessage(Partition.ExpireProducers.class, this::onExpireProducers)
                 .onMessage(Partition.Compaction.class, this::onCompaction)
                 .onMessage(Partition.Move.class, this::onMove)
@@ -42,6 +43,11 @@ abstract class OnlineReplica extends AbstractBehavior<Partition.Command> {
             log.abandon();
             resign(Errors.KAFKA_STORAGE_ERROR);
         });
+    }
+
+    private Behavior<Partition.Command> onAwaitData(Partition.AwaitData await) {
+        replica.handle().await(await);
+        return this;
     }
 
     private Behavior<Partition.Command> onDescribeProducers(Partition.DescribeProducers describe) {

@@ -116,7 +116,7 @@ public final class Partition {
     public record VerifyTransaction(TransactionCheck check, Reply<Errors> reply) implements Command {}
 
     /**
-     * Registers a fetch that found too little.
+     * Registers a reader that found too little, behind the commands sent before. Fetches use {@link PartitionHandle#await}.
      *
      * @param offset the waiter is woken when there is something to read at or past this offset
      * @param committedOnly whether it waits for the last stable offset rather than the high watermark

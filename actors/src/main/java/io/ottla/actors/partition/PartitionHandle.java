@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replica's handle for the rest of the node: its actor for commands, and its published view for reads.
  *
- * <p>Written by the partition actor alone, read from any thread.
+ * <p>Thread-safe. Only the partition actor changes what it shows.
  */
 public final class PartitionHandle {
     private final TopicIdPartition id;
+    private final DataWaiters waiters = new DataWaiters(this::view);
     private volatile @Nullable ActorRef<Partition.Command> ref;
     private volatile @Nullable PartitionView view;
     private volatile @Nullable PartitionLog log;
@@ -48,6 +49,14 @@ public final class PartitionHandle {
             throw new IllegalStateException("partition " + id + " has no actor yet");
         }
         target.tell(command);
+    }
+
+    /**
+     * Registers a fetch that found too little, without a message to the actor. The waiter is also woken when the role or the
+     * leader epoch changes, and when the replica becomes unreadable.
+     */
+    public void await(Partition.AwaitData await) {
+        waiters.add(await);
     }
 
     /** What the replica shows; null until its log is open. */
@@ -124,8 +133,18 @@ public final class PartitionHandle {
     }
 
     void publish(PartitionView next) {
+        PartitionView before = view;
         view = next;
         tellListeners();
+        if (before != null && before.role() == next.role() && before.leaderEpoch() == next.leaderEpoch()) {
+            waiters.wakeDue(next);
+        } else {
+            waiters.wakeAll();
+        }
+    }
+
+    void forgetFinishedWaiters() {
+        waiters.forgetFinished();
     }
 
     void setMirrorProgress(@Nullable MirrorProgress progress) {
@@ -171,6 +190,7 @@ public final class PartitionHandle {
     void retract() {
         view = null;
         tellListeners();
+        waiters.wakeAll();
     }
 
     private void tellListeners() {

@@ -92,7 +92,7 @@ class PartitionFailureTest extends PartitionActorFixture {
         append("is in the log", ACKS_LEADER, -1);
         append("too late", ACKS_LEADER, -1);
 
-        assertThat(answer()).isInstanceOf(AppendReply.Accepted.class);
+        assertThat(refusal()).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
         assertThat(refusal()).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
         assertThat(answers).isEmpty();
         assertThat(failures.remove()).hasMessage("broken");

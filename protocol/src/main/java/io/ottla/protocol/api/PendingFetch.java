@@ -191,7 +191,7 @@ final class PendingFetch {
         void register(PartitionRead.Awaited awaited) {
             if (!registered) {
                 registered = true;
-                awaited.handle().tell(new Partition.AwaitData(this, awaited.offset(), consumer.committedOnly()));
+                awaited.handle().await(new Partition.AwaitData(this, awaited.offset(), consumer.committedOnly()));
             }
         }
 
