@@ -87,8 +87,7 @@ public final class BatchValidator {
         int count = BatchHeader.recordCount(records, at);
         int compression = BatchHeader.compressionId(records, at);
         if (compression == CompressionType.NONE.id) {
-            reader.startOn(payload);
-            walk.walk(count);
+            walk.walk(payload, count);
             return;
         }
         CompressionType type = CompressionType.forId(compression);

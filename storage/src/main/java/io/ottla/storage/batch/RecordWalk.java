@@ -4,6 +4,7 @@ import io.ottla.storage.LogConfig;
 import io.ottla.storage.RecordError;
 import io.ottla.storage.Rejection;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.record.TimestampType;
@@ -49,7 +50,26 @@ final class RecordWalk {
         errors.clear();
     }
 
-    /** Reads so many records, which must be all there are. */
+    /** Reads so many uncompressed records, which must be all of the buffer's remaining bytes. */
+    void walk(ByteBuffer records, int count) throws IOException {
+        long skimmed = timestampTypeWrong
+                ? RecordSkim.UNDECIDED
+                : RecordSkim.maxTimestamp(
+                        records,
+                        count,
+                        baseTimestamp,
+                        timestampsChecked ? Math.max(0, earliestMs) : 0,
+                        timestampsChecked ? latestMs : Long.MAX_VALUE,
+                        keysRequired);
+        if (skimmed == RecordSkim.UNDECIDED) {
+            reader.startOn(records);
+            walk(count);
+        } else {
+            maxTimestamp = skimmed;
+        }
+    }
+
+    /** Reads so many records from the reader, which must be all there are. */
     void walk(int count) throws IOException {
         for (recordIndex = 0; recordIndex < count; recordIndex++) {
             readRecord();
