@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -38,8 +37,7 @@ final class FetchLoop extends NodeLoop {
      * Maximum delay of the next fetch, so that followers still appending can join it. It uses a timer
      * of its own: the actor system's ticks are several times as long, and acknowledgements wait for this.
      */
-    private static final Executor AFTER_PATIENCE =
-            CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final Duration PATIENCE = Duration.ofMillis(10);
 
     private static final Duration LOOK_FOR_SILENCE_EVERY = Duration.ofSeconds(5);
 
@@ -75,8 +73,9 @@ final class FetchLoop extends NodeLoop {
         private int lastCorrelationId;
         private boolean inSession;
         private boolean patient;
-        private boolean impatient;
-        private @Nullable AsyncCallback<Integer> patienceOver;
+        private long patientUntilNanos;
+        private boolean patienceTimerSet;
+        private @Nullable AsyncCallback<NotUsed> patienceTimer;
         private long retryAtMs;
         private long heardMs = stream.nowMs();
 
@@ -93,7 +92,7 @@ final class FetchLoop extends NodeLoop {
         @Override
         public void preStart() {
             plan.startSession();
-            patienceOver = createAsyncCallback(this::onPatienceOver);
+            patienceTimer = createAsyncCallback(fired -> onPatienceTimer());
             AsyncCallback<NotUsed> wishes = createAsyncCallback(some -> onWishes());
             stream.attach(wishes);
             scheduleWithFixedDelay(Timer.SILENCE, LOOK_FOR_SILENCE_EVERY, LOOK_FOR_SILENCE_EVERY);
@@ -167,33 +166,36 @@ final class FetchLoop extends NodeLoop {
             if (!isAvailable(out) || !mayFetch()) {
                 return;
             }
-            if (plan.isAppending() && !impatient) {
-                bePatient();
+            if (plan.isAppending() && waitsForFollowers()) {
                 return;
             }
             patient = false;
-            impatient = false;
             fetch();
             if (plan.isEmpty()) {
                 completeStage();
             }
         }
 
-        /** Waits for this fetch; what is left of the patience with an earlier one does not count. */
-        private void bePatient() {
-            AsyncCallback<Integer> over = patienceOver;
-            if (!patient && over != null) {
+        /** Whether the next fetch is still delayed. Successive fetches share one timer, because each timer wakes two threads. */
+        private boolean waitsForFollowers() {
+            long nowNanos = System.nanoTime();
+            if (!patient) {
                 patient = true;
-                int fetch = lastCorrelationId;
-                AFTER_PATIENCE.execute(() -> over.invoke(fetch));
+                patientUntilNanos = nowNanos + PATIENCE.toNanos();
             }
+            long leftNanos = patientUntilNanos - nowNanos;
+            AsyncCallback<NotUsed> timer = patienceTimer;
+            if (leftNanos > 0 && !patienceTimerSet && timer != null) {
+                patienceTimerSet = true;
+                CompletableFuture.delayedExecutor(leftNanos, TimeUnit.NANOSECONDS, Runnable::run)
+                        .execute(() -> timer.invoke(NotUsed.getInstance()));
+            }
+            return leftNanos > 0;
         }
 
-        private void onPatienceOver(int fetch) {
-            if (patient && fetch == lastCorrelationId) {
-                impatient = true;
-                fetchIfDue();
-            }
+        private void onPatienceTimer() {
+            patienceTimerSet = false;
+            fetchIfDue();
         }
 
         /** Whether the leader's node has yet to hear that the last of its followers is gone: it would count on it. */

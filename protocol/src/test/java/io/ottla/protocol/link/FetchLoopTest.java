@@ -157,6 +157,9 @@ class FetchLoopTest {
         places.get(NEW).fetch(new FetchFrom(11, 3, 0));
 
         assertThat(nextRequest()).containsExactly(NEW);
+
+        places.get(NEW).fetch(new FetchFrom(12, 3, 0));
+        assertThat(nextRequest()).as("the timer is set again").containsExactly(NEW);
     }
 
     /** Followers here append more slowly than the leader sends: it has to wait, and is not taken for silent. */
