@@ -34,6 +34,7 @@ final class ResponseSender {
     private int unfinished;
     private long unfinishedBytes;
     private int beingWritten;
+    private boolean hasUnflushedFiles;
     private boolean closed;
 
     /**
@@ -98,9 +99,18 @@ final class ResponseSender {
             }
         }
         if (wrote) {
-            channel.flush();
+            flush();
         }
         onProgress.run();
+    }
+
+    private void flush() {
+        if (hasUnflushedFiles) {
+            hasUnflushedFiles = false;
+            Transport.flushCorked(channel);
+        } else {
+            channel.flush();
+        }
     }
 
     /** Sends nothing any more: answers are dropped, now and when they come. */
@@ -151,6 +161,7 @@ final class ResponseSender {
         long held = bytesInMemory(parts);
         memory.hold(held);
         int last = parts.size() - 1;
+        hasUnflushedFiles |= last > 0;
         for (int i = 0; i < last; i++) {
             ChannelFuture unused = channel.write(parts.get(i), channel.voidPromise());
         }

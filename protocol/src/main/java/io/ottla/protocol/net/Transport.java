@@ -1,11 +1,13 @@
 package io.ottla.protocol.net;
 
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -27,5 +29,24 @@ enum Transport {
 
     Class<? extends ServerSocketChannel> serverChannel() {
         return this == EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+    }
+
+    /**
+     * Flushes with {@code TCP_CORK}, where the transport has it. Headers and file regions take a system call each. Uncorked, each
+     * call sends a packet and wakes the reader.
+     */
+    static void flushCorked(Channel channel) {
+        setCork(channel, true);
+        try {
+            channel.flush();
+        } finally {
+            setCork(channel, false);
+        }
+    }
+
+    private static void setCork(Channel channel, boolean corked) {
+        if (channel instanceof EpollSocketChannel socket && socket.isActive()) {
+            socket.config().setTcpCork(corked);
+        }
     }
 }
