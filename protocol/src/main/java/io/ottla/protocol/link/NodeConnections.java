@@ -1,5 +1,6 @@
 package io.ottla.protocol.link;
 
+import akka.stream.ActorAttributes;
 import akka.stream.FlowShape;
 import akka.stream.Graph;
 import akka.stream.SubscriptionWithCancelException;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
 /** Connects to other nodes: to the internal listener if the node has registered one, else to its plaintext listener. */
 final class NodeConnections {
     private static final Logger LOG = LoggerFactory.getLogger(NodeConnections.class);
+    private static final String DISPATCHER = "ottla.network-dispatcher";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
 
@@ -60,6 +62,7 @@ final class NodeConnections {
                             LOGIN_TIMEOUT)
                     .connection(context.system(), address.host(), address.port())
                     .join(Flow.fromGraph(conversation))
+                    .addAttributes(ActorAttributes.dispatcher(DISPATCHER))
                     .run(context.system());
             return true;
         } catch (IllegalStateException stopping) {
