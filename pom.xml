@@ -68,6 +68,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <json-schema.version>3.0.9</json-schema.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <asm.version>9.10.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -401,6 +402,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -78,6 +78,12 @@
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
     <dependency>
+      <!-- packaging/FastStart.java uses it. -->
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -201,11 +207,29 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Runs after the shade plugin: adds the libraries' licences and renames the jar into place. -->
+      <!-- Runs after the shade plugin: prepares the jar for a fast start, adds the libraries' licences and renames it into place. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <id>fast-start</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>runtime</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>${project.basedir}/../packaging/FastStart.java</argument>
+                <argument>${project.build.directory}/ottla.jar.new</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <execution>
             <id>finish-jar</id>
             <phase>package</phase>
