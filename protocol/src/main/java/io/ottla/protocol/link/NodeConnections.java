@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** Connects to other nodes: to the internal listener if the node has registered one, else to its plaintext listener. */
 final class NodeConnections {
     private static final Logger LOG = LoggerFactory.getLogger(NodeConnections.class);
-    private static final String DISPATCHER = "ottla.network-dispatcher";
+    private static final String DISPATCHER = "ottla.node-streams-dispatcher";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
 

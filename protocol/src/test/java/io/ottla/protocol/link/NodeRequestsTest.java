@@ -81,6 +81,25 @@ class NodeRequestsTest {
         }
     }
 
+    /** A stream logs when its connection breaks, and the log file's disk may stall. */
+    @Test
+    void streamsRunApartFromTheHeartbeats() throws Exception {
+        CompletableFuture<String> thread = new CompletableFuture<>();
+        LinkContext context = new LinkContext(
+                kit.system(),
+                1,
+                metadata,
+                () -> BrokerSettings.of(Map.of()),
+                node -> thread.complete(Thread.currentThread().getName()),
+                () -> System.nanoTime() / 1_000_000);
+        otherListensOn(freePort());
+
+        new NodeRequests(context)
+                .ask(OTHER, 0, new WireCodec(ApiKeys.WRITE_TXN_MARKERS, (short) 2), new WriteTxnMarkersRequestData());
+
+        assertThat(thread.get(20, TimeUnit.SECONDS)).contains("node-streams-dispatcher");
+    }
+
     /** Closes each connection with something unread, as a killed process does: a reset, or an end if that comes first. */
     private static void endConnections(ServerSocket other) {
         while (!other.isClosed()) {
