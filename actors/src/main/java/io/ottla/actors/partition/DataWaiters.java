@@ -10,38 +10,43 @@ import org.jspecify.annotations.Nullable;
 
 /** The fetches that wait for a replica to grow. Thread-safe. Waiters are woken outside the lock. */
 final class DataWaiters {
-    /** More waiters than this and the oldest is woken, so that it reads again. */
-    static final int MAX_WAITING = 10_000;
+    /** Finished waiters count until they are removed. Half as many waiting fetches always fit. */
+    static final int MAX_WAITING = 20_000;
 
     private final Supplier<@Nullable PartitionView> published;
     private final Deque<Partition.AwaitData> waiting = new ArrayDeque<>(0);
 
-    /** Finished waiters are removed when the queue has doubled, so adding takes constant time on average. */
-    private int pruneAt;
+    /** Finished waiters are removed after as many additions as there were waiters, so adding takes constant time on average. */
+    private int additionsUntilPrune;
 
     /** Whoever changes {@code published} must call {@link #wakeDue} or {@link #wakeAll} afterwards. */
     DataWaiters(Supplier<@Nullable PartitionView> published) {
         this.published = published;
     }
 
-    /** Registers a waiter, or wakes it at once if it has something to read or the replica is unreadable. */
-    void add(Partition.AwaitData await) {
-        Partition.AwaitData woken = enqueue(await);
-        if (woken != null) {
-            woken.waiter().wake();
+    /**
+     * Registers a waiter, or wakes it at once if it has something to read or the replica is unreadable.
+     *
+     * @param timesOut whether the waiter has a time-out of its own, to which it is left beyond {@link #MAX_WAITING}
+     */
+    void add(Partition.AwaitData await, boolean timesOut) {
+        if (!enqueueUnlessDue(await, timesOut)) {
+            await.waiter().wake();
         }
     }
 
-    /** Reads the view under the lock: a later view is followed by a wake-up that finds this waiter. */
-    private synchronized Partition.@Nullable AwaitData enqueue(Partition.AwaitData await) {
+    /** Returns false if the waiter is due. It reads the view under the lock, so the wake-up of a later view finds this waiter. */
+    private synchronized boolean enqueueUnlessDue(Partition.AwaitData await, boolean timesOut) {
         if (isDue(await, published.get())) {
-            return await;
+            return false;
         }
-        if (waiting.size() >= pruneAt) {
+        if (--additionsUntilPrune < 0) {
             forgetFinished();
         }
-        waiting.add(await);
-        return waiting.size() > MAX_WAITING ? waiting.remove() : null;
+        if (waiting.size() < MAX_WAITING || !timesOut) {
+            waiting.add(await);
+        }
+        return true;
     }
 
     /** Wakes and forgets those who have something to read in this view. */
@@ -55,7 +60,7 @@ final class DataWaiters {
 
     synchronized void forgetFinished() {
         waiting.removeIf(await -> await.waiter().finished());
-        resized();
+        additionsUntilPrune = waiting.size();
     }
 
     private void wake(Predicate<Partition.AwaitData> due) {
@@ -77,12 +82,8 @@ final class DataWaiters {
                 waiting.add(await);
             }
         }
-        resized();
+        additionsUntilPrune = waiting.size();
         return taken;
-    }
-
-    private void resized() {
-        pruneAt = Math.min(MAX_WAITING, 2 * waiting.size());
     }
 
     private static boolean isDue(Partition.AwaitData await, @Nullable PartitionView view) {

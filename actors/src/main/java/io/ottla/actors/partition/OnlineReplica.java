@@ -46,7 +46,7 @@ abstract class OnlineReplica extends AbstractBehavior<Partition.Command> {
     }
 
     private Behavior<Partition.Command> onAwaitData(Partition.AwaitData await) {
-        replica.handle().await(await);
+        replica.handle().awaitWithoutTimeout(await);
         return this;
     }
 

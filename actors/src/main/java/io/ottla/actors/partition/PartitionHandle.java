@@ -52,11 +52,16 @@ public final class PartitionHandle {
     }
 
     /**
-     * Registers a fetch that found too little, without a message to the actor. The waiter is also woken when the role or the
-     * leader epoch changes, and when the replica becomes unreadable.
+     * Registers a fetch that found too little, without a message to the actor. The waiter is also woken by the next change
+     * of role or leader epoch, and when the replica is unreadable. It needs a time-out: a full queue does not take it.
      */
     public void await(Partition.AwaitData await) {
-        waiters.add(await);
+        waiters.add(await, true);
+    }
+
+    /** For a coordinator shard, of which a partition has one. */
+    void awaitWithoutTimeout(Partition.AwaitData await) {
+        waiters.add(await, false);
     }
 
     /** What the replica shows; null until its log is open. */

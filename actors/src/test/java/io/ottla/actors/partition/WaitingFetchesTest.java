@@ -67,20 +67,40 @@ class WaitingFetchesTest extends PartitionActorFixture {
     }
 
     @Test
-    void finishedWaitersDoNotCountTowardsTheLimit() throws Exception {
+    void finishedWaitersLeaveRoomForNewOnes() throws Exception {
         startLeader();
-        List<Waiter> waiting = new ArrayList<>(List.of(waitFor(0)));
-        for (int i = 0; i < 2 * DataWaiters.MAX_WAITING; i++) {
-            waitFor(0).woken.complete(false);
+        List<Waiter> waiting = new ArrayList<>();
+        while (waiting.size() < DataWaiters.MAX_WAITING / 2) {
+            waiting.add(waitFor(0));
+            for (int i = 0; i < 5; i++) {
+                waitFor(0).woken.complete(false);
+            }
         }
+
+        append("a", ACKS_LEADER, -1);
+        answer();
+
+        assertThat(waiting).allMatch(Waiter::finished);
+    }
+
+    @Test
+    void aFullQueueEvictsNobodyAndStillTakesACoordinator() throws Exception {
+        startLeader();
+        List<Waiter> waiting = new ArrayList<>();
         while (waiting.size() < DataWaiters.MAX_WAITING) {
             waiting.add(waitFor(0));
         }
+        Waiter surplus = waitFor(0);
+        Waiter coordinator = new Waiter();
+        handle.tell(new Partition.AwaitData(coordinator, 0, false));
         assertThat(waiting).noneMatch(Waiter::finished);
 
-        waitFor(0);
+        append("a", ACKS_LEADER, -1);
+        answer();
 
-        assertThat(waiting).filteredOn(Waiter::finished).containsExactly(waiting.get(0));
+        assertThat(waiting).allMatch(Waiter::finished);
+        assertThat(coordinator.woken).isDone();
+        assertThat(surplus.woken).isNotDone();
     }
 
     private void startLeader() throws Exception {
