@@ -1,6 +1,7 @@
 package io.ottla.protocol.net;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -12,11 +13,15 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The way to sockets: Linux's epoll with real {@code sendfile}, or Java's own selectors where that is absent. */
 enum Transport {
     EPOLL,
     NIO;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Transport.class);
 
     static Transport best() {
         return Epoll.isAvailable() ? EPOLL : NIO;
@@ -46,7 +51,11 @@ enum Transport {
 
     private static void setCork(Channel channel, boolean corked) {
         if (channel instanceof EpollSocketChannel socket && socket.isActive()) {
-            socket.config().setTcpCork(corked);
+            try {
+                socket.config().setTcpCork(corked);
+            } catch (ChannelException unsupported) {
+                LOG.debug("cannot set TCP_CORK on {}", channel, unsupported);
+            }
         }
     }
 }
