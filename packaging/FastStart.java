@@ -80,7 +80,7 @@ final class FastStart implements Opcodes {
     /** Keeps the time of the build out of the jar. */
     private static void write(Path file, byte[] content, FileTime time) throws IOException {
         Files.write(file, content);
-        Files.getFileAttributeView(file, BasicFileAttributeView.class).setTimes(time, null, null);
+        Files.getFileAttributeView(file, BasicFileAttributeView.class).setTimes(time, time, time);
     }
 
     private static byte[] withFrames(byte[] original) {

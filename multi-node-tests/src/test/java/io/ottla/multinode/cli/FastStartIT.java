@@ -99,9 +99,11 @@ class FastStartIT {
         run("javac -d . Lambdas.java; jar cf small.jar io reference.conf");
         List<String> before = run("java -cp small.jar io.ottla.Lambdas");
 
-        run("java -cp \"$JAR\" \"$CHECKOUT/packaging/FastStart.java\" small.jar");
+        String rewrite = "java -cp \"$JAR\" \"$CHECKOUT/packaging/FastStart.java\" ";
+        run("cp small.jar again.jar; " + rewrite + "small.jar; " + rewrite + "again.jar");
         List<String> after = run("java -cp small.jar io.ottla.Lambdas");
 
+        assertThat(dir.resolve("again.jar")).hasSameBinaryContentAs(dir.resolve("small.jar"));
         assertThat(column(after, 0)).hasSize(11).isEqualTo(column(before, 0));
         assertThat(column(before, 1)).containsOnly("true");
         assertThat(column(after, 1).subList(0, 9)).as("made by the JVM").containsOnly("false");
