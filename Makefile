@@ -32,7 +32,7 @@ scale: build     ## ten thousand partitions and five thousand connections on one
 	benchmarks/scale.sh
 
 bench: build     ## Ottla beside Apache Kafka, cold and warm; fails if a ratio is a fifth worse than published
-	benchmarks/compare.sh --parts cold,warm --check
+	benchmarks/compare.sh --parts cold,warm,warm3 --check
 
 format:          ## bring all sources into the one format
 	mvn -B -q spotless:apply

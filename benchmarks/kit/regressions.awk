@@ -13,7 +13,7 @@ END {
   for (i = 1; i <= count; i++) {
     key = keys[i]
     if (!(key in measured)) complain(key " was not measured")
-    else if (key ~ /_per_s$/ ? measured[key] < 0.8 * published[i] : measured[key] > 1.2 * published[i])
+    else if (key ~ /_per_s$/ ? 1.2 * measured[key] < published[i] : measured[key] > 1.2 * published[i])
       complain(key " has the ratio " measured[key] ", more than a fifth worse than the published " published[i])
   }
   if (!failed) print part ": none of " count " ratios is more than a fifth worse than published"
