@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The fetches that wait for a replica to grow. Thread-safe. Waiters are woken outside the lock. */
 final class DataWaiters {
-    /** Finished waiters count until they are removed. Half as many waiting fetches always fit. */
+    /** Finished waiters count until they are removed. If no more than half as many wait at once, all fit. */
     static final int MAX_WAITING = 20_000;
 
     private final Supplier<@Nullable PartitionView> published;

@@ -26,6 +26,11 @@ import org.apache.kafka.clients.admin.NewTopic;
 final class Comparison {
     private static final String CPU_PER_GB = "broker_cpu_s_per_GB";
     private static final String COMPILER_PERCENT = "compiler_pct";
+    private static final String OTHERS_PERCENT = "others_pct";
+    private static final double MAX_OTHERS_PERCENT = 10;
+
+    /** For one warm sample. The last attempt counts, disturbed or not. */
+    private static final int MAX_ATTEMPTS = 3;
 
     /** Time for a broker to delete a topic's files before the next sample. */
     private static final long CLEAN_UP_MS = 600;
@@ -61,7 +66,7 @@ final class Comparison {
                 comparison.warmUp(workloads.get(i), start + budget * 2 / (workloads.size() - i + 1));
                 budget -= System.nanoTime() - start;
             }
-            comparison.measure(workloads.get(i), Integer.parseInt(arguments[2]));
+            comparison.measure(workloads.get(i), Integer.parseInt(arguments[2]), cold ? 1 : MAX_ATTEMPTS);
         }
     }
 
@@ -80,14 +85,24 @@ final class Comparison {
         }
     }
 
-    private void measure(Workload workload, int rounds) throws Exception {
+    private void measure(Workload workload, int rounds, int attempts) throws Exception {
         List<Broker> order = new ArrayList<>(brokers);
         for (int round = 1; round <= rounds; round++) {
             for (Broker broker : order) {
-                write(broker, workload, round, sample(broker, workload, "round " + round));
+                Map<String, Double> metrics = sample(broker, workload, "round " + round);
+                for (int attempt = 1; attempt < attempts && isDisturbed(metrics); attempt++) {
+                    metrics = sample(broker, workload, "round " + round + " again");
+                }
+                write(broker, workload, round, metrics);
             }
             Collections.reverse(order);
         }
+    }
+
+    /** A burst of compilation or of other work says nothing about the warm broker. */
+    private static boolean isDisturbed(Map<String, Double> metrics) {
+        return metrics.get(COMPILER_PERCENT) > WarmUp.MAX_COMPILER_PERCENT
+                || metrics.get(OTHERS_PERCENT) > MAX_OTHERS_PERCENT;
     }
 
     private Map<String, Double> sample(Broker broker, Workload workload, String phase) throws Exception {
@@ -134,7 +149,7 @@ final class Comparison {
         metrics.put(CPU_PER_GB, used.broker() / (records * workload.recordBytes() / 1e9));
         metrics.put("rss_MiB", broker.residentMiB());
         metrics.put(COMPILER_PERCENT, 100 * used.compiler() / used.broker());
-        metrics.put("others_pct", 100 * used.others() / used.machine());
+        metrics.put(OTHERS_PERCENT, 100 * used.others() / used.machine());
         return metrics;
     }
 

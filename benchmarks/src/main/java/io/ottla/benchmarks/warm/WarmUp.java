@@ -10,7 +10,7 @@ import java.util.List;
 final class WarmUp {
     private static final int WINDOW = 3;
     private static final double MAX_FALL = 0.05;
-    private static final double MAX_COMPILER_PERCENT = 10;
+    static final double MAX_COMPILER_PERCENT = 10;
 
     private final List<Double> costs = new ArrayList<>();
     private final List<Double> compilerPercents = new ArrayList<>();
