@@ -31,7 +31,7 @@ soak:            ## MINUTES=n of faults, compaction and retention under load: hi
 scale: build     ## ten thousand partitions and five thousand connections on one node; figures go to SCALE_HOME
 	benchmarks/scale.sh
 
-bench: build     ## Ottla beside Apache Kafka, cold and warm; fails if a ratio is a fifth worse than published
+bench: build     ## Ottla beside Apache Kafka, cold, warm and replicated; fails if a ratio is a fifth worse than published
 	benchmarks/compare.sh --parts cold,warm,warm3 --check
 
 format:          ## bring all sources into the one format
