@@ -1,6 +1,9 @@
 package io.ottla.clients;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -9,8 +12,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListOffsetsOptions;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -94,12 +95,8 @@ public final class TopicFollower implements AutoCloseable {
 
     /** Completes when the state holds everything that any node wrote before this call. */
     public CompletionStage<Void> upToDate() {
-        return admin.listOffsets(
-                        Map.of(topic.partition(), OffsetSpec.latest()),
-                        new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
-                .partitionResult(topic.partition())
-                .toCompletionStage()
-                .thenCompose(end -> barrier.reached(end.offset()));
+        return ExistingTopic.endOffsets(admin, List.of(topic.partition()), IsolationLevel.READ_COMMITTED)
+                .thenCompose(ends -> barrier.reached(requireNonNull(ends.get(topic.partition()))));
     }
 
     /** Writes a record. Completes when the state holds it and all records before it. */

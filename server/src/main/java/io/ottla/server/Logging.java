@@ -33,6 +33,7 @@ public final class Logging {
     private static final String FILE_PATTERN = TIME + " %-5level [%thread] %logger %msg %kvp%n%ex";
     private static final String CONNECTION_STREAMS = "akka.stream.Materializer";
     private static final String HTTP_CONNECTIONS = "io.ottla.web.FrontHandler";
+    private static final String LEADER_LOOKUPS = "org.apache.kafka.clients.admin.internals.PartitionLeaderStrategy";
     private static final int OLD_FILES_MAX = 8;
     private static final int STDERR_EVENTS_MAX = 4_096;
     private static final int START_EVENTS_MAX = 1_000;
@@ -87,6 +88,8 @@ public final class Logging {
         // The clients' warnings are about the clients of parts that run inside the node; their INFO is their whole
         // settings.
         logging.context.getLogger("org.apache.kafka").setLevel(Level.WARN);
+        // An admin client logs an error for each lookup of an unknown topic. Its caller retries or reports the failure.
+        logging.context.getLogger(LEADER_LOOKUPS).setLevel(verbose ? Level.WARN : Level.OFF);
 
         return logging;
     }

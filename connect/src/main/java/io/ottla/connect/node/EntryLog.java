@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.clients.ClusterClients;
+import io.ottla.clients.ExistingTopic;
 import io.ottla.clients.OffsetBarrier;
 import io.ottla.clients.TopicState;
 import io.ottla.connect.link.Threads;
@@ -18,12 +19,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -91,9 +92,8 @@ final class EntryLog {
 
     /** Reads to the high watermark. The last stable offset would miss a commit whose marker is still in flight. */
     void catchUp() {
-        Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
-        partitions.forEach(partition -> latest.put(partition, OffsetSpec.latest()));
-        result(admin.listOffsets(latest).all()).forEach((partition, end) -> await(partition, end.offset()));
+        result(ExistingTopic.endOffsets(admin, partitions, IsolationLevel.READ_UNCOMMITTED))
+                .forEach(this::await);
     }
 
     List<Future<RecordMetadata>> send(Producer<byte[], byte[]> producer, List<Entry> entries) {

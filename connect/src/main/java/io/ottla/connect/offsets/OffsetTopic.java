@@ -1,5 +1,6 @@
 package io.ottla.connect.offsets;
 
+import io.ottla.clients.ExistingTopic;
 import io.ottla.connect.definition.BrokerCalls;
 import io.ottla.connect.definition.ClientFactory;
 import io.ottla.connect.definition.PluginEnvironment;
@@ -11,12 +12,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
@@ -94,11 +95,10 @@ public final class OffsetTopic implements AutoCloseable {
                         .toList());
             }
         }
-        Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
-        reader.assignment().forEach(partition -> latest.put(partition, OffsetSpec.latest()));
-        var ends = BrokerCalls.await(admin.get().listOffsets(latest).all(), "find the end of topic " + name);
-        while (ends.entrySet().stream()
-                .anyMatch(end -> reader.position(end.getKey()) < end.getValue().offset())) {
+        var ends = BrokerCalls.await(
+                ExistingTopic.endOffsets(admin.get(), reader.assignment(), IsolationLevel.READ_UNCOMMITTED),
+                "find the end of topic " + name);
+        while (ends.entrySet().stream().anyMatch(end -> reader.position(end.getKey()) < end.getValue())) {
             checkProgress(progressMs);
             ConsumerRecords<byte[], byte[]> records = reader.poll(Duration.ofMillis(50));
             records.forEach(table::apply);

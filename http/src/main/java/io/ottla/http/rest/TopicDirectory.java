@@ -1,5 +1,8 @@
 package io.ottla.http.rest;
 
+import static java.util.Objects.requireNonNull;
+
+import io.ottla.clients.ExistingTopic;
 import io.ottla.schemas.LruCache;
 import java.time.Clock;
 import java.time.Duration;
@@ -16,7 +19,6 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the partition counts of a bounded number of topics for 30 seconds. Creates a missing topic if the cluster has
@@ -64,17 +66,26 @@ public final class TopicDirectory {
         topics.remove(topic);
     }
 
-    private CompletionStage<Optional<Integer>> described(String topic) {
+    private CompletionStage<TopicDescription> describe(String topic) {
         return kafka.ask(admin -> admin.describeTopics(List.of(topic)).allTopicNames())
-                .handle((found, failure) -> {
-                    if (failure == null) {
-                        return Optional.of(partitions(found.get(topic)));
-                    }
-                    if (KafkaFailures.cause(failure) instanceof UnknownTopicOrPartitionException) {
-                        return Optional.empty();
-                    }
-                    throw new CompletionException(KafkaFailures.cause(failure));
-                });
+                .thenApply(found -> requireNonNull(found.get(topic)));
+    }
+
+    private CompletionStage<Integer> partitionsOfExisting(String topic) {
+        return ExistingTopic.describe(() -> describe(topic), 1)
+                .thenApply(found -> found.partitions().size());
+    }
+
+    private CompletionStage<Optional<Integer>> described(String topic) {
+        return describe(topic).handle((found, failure) -> {
+            if (failure == null) {
+                return Optional.of(found.partitions().size());
+            }
+            if (KafkaFailures.cause(failure) instanceof UnknownTopicOrPartitionException) {
+                return Optional.empty();
+            }
+            throw new CompletionException(KafkaFailures.cause(failure));
+        });
     }
 
     private CompletionStage<Integer> create(String topic) {
@@ -82,9 +93,9 @@ public final class TopicDirectory {
         return kafka.ask(admin -> created.all())
                 // Without DESCRIBE_CONFIGS, the response lacks the number of partitions.
                 .thenCompose(done -> kafka.ask(admin -> created.numPartitions(topic))
-                        .exceptionallyCompose(hidden -> described(topic).thenApply(count -> count.orElse(1))))
+                        .exceptionallyCompose(hidden -> partitionsOfExisting(topic)))
                 .exceptionallyCompose(failure -> KafkaFailures.cause(failure) instanceof TopicExistsException
-                        ? described(topic).thenApply(count -> count.orElse(1))
+                        ? partitionsOfExisting(topic)
                         : CompletableFuture.failedFuture(KafkaFailures.cause(failure)));
     }
 
@@ -102,10 +113,6 @@ public final class TopicDirectory {
                     ConfigEntry setting = config.get(AUTO_CREATE);
                     return setting != null && Boolean.parseBoolean(setting.value());
                 });
-    }
-
-    private static int partitions(@Nullable TopicDescription topic) {
-        return topic == null ? 0 : topic.partitions().size();
     }
 
     private static CompletionStage<Integer> unknown(String topic) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 record V2Batch(
         List<ProducerRecord<byte[], byte[]>> records, Optional<Integer> keySchemaId, Optional<Integer> valueSchemaId) {
-    private static final int PARTITION_NOT_FOUND = 40402;
+    static final int PARTITION_NOT_FOUND = 40402;
     private static final int KEY_SCHEMA_MISSING = 42201;
     private static final int VALUE_SCHEMA_MISSING = 42202;
     private static final int SERIALIZATION = 42207;

@@ -76,6 +76,19 @@ final class V2Produce {
 
     private CompletionStage<ObjectNode> send(String topic, int bytes, IntFunction<V2Batch> parse) {
         SendDeadline deadline = SendDeadline.fromNow();
+        return sendOnce(topic, bytes, parse, deadline).exceptionallyCompose(failure -> {
+            if (KafkaFailures.cause(failure) instanceof HttpError refusal
+                    && refusal.code() == V2Batch.PARTITION_NOT_FOUND) {
+                // Nothing was sent, and the topic may have grown since its partitions were counted.
+                sender.topics().forget(topic);
+                return sendOnce(topic, bytes, parse, deadline);
+            }
+            return CompletableFuture.failedFuture(failure);
+        });
+    }
+
+    private CompletionStage<ObjectNode> sendOnce(
+            String topic, int bytes, IntFunction<V2Batch> parse, SendDeadline deadline) {
         return sender.topics()
                 .partitions(topic)
                 .exceptionally(V2Produce::unknownTopic)

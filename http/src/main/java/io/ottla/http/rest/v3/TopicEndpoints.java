@@ -4,6 +4,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.Location;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.clients.ExistingTopic;
 import io.ottla.http.rest.Json;
 import io.ottla.http.rest.KafkaFailures;
 import io.ottla.web.endpoint.Endpoint;
@@ -103,7 +104,7 @@ final class TopicEndpoints {
 
     /** CREATE does not imply DESCRIBE. A caller without it gets the requested numbers, and 0 for broker defaults. */
     private CompletionStage<ObjectNode> describeCreated(Links links, TopicRequest request) {
-        return ChangedTopic.await(() -> describe(request.name()), 1)
+        return ExistingTopic.describe(() -> describe(request.name()), 1)
                 .thenApply(topic -> topic(links, topic))
                 .exceptionally(failure -> {
                     if (!(KafkaFailures.cause(failure) instanceof TopicAuthorizationException)) {
@@ -126,7 +127,7 @@ final class TopicEndpoints {
                                     Map.of(topic, NewPartitions.increaseTo(partitions)), new CreatePartitionsOptions())
                             .all());
                 })
-                .thenCompose(grown -> ChangedTopic.await(() -> describe(topic), partitions))
+                .thenCompose(grown -> ExistingTopic.describe(() -> describe(topic), partitions))
                 .thenApply(grown -> Json.response(200, topic(links, grown)));
     }
 

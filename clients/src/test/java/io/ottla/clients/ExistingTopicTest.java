@@ -1,7 +1,9 @@
-package io.ottla.http.rest.v3;
+package io.ottla.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +13,7 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.Test;
 
-class ChangedTopicTest {
+class ExistingTopicTest {
     @Test
     void retriesWhileTheTopicIsUnknownOrHasItsOldSize() {
         var answers = List.of(
@@ -21,7 +23,7 @@ class ChangedTopicTest {
                 .iterator();
 
         TopicDescription topic =
-                ChangedTopic.await(answers::next, 3).toCompletableFuture().join();
+                ExistingTopic.describe(answers::next, 3).toCompletableFuture().join();
 
         assertThat(topic.partitions()).hasSize(3);
     }
@@ -30,7 +32,18 @@ class ChangedTopicTest {
     void doesNotRetryOtherFailures() {
         var denied = CompletableFuture.<TopicDescription>failedFuture(new TopicAuthorizationException("orders"));
 
-        assertThat(ChangedTopic.await(() -> denied, 1)).isCompletedExceptionally();
+        assertThat(ExistingTopic.describe(() -> denied, 1)).isCompletedExceptionally();
+    }
+
+    @Test
+    void failsWithTheLastErrorWhenTheTopicStaysUnknown() {
+        var unknown = CompletableFuture.failedFuture(new UnknownTopicOrPartitionException("orders"));
+
+        var result = ExistingTopic.retry(() -> unknown, found -> true, Duration.ofMillis(120));
+
+        assertThatThrownBy(() -> KafkaResults.result(result.toCompletableFuture()))
+                .isInstanceOf(UnknownTopicOrPartitionException.class)
+                .hasMessage("orders");
     }
 
     private static CompletableFuture<TopicDescription> described(int partitions) {
