@@ -81,7 +81,8 @@ final class GlobalThread extends Thread {
         Subtopology part = Objects.requireNonNull(app.plan.global());
         Map<TopicPartition, String> sources = new HashMap<>();
         part.changelogs().forEach((store, topic) -> {
-            List<PartitionInfo> partitions = retrying(() -> consumer.partitionsFor(topic));
+            List<PartitionInfo> partitions = TopicLookup.untilFound(
+                    app.time, () -> retrying(() -> consumer.partitionsFor(topic)), found -> !found.isEmpty());
             if (partitions.isEmpty()) {
                 throw new MissingSourceTopicException("Topic " + topic + " of global store " + store
                         + " does not exist; create it before the application starts");

@@ -28,7 +28,7 @@ record InternalTopics(Instance app) {
 
     /** Returns the partition counts of all source topics. */
     Map<String, Integer> prepare() {
-        Set<String> existing = Instance.await(app.admin.listTopics().names());
+        Set<String> existing = existingTopics();
         Set<String> repartitions = app.plan.repartitionTopics().keySet();
         Set<String> inputs = new TreeSet<>();
         List<PartitionCounts.Stage> stages = new ArrayList<>();
@@ -39,18 +39,27 @@ record InternalTopics(Instance app) {
             stages.add(new PartitionCounts.Stage(sources, part.sinkTopics()));
         }
         inputs.removeAll(repartitions);
-        List<String> missing =
-                inputs.stream().filter(topic -> !existing.contains(topic)).toList();
-        if (!missing.isEmpty()) {
-            throw new MissingSourceTopicException(
-                    "The source topics " + missing + " do not exist; create them before the application starts");
-        }
         Map<String, Integer> fixed = describe(inputs);
         app.plan.repartitionTopics().forEach((topic, count) -> fixed.compute(topic, (name, none) -> count));
         Map<String, Integer> counts =
                 PartitionCounts.resolve(fixed, repartitions, stages, app.plan.copartitionGroups());
         createMissing(wanted(counts, false), existing);
         return counts;
+    }
+
+    /** All topics of the cluster. Throws if a source topic that the topology names is not among them. */
+    private Set<String> existingTopics() {
+        Set<String> named = new TreeSet<>();
+        app.plan.subtopologies().forEach(part -> named.addAll(part.sourceTopics()));
+        named.removeAll(app.plan.repartitionTopics().keySet());
+        Set<String> existing = TopicLookup.untilFound(
+                app.time, () -> Instance.await(app.admin.listTopics().names()), names -> names.containsAll(named));
+        named.removeAll(existing);
+        if (!named.isEmpty()) {
+            throw new MissingSourceTopicException(
+                    "The source topics " + named + " do not exist; create them before the application starts");
+        }
+        return existing;
     }
 
     /** The settings of internal topics and of inputs that serve as changelogs. The partition counts are placeholders. */
