@@ -101,6 +101,7 @@ class ControlledShutdownTest {
                 .get();
         Awaitility.await()
                 .atMost(SOON)
+                .ignoreExceptions()
                 .untilAsserted(() -> assertThat(partitions(admin))
                         .hasSize(PARTITIONS)
                         .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));

@@ -141,11 +141,12 @@ class LogDirsTest {
             admin.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(1)))))
                     .all()
                     .get();
-            assertThatThrownBy(
-                            () -> admin.alterReplicaLogDirs(Map.of(new TopicPartitionReplica("t", 0, 2), b.toString()))
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThatThrownBy(() -> admin.alterReplicaLogDirs(
+                                            Map.of(new TopicPartitionReplica("t", 0, 2), b.toString()))
                                     .all()
                                     .get())
-                    .hasCauseInstanceOf(ReplicaNotAvailableException.class);
+                            .hasCauseInstanceOf(ReplicaNotAvailableException.class));
 
             admin.alterPartitionReassignments(Map.of(
                             new TopicPartition("t", 0),

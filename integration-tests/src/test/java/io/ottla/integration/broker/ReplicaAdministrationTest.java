@@ -74,6 +74,7 @@ class ReplicaAdministrationTest {
             reassign(admin, MOVED, 3).get();
             Awaitility.await()
                     .atMost(SOON)
+                    .ignoreExceptions()
                     .until(() -> admin
                             .describeTopics(List.of("moved"))
                             .allTopicNames()

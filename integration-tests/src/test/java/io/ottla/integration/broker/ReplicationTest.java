@@ -63,7 +63,15 @@ class ReplicationTest {
         try (OttlaCluster cluster = three();
                 Admin admin = admin(cluster)) {
             create(admin, "orders", 1);
-            int follower = partition(admin, "orders").replicas().get(2).id();
+            int follower = Awaitility.await()
+                    .atMost(SOON)
+                    .ignoreExceptions()
+                    .until(
+                            () -> partition(admin, "orders"),
+                            found -> found.isr().size() == 3)
+                    .replicas()
+                    .get(2)
+                    .id();
 
             cluster.killBroker(follower);
             awaitIsr(admin, 2);

@@ -133,7 +133,9 @@ class JoinIT {
     void aDecommissionedNodeGivesItsReplicasAwayAndIsForgottenOnceItHasEnded() {
         JavaClients.createTopic(cluster().bootstrap(), new NewTopic("kept", 8, (short) 3));
         JavaClients.produce(cluster().bootstrap(), "kept", 0, 100);
-        assertThat(cluster().holders("kept")).contains(2);
+        Awaitility.await()
+                .ignoreExceptions()
+                .until(() -> cluster().holders("kept").contains(2));
         ClientProcess.Result unknown = decommission(9).run();
         assertThat(unknown.exitCode()).isEqualTo(1);
         assertThat(unknown.err()).contains("no broker 9");
