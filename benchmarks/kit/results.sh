@@ -67,9 +67,11 @@ objection() {
 }
 
 section() { # PART
-  local cold notes
+  local cold repeated notes
   cold=$(awk '$4 == "warmed_up" && $5 == 0 {printf "%s%s (%s)", n++ ? ", " : "", $2, $1}' "$RESULTS/$1"-*.raw.tsv)
+  repeated=$(awk '$4 == "repeated" {count[$1]++} END {for (broker in count) print broker, count[broker]}' "$RESULTS/$1"-*.raw.tsv | sort | paste -sd,)
   cat "$RESULTS/$1.about"
+  [ -z "$repeated" ] || printf '\nDisturbed samples that were repeated: %s.\n' "${repeated//,/, }"
   [ -z "$cold" ] || printf '\n**Not fully warm when the warm-up time ran out:** %s.\n' "$cold"
   echo
   cat "$RESULTS/$1.md"

@@ -51,6 +51,7 @@ final class Report {
             "acked",
             "others_pct",
             "compiler_pct",
+            "repeated",
             "warmed_up");
 
     private final List<Aim> aims;

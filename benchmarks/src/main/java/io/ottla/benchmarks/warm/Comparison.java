@@ -92,6 +92,7 @@ final class Comparison {
                 Map<String, Double> metrics = sample(broker, workload, "round " + round);
                 for (int attempt = 1; attempt < attempts && isDisturbed(metrics); attempt++) {
                     metrics = sample(broker, workload, "round " + round + " again");
+                    write(broker, workload, 0, Map.of("repeated", 1.0));
                 }
                 write(broker, workload, round, metrics);
             }
