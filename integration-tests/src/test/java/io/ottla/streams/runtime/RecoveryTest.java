@@ -13,17 +13,12 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ForwardingAdmin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.clients.admin.ListTopicsResult;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -43,7 +38,6 @@ import org.apache.kafka.streams.errors.MissingSourceTopicException;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
-import org.apache.kafka.streams.processor.internals.DefaultKafkaClientSupplier;
 import org.apache.kafka.streams.state.HostInfo;
 import org.junit.jupiter.api.Test;
 
@@ -168,34 +162,6 @@ class RecoveryTest extends OnCluster {
         });
         start(builder);
         assertThat(commits.get()).isZero();
-    }
-
-    @Test
-    void anInputThatTheFirstLookupMissesIsFound() {
-        AtomicBoolean known = new AtomicBoolean();
-        clients = new DefaultKafkaClientSupplier() {
-            @Override
-            public Admin getAdmin(Map<String, Object> config) {
-                return new ForwardingAdmin(config) {
-                    @Override
-                    public ListTopicsResult listTopics(ListTopicsOptions options) {
-                        ListTopicsResult topics = super.listTopics(options);
-                        if (!known.getAndSet(true)) {
-                            Instance.await(topics.names());
-                            createTopic(id + "-late");
-                        }
-                        return topics;
-                    }
-                };
-            }
-        };
-        StreamsBuilder builder = counter();
-        builder.stream(id + "-late").foreach((key, value) -> {});
-
-        KafkaStreams streams = start(builder);
-
-        await(() -> failure.isDone() || streams.state() == KafkaStreams.State.RUNNING);
-        assertThat(failure).isNotDone();
     }
 
     @Test

@@ -80,15 +80,22 @@ final class GlobalThread extends Thread {
     private void maintain() {
         Subtopology part = Objects.requireNonNull(app.plan.global());
         Map<TopicPartition, String> sources = new HashMap<>();
-        part.changelogs().forEach((store, topic) -> {
+        for (Map.Entry<String, String> changelog : part.changelogs().entrySet()) {
+            String store = changelog.getKey();
+            String topic = changelog.getValue();
             List<PartitionInfo> partitions = TopicLookup.untilFound(
-                    app.time, () -> retrying(() -> consumer.partitionsFor(topic)), found -> !found.isEmpty());
+                    app.time,
+                    () -> retrying(() -> consumer.partitionsFor(topic)),
+                    found -> stopping || !found.isEmpty());
+            if (stopping) {
+                return;
+            }
             if (partitions.isEmpty()) {
                 throw new MissingSourceTopicException("Topic " + topic + " of global store " + store
                         + " does not exist; create it before the application starts");
             }
             partitions.forEach(partition -> sources.put(new TopicPartition(topic, partition.partition()), store));
-        });
+        }
         LocalTask task = new LocalTask(app, TASK, part, sources, null, budget);
         boolean invalid = false;
         try {

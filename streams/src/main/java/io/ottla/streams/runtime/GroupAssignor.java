@@ -87,7 +87,7 @@ public final class GroupAssignor implements ConsumerPartitionAssignor, Configura
                         "An instance failed and asked the whole application to shut down",
                         result);
             } else {
-                distribute(leader.instance(), joins, group.groupSubscription(), result);
+                distribute(leader.instance(), cluster, joins, group.groupSubscription(), result);
             }
         } catch (MissingSourceTopicException e) {
             refuse(joins, GroupMessages.Refusal.MISSING_SOURCE, e.getMessage(), result);
@@ -115,10 +115,12 @@ public final class GroupAssignor implements ConsumerPartitionAssignor, Configura
 
     private static void distribute(
             Instance app,
+            Cluster cluster,
             Map<String, GroupMessages.Join> joins,
             Map<String, Subscription> subscriptions,
             Map<String, Assignment> result) {
-        var layout = new GroupMessages.Layout(new InternalTopics(app).prepare(), new TreeMap<>(), new TreeMap<>());
+        var layout =
+                new GroupMessages.Layout(new InternalTopics(app).prepare(cluster), new TreeMap<>(), new TreeMap<>());
         Map<TopicPartition, TaskId> taskOf = new HashMap<>();
         for (Subtopology part : app.plan.subtopologies()) {
             IntStream.range(0, layout.taskCount(part))

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.streams.StreamsConfig;
@@ -28,7 +29,15 @@ record InternalTopics(Instance app) {
 
     /** Returns the partition counts of all source topics. */
     Map<String, Integer> prepare() {
-        Set<String> existing = existingTopics();
+        return prepare(Cluster.empty());
+    }
+
+    /**
+     * Also waits briefly for the inputs and partitions in the consumer's metadata. The consumer rejoins only when that
+     * metadata changes, so nothing would correct an assignment that lacks them.
+     */
+    Map<String, Integer> prepare(Cluster seen) {
+        Set<String> existing = existingTopics(seen);
         Set<String> repartitions = app.plan.repartitionTopics().keySet();
         Set<String> inputs = new TreeSet<>();
         List<PartitionCounts.Stage> stages = new ArrayList<>();
@@ -39,7 +48,12 @@ record InternalTopics(Instance app) {
             stages.add(new PartitionCounts.Stage(sources, part.sinkTopics()));
         }
         inputs.removeAll(repartitions);
-        Map<String, Integer> fixed = describe(inputs);
+        Map<String, Integer> fixed = TopicLookup.untilFound(
+                app.time,
+                () -> describe(inputs),
+                found -> found.entrySet().stream()
+                        .allMatch(input -> input.getValue()
+                                >= seen.partitionsForTopic(input.getKey()).size()));
         app.plan.repartitionTopics().forEach((topic, count) -> fixed.compute(topic, (name, none) -> count));
         Map<String, Integer> counts =
                 PartitionCounts.resolve(fixed, repartitions, stages, app.plan.copartitionGroups());
@@ -48,12 +62,17 @@ record InternalTopics(Instance app) {
     }
 
     /** All topics of the cluster. Throws if a source topic that the topology names is not among them. */
-    private Set<String> existingTopics() {
+    private Set<String> existingTopics(Cluster seen) {
         Set<String> named = new TreeSet<>();
         app.plan.subtopologies().forEach(part -> named.addAll(part.sourceTopics()));
         named.removeAll(app.plan.repartitionTopics().keySet());
+        Set<String> expected = new HashSet<>(named);
+        app.plan
+                .subtopologies()
+                .forEach(part -> seen.topics().stream().filter(part::reads).forEach(expected::add));
+        expected.removeAll(app.plan.repartitionTopics().keySet());
         Set<String> existing = TopicLookup.untilFound(
-                app.time, () -> Instance.await(app.admin.listTopics().names()), names -> names.containsAll(named));
+                app.time, () -> Instance.await(app.admin.listTopics().names()), names -> names.containsAll(expected));
         named.removeAll(existing);
         if (!named.isEmpty()) {
             throw new MissingSourceTopicException(
