@@ -1,5 +1,6 @@
 package io.ottla.server;
 
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -56,6 +57,22 @@ final class Awaits {
             TimeUnit.MILLISECONDS.sleep(millis);
         } catch (InterruptedException e) {
             throw interrupted(e);
+        }
+    }
+
+    /**
+     * Runs work that calls Akka, and makes its checked exceptions unchecked. Akka throws them without declaring them: even
+     * {@code tell} can throw {@link InterruptedException}.
+     */
+    static <T> T unchecked(Callable<T> work) {
+        try {
+            return work.call();
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        } catch (Exception e) {
+            throw new CompletionException(e);
         }
     }
 

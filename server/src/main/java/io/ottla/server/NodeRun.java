@@ -68,7 +68,7 @@ final class NodeRun implements AutoCloseable {
     private static NodeRun startOnce(NodeOptions options, NodeSettings settings) {
         NodeResources resources = new NodeResources();
         try {
-            return start(options, settings, resources);
+            return Awaits.unchecked(() -> start(options, settings, resources));
         } catch (RuntimeException failure) {
             // Whoever called the start off means the waiting, not what is to be closed now.
             boolean calledOff = Thread.interrupted();

@@ -2,6 +2,7 @@ package io.ottla.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -33,5 +34,15 @@ class AwaitsTest {
         assertThatThrownBy(() -> Awaits.doneUnlessEnded(stage, end))
                 .isInstanceOf(CompletionException.class)
                 .hasCauseInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void anInterruptThatAkkaThrowsBecomesUncheckedAndKeepsTheFlag() {
+        Throwable thrown = catchThrowable(() -> Awaits.unchecked(() -> {
+            throw new InterruptedException();
+        }));
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(thrown).isInstanceOf(IllegalStateException.class).hasCauseInstanceOf(InterruptedException.class);
     }
 }

@@ -26,7 +26,7 @@ final class NodeStart {
             EmbeddedNode node = EmbeddedNode.create();
             node.start(spec);
             outcome.complete(node);
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             outcome.completeExceptionally(failure);
         }
     }
