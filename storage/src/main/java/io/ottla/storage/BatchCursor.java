@@ -89,27 +89,25 @@ final class BatchCursor {
 
     /** The current header in a buffer of its own (shared content, valid until the next call). */
     ByteBuffer headerBytes() throws IOException {
-        return window.slice(header(), BatchHeader.BYTES);
+        return slice(position, BatchHeader.BYTES);
     }
 
     /** The whole current batch (shared content, valid until the next call). */
     ByteBuffer batchBytes() throws IOException {
-        int size = sizeInBytes();
-        return window.slice(load(size), size);
+        return slice(position, sizeInBytes());
     }
 
     boolean crcMatches() throws IOException {
         int size = sizeInBytes();
         long stored = BatchHeader.storedCrc(window, header());
         if (size <= SCAN_WINDOW) {
-            return BatchHeader.computeCrc(window, load(size), size) == stored;
+            return BatchHeader.computeCrc(slice(position, size), 0, size) == stored;
         }
         // A damaged length may claim gigabytes: those are read piece by piece.
         CRC32C crc = new CRC32C();
         for (int at = position + BatchHeader.CRC_START; at < position + size; ) {
             int length = Math.min(SCAN_WINDOW, position + size - at);
-            int index = load(at, length);
-            crc.update(window.slice(index, length));
+            crc.update(slice(at, length));
             at += length;
         }
         return crc.getValue() == stored;
@@ -119,7 +117,7 @@ final class BatchCursor {
     OptionalLong peekNextBaseOffset() throws IOException {
         return end - next < BatchHeader.BYTES
                 ? OptionalLong.empty()
-                : OptionalLong.of(BatchHeader.baseOffset(window, load(next, BatchHeader.BYTES)));
+                : OptionalLong.of(BatchHeader.baseOffset(slice(next, BatchHeader.BYTES), 0));
     }
 
     /** Whether a batch with the right checksum follows the current one. */
@@ -141,12 +139,15 @@ final class BatchCursor {
                 && BatchHeader.lastOffsetDelta(window, at) >= 0;
     }
 
+    /** The index of the current header. A header fits every window, so this never replaces {@link #window}. */
     private int header() throws IOException {
-        return load(BatchHeader.BYTES);
+        return load(position, BatchHeader.BYTES);
     }
 
-    private int load(int bytes) throws IOException {
-        return load(position, bytes);
+    /** These bytes of the file. Loading may replace {@link #window}, so the field is read afterwards. */
+    private ByteBuffer slice(int from, int bytes) throws IOException {
+        int index = load(from, bytes);
+        return window.slice(index, bytes);
     }
 
     /** The index in the window of the byte at this file position, with so many bytes following. */
