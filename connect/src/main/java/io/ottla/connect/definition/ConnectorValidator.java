@@ -201,7 +201,7 @@ public final class ConnectorValidator {
     private void guarded(String key, Runnable check) {
         try {
             check.run();
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             findings.error(key, e instanceof KafkaException ? e.getMessage() : e.toString());
         } catch (LinkageError e) {
             findings.error(key, environment.plugins().broken(plugin, e).getMessage());

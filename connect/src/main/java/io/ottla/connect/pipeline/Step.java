@@ -42,7 +42,7 @@ record Step<T>(TaskScope scope, RecordFailure.Stage stage, Loaded<T> plugin) {
         for (int attempt = 0; ; attempt++) {
             try {
                 return plugin.call(call);
-            } catch (RuntimeException e) {
+            } catch (Exception e) {
                 if (attempt == 0) {
                     firstFailureMs = PluginTimer.nowMs();
                 }
@@ -51,14 +51,14 @@ record Step<T>(TaskScope scope, RecordFailure.Stage stage, Loaded<T> plugin) {
         }
     }
 
-    private void backOff(RuntimeException error, int attempt, long elapsedMs) {
+    private void backOff(Exception error, int attempt, long elapsedMs) {
         scope.meter().add(TaskMeter.Measure.FAILURES, 1);
         scope.meter().error(error);
         long timeout = scope.connector().number("errors.retry.timeout");
         long left = timeout < 0 ? Long.MAX_VALUE : timeout - elapsedMs;
         if (!(error instanceof RetriableException) || left <= 0) {
-            throw error instanceof ServiceUnavailable
-                    ? error
+            throw error instanceof ServiceUnavailable unavailable
+                    ? unavailable
                     : new RecordFailure(stage, plugin.instance().getClass(), error);
         }
         long delay = Math.min(

@@ -131,10 +131,6 @@ public final class SinkLoop {
         } catch (RetriableException e) {
             scope.meter().error(e);
             scope.meter().add(TaskMeter.Measure.RETRIES, 1);
-        } catch (RuntimeException | Error e) {
-            // The plugin may have dropped records that it had buffered, so its flush proves nothing.
-            control.atEnd(() -> partitions.release(context.assignment(), false));
-            throw e;
         }
         putMs = PluginTimer.nowMs();
         delayMs = context.takeDelayMs();

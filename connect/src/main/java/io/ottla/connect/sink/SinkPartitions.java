@@ -21,6 +21,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,8 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     private final Consumer<byte[], byte[]> consumer;
     private @Nullable RuntimeException rebalanceFailure;
     private boolean joined;
+    /** A task that has failed may have dropped records that it had buffered, so its flush proves nothing. */
+    private boolean taskFailed;
 
     SinkPartitions(
             TaskScope scope, SinkTask task, SinkContext context, SinkErrors errors, Consumer<byte[], byte[]> consumer) {
@@ -70,13 +74,25 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     /** Offers the batch to the task. It is kept if the task throws. */
     void put() {
         long began = PluginTimer.nowMs();
-        scope.timer().run("put", () -> task.put(new ArrayList<>(batch)));
-        errors.check();
+        callTask("put", () -> {
+            task.put(new ArrayList<>(batch));
+            errors.check();
+        });
         scope.meter().add(TaskMeter.Measure.BATCH_MS, PluginTimer.nowMs() - began);
         scope.meter().add(TaskMeter.Measure.DELIVERED, batch.size());
         batchEnds.forEach((partition, end) -> progress.deliver(partition, end.offset()));
         batchEnds.clear();
         batch.clear();
+    }
+
+    /** Code in other languages throws checked exceptions that its methods do not declare. */
+    private void callTask(String method, Runnable call) {
+        try {
+            scope.timer().run(method, call);
+        } catch (Throwable e) {
+            taskFailed |= !(e instanceof RetriableException && method.equals("put"));
+            throw e;
+        }
     }
 
     private void applyRequests() {
@@ -117,7 +133,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     }
     /** Commits what the task has flushed. If the flush fails, all partitions are rewound. */
     void commit(Set<TopicPartition> partitions, boolean closing) {
-        if (partitions.isEmpty() || !scope.awaitLease()) {
+        if (taskFailed || partitions.isEmpty() || !scope.awaitLease()) {
             return;
         }
         long began = PluginTimer.nowMs();
@@ -133,7 +149,12 @@ final class SinkPartitions implements ConsumerRebalanceListener {
                             "preCommit",
                             () -> flushed.putAll(requireNonNullElse(
                                     task.preCommit(offered), Map.<TopicPartition, OffsetAndMetadata>of())));
-        } catch (RuntimeException e) {
+        } catch (OutOfMemoryError e) {
+            // The worker process ends on this error.
+            taskFailed = true;
+            throw e;
+        } catch (Throwable e) {
+            flushed.clear();
             finished(began, e);
             progress.rewind().forEach(this::seek);
         }
@@ -163,7 +184,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         }
     }
 
-    private void finished(long began, @Nullable Exception error) {
+    private void finished(long began, @Nullable Throwable error) {
         scope.meter().committed(began, error);
         if (error != null) {
             log.warn("task {}: the offset commit failed: {}", scope.spec(), error.toString());
@@ -173,7 +194,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     private void close(Set<TopicPartition> partitions) {
         if (!Collections.disjoint(partitions, context.assigned)) {
             try {
-                scope.timer().run("close", () -> task.close(new HashSet<>(partitions)));
+                callTask("close", () -> task.close(new HashSet<>(partitions)));
             } finally {
                 context.assigned.removeAll(partitions);
             }
@@ -205,7 +226,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
             partitions.forEach(partition -> progress.startAt(partition, consumer.position(partition)));
             context.assigned.addAll(partitions);
             if (!partitions.isEmpty()) {
-                scope.timer().run("open", () -> task.open(partitions));
+                callTask("open", () -> task.open(partitions));
             }
             applyRequests();
         });
@@ -224,8 +245,9 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     private void inRebalance(Runnable action) {
         try {
             action.run();
-        } catch (RuntimeException e) {
-            rebalanceFailure = requireNonNullElse(rebalanceFailure, e);
+        } catch (Exception e) {
+            rebalanceFailure = requireNonNullElse(
+                    rebalanceFailure, e instanceof RuntimeException unchecked ? unchecked : new ConnectException(e));
         }
     }
 

@@ -15,7 +15,7 @@ record SourceCallbacks(TaskScope scope, SourceTask task) {
     void commitRecord(SourceRecord record, @Nullable RecordMetadata metadata) {
         try {
             task.commitRecord(record, metadata);
-        } catch (InterruptedException | RuntimeException e) {
+        } catch (Throwable e) {
             failed("commitRecord", e);
         }
     }
@@ -23,12 +23,16 @@ record SourceCallbacks(TaskScope scope, SourceTask task) {
     void commit() {
         try {
             task.commit();
-        } catch (InterruptedException | RuntimeException e) {
+        } catch (Throwable e) {
             failed("commit", e);
         }
     }
 
-    private void failed(String method, Exception error) {
+    /** An Error fails the task. Anything else is logged, also a checked exception that the method does not declare. */
+    private void failed(String method, Throwable error) {
+        if (error instanceof Error fatal) {
+            throw fatal;
+        }
         scope.meter().error(error);
         log.warn("task {}: {} failed: {}", scope.spec(), method, error.toString());
     }

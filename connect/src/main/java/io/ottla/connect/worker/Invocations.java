@@ -42,7 +42,7 @@ final class Invocations {
     private Message.Reply reply(Message.Invoke request) {
         try {
             return new Message.Reply(request.id(), 200, Json.tree(invoke(request)));
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             int status =
                     switch (request.operation()) {
                         case VALIDATE -> 400;

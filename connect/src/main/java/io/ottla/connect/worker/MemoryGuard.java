@@ -108,7 +108,7 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
 
         try {
             work.run();
-        } catch (RuntimeException | Error failure) {
+        } catch (Throwable failure) {
             exitIfOutOfMemory(failure);
             throw failure;
         }

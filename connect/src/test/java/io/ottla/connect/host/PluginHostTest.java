@@ -8,6 +8,7 @@ import io.ottla.connect.definition.ClientFactory;
 import io.ottla.connect.run.TaskListener;
 import io.ottla.connect.run.TaskRun;
 import io.ottla.connect.run.TaskSpec;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +40,7 @@ class PluginHostTest implements ClientFactory, TaskListener {
     private final List<MockProducer<byte[], byte[]>> producers = new ArrayList<>();
     private final Map<String, String> config = new HashMap<>(
             Map.of("name", "c", "connector.class", Demo.class.getName(), "value.converter", "LongConverter"));
+    private Class<?> taskClass = DemoTask.class;
     private boolean owner = true;
     private boolean stalled;
     private Runnable abandon = () -> {};
@@ -126,6 +128,16 @@ class PluginHostTest implements ClientFactory, TaskListener {
     }
 
     @Test
+    void checkedExceptionsOfTheCommitCallbacksDoNotFailTheTask() {
+        config.put("errors.tolerance", "all");
+        taskClass = FailingCallbacks.class;
+        for (String exactlyOnce : List.of("disabled", "enabled")) {
+            producers.clear();
+            assertThat(run(exactlyOnce, "exhausted")).containsExactly("t", "t", "{\"at\":2}");
+        }
+    }
+
+    @Test
     void poisonRecordOfASourceBecomesADeadLetter() {
         config.putAll(Map.of("errors.tolerance", "all", "errors.deadletterqueue.topic.name", "dead"));
         for (String exactlyOnce : List.of("disabled", "enabled")) {
@@ -155,8 +167,9 @@ class PluginHostTest implements ClientFactory, TaskListener {
 
     private List<String> run(String exactlyOnce, String failure) {
         try (PluginHost host = new PluginHost(Map.of("exactly.once.source.support", exactlyOnce), this)) {
-            assertThatThrownBy(host.task(
-                            new TaskSpec("c", 0, config, Map.of("task.class", DemoTask.class.getName())), this)::run)
+            assertThatThrownBy(
+                            host.task(new TaskSpec("c", 0, config, Map.of("task.class", taskClass.getName())), this)
+                                    ::run)
                     .hasMessageContaining(failure);
         }
         return producers.stream()
@@ -239,7 +252,19 @@ class PluginHostTest implements ClientFactory, TaskListener {
         }
     }
 
-    public static final class DemoTask extends SourceTask {
+    public static final class FailingCallbacks extends DemoTask {
+        @Override
+        public void commitRecord(SourceRecord record, RecordMetadata metadata) {
+            PluginFailuresTest.throwUndeclared(new IOException("planned"));
+        }
+
+        @Override
+        public void commit() {
+            PluginFailuresTest.throwUndeclared(new IOException("planned"));
+        }
+    }
+
+    public static class DemoTask extends SourceTask {
         private boolean polled;
 
         @Override
