@@ -26,6 +26,7 @@ final class CatchUpReader implements Runnable {
     private static final long PATIENCE_WHEN_CROWDED_MILLIS = 10;
 
     private final ReaderPool pool;
+    private final PollFailures failures = new PollFailures();
 
     CatchUpReader(ReaderPool pool) {
         this.pool = pool;
@@ -111,17 +112,14 @@ final class CatchUpReader implements Runnable {
         return Then.NOWHERE;
     }
 
-    private static ConsumerRecords<byte[], byte[]> poll(Consumer<byte[], byte[]> consumer, Feed feed) {
+    private ConsumerRecords<byte[], byte[]> poll(Consumer<byte[], byte[]> consumer, Feed feed) {
         try {
             return consumer.poll(POLL);
         } catch (OffsetOutOfRangeException gone) {
             OutOfRange.goOn(consumer, gone)
                     .forEach((partition, offset) -> cursor(feed, partition).moveTo(offset));
         } catch (KafkaException e) {
-            log.atWarn()
-                    .setCause(e)
-                    .addKeyValue("partitions", feed.cursors().keySet())
-                    .log("A stream cannot be read");
+            failures.pauseAfter(e, feed.cursors().keySet());
         }
         return ConsumerRecords.empty();
     }

@@ -56,7 +56,7 @@ public final class ReaderPool implements AutoCloseable {
     synchronized void wait(Feed feed) {
         TailReader known = tail;
         if (known == null || !known.add(feed)) {
-            TailReader fresh = new TailReader(this);
+            TailReader fresh = new TailReader(this, consumer("tail"));
             fresh.add(feed);
             tail = fresh;
             if (!closed) {

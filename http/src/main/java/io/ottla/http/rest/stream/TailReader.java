@@ -14,8 +14,8 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,14 +32,17 @@ final class TailReader implements Runnable {
     private final Consumer<byte[], byte[]> consumer;
     private final LinkedBlockingDeque<Feed> arrivals = new LinkedBlockingDeque<>();
     private final Map<TopicPartition, List<Feed>> readers = new HashMap<>();
+    /** Has the keys of {@link #readers}: a partition without a position gets a seek when it is assigned. */
     private final Map<TopicPartition, Long> positions = new HashMap<>();
+
+    private final PollFailures failures = new PollFailures();
     private final Set<Feed> feeds = new HashSet<>();
     private final DeletedTopics deleted;
     private boolean ended;
 
-    TailReader(ReaderPool pool) {
+    TailReader(ReaderPool pool, Consumer<byte[], byte[]> consumer) {
         this.pool = pool;
-        this.consumer = pool.consumer("tail");
+        this.consumer = consumer;
         this.deleted = new DeletedTopics(consumer);
     }
 
@@ -166,14 +169,15 @@ final class TailReader implements Runnable {
             return ConsumerRecords.empty();
         } catch (OffsetOutOfRangeException gone) {
             OutOfRange.goOn(consumer, gone).forEach(this::moveTo);
-        } catch (KafkaException e) {
-            log.atWarn().setCause(e).log("Streams cannot be read on");
+        } catch (RetriableException e) {
+            // Any other failure would repeat and hold up all streams, so it ends this reader.
+            failures.pauseAfter(e, readers.keySet());
         }
         return ConsumerRecords.empty();
     }
 
     private void moveTo(TopicPartition partition, long offset) {
-        positions.put(partition, offset);
+        positions.replace(partition, offset);
         for (Feed feed : readers.getOrDefault(partition, List.of())) {
             cursor(feed, partition).moveTo(offset);
         }
@@ -182,7 +186,8 @@ final class TailReader implements Runnable {
     private void deliver(ConsumerRecords<byte[], byte[]> records) {
         for (TopicPartition partition : records.partitions()) {
             List<ConsumerRecord<byte[], byte[]>> news = records.records(partition);
-            positions.put(partition, news.get(news.size() - 1).offset() + 1);
+            // The last reader of this partition may have left at an earlier partition of the same poll.
+            positions.replace(partition, news.get(news.size() - 1).offset() + 1);
             for (Feed feed : List.copyOf(readers.getOrDefault(partition, List.of()))) {
                 if (!deliver(cursor(feed, partition), feed, news)) {
                     remove(feed);
