@@ -2,13 +2,16 @@ package io.ottla.clients;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -43,28 +46,32 @@ public record CompactedTopic(String name, int replicas, int recordBytes) {
     }
 
     /**
-     * Creates the topic unless it exists. Blocks.
+     * Creates the topic, or checks the one that somebody else has created. Blocks.
      *
      * @throws IllegalStateException if it exists with several partitions
      */
     public Found ensure(Admin admin) {
         String clusterId = result(admin.describeCluster().clusterId());
         try {
-            return new Found(clusterId, check(admin), false);
+            return new Found(clusterId, check(admin, Duration.ZERO), false);
         } catch (UnknownTopicOrPartitionException missing) {
-            return new Found(clusterId, recordBytes, create(admin));
+            return create(admin)
+                    ? new Found(clusterId, recordBytes, true)
+                    : new Found(clusterId, check(admin, ExistingTopic.RETRY_TIME), false);
         }
     }
 
-    private int check(Admin admin) {
-        TopicDescription topic =
-                result(admin.describeTopics(List.of(name)).allTopicNames()).get(name);
+    /** Waits up to {@code retryTime} for the brokers to learn of the topic. */
+    private int check(Admin admin, Duration retryTime) {
+        TopicDescription topic = ask(() -> admin.describeTopics(List.of(name)).allTopicNames(), retryTime)
+                .get(name);
         if (topic != null && topic.partitions().size() != 1) {
             throw new IllegalStateException(
                     "topic " + name + " has " + topic.partitions().size() + " partitions, but needs exactly one");
         }
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
-        Config config = result(admin.describeConfigs(List.of(resource)).all()).get(resource);
+        Config config = ask(() -> admin.describeConfigs(List.of(resource)).all(), retryTime)
+                .get(resource);
         ConfigEntry policy = config == null ? null : config.get(CLEANUP_POLICY);
         if (policy != null && policy.value().contains("delete")) {
             log.error(
@@ -74,6 +81,11 @@ public record CompactedTopic(String name, int replicas, int recordBytes) {
         }
         ConfigEntry largest = config == null ? null : config.get(MAX_MESSAGE_BYTES);
         return (largest == null ? DEFAULT_MAX_MESSAGE_BYTES : Integer.parseInt(largest.value())) - BATCH_OVERHEAD_BYTES;
+    }
+
+    private static <T> T ask(Supplier<KafkaFuture<T>> call, Duration retryTime) {
+        return result(ExistingTopic.retry(() -> call.get().toCompletionStage(), found -> true, retryTime)
+                .toCompletableFuture());
     }
 
     private boolean create(Admin admin) {

@@ -24,7 +24,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * then give their last result.
  */
 public final class ExistingTopic {
-    private static final Duration RETRY_TIME = Duration.ofSeconds(10);
+    static final Duration RETRY_TIME = Duration.ofSeconds(10);
     private static final long FIRST_BACKOFF_MS = 20;
     private static final long MAX_BACKOFF_MS = 1_000;
 
