@@ -115,13 +115,6 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>serdes</artifactId>
-      <!-- The command line uses only the registry client, which needs Jackson and kafka-clients. -->
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 
