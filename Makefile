@@ -1,5 +1,12 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test long simulate oracle multi-node soak scale bench format run dist
+.PHONY: help build install test lint test-system long compile peers simulate oracle multi-node soak scale bench format run dist
+.NOTPARALLEL:
+
+# Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
+VERIFY = mvn -B -Dquick -Dmaven.compiler.useIncrementalCompilation=false verify
+# Chosen tests, which run as long as their caller asks.
+SOME = mvn -B -Dquick verify -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest.timeout=7d
+PROCESSES = $(SOME) -pl multi-node-tests -Dtest=NoUnitTests
 
 help:            ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' Makefile
@@ -10,23 +17,35 @@ build:           ## the runnable jar and its class archive, without tests
 install:         ## testkit, serdes and streams into the local Maven repository, for other projects
 	mvn -B -q -Dquick -Dmaven.test.skip=true install -pl testkit,serdes,streams -am
 
-test:            ## what CI runs: unit, property, simulation and client tests
-	mvn -B verify
+test: compile    ## modules, clusters in the JVM and the built jar; needs only a JDK and Maven
+	$(VERIFY) -Pfast
 
-long:            ## the tests that are too slow for CI, in all modules
-	mvn -B verify -Dgroups=long -DexcludedGroups=none
+lint:            ## format, compiler warnings, Error Prone and NullAway; compiles everything anew
+	rm -rf */target/classes */target/test-classes && mvn -B -q -T2 test-compile
+
+test-system: compile peers ## all seeds, faults, other clients, earlier releases, the distribution and the browser
+	$(VERIFY) -Psystem
+
+long: compile peers ## every test in its long form, and those tagged "long"
+	$(VERIFY) -Dottla.long=true
+
+compile:
+	mvn -B -q -T2 -Dquick test-compile
+
+peers:
+	multi-node-tests/peers/resolve.sh "$(CURDIR)/multi-node-tests/target/peers" && multi-node-tests/peers/release.sh multi-node-tests/target/release
 
 simulate:        ## the simulations alone, with SEEDS=n seeds each
-	mvn -B verify -pl actors -am -Dtest='*Simulation' -Dsurefire.failIfNoSpecifiedTests=false $(if $(SEEDS),-Dottla.seeds=$(SEEDS))
+	$(SOME) -pl actors -Dtest='*Simulation' $(if $(SEEDS),-Dottla.seeds=$(SEEDS))
 
 oracle:          ## Streams against the published Kafka Streams jars, SEEDS=n generated topologies from seed FIRST=n
-	mvn -B -Dquick verify -pl streams -am -Dtest=OracleTest -Dsurefire.failIfNoSpecifiedTests=false -Dtest.jit= -Dottla.seeds=$(or $(SEEDS),20000) -Dottla.firstSeed=$(or $(FIRST),0)
+	$(SOME) -pl streams -Dtest=OracleTest -Dtest.jit= -Dottla.seeds=$(or $(SEEDS),20000) -Dottla.firstSeed=$(or $(FIRST),0)
 
-multi-node:      ## real clients and real faults against processes of the built jar, IT=Name for some of them, ROUNDS=n for long ones
-	mvn -B verify -pl multi-node-tests -am -Dtest='NoUnitTests' -Dsurefire.failIfNoSpecifiedTests=false -DexcludedGroups=none -Dottla.long=true $(if $(IT),-Dit.test='$(IT)') $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS))
+multi-node:      ## the process tests of `make long`, IT=Name for some of them, ROUNDS=n for more rounds
+	$(PROCESSES) -Dottla.long=true $(if $(IT),-Dit.test='$(IT)') $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS))
 
 soak:            ## MINUTES=n of faults, compaction and retention under load: histories are checked, memory and open files must stay flat
-	mvn -B verify -pl multi-node-tests -am -Dtest='NoUnitTests' -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=SoakIT -Dottla.soak.minutes=$(or $(MINUTES),5)
+	$(PROCESSES) -Dit.test=SoakIT -Dottla.soak.minutes=$(or $(MINUTES),5)
 
 scale: build     ## ten thousand partitions and five thousand connections on one node; figures go to SCALE_HOME
 	benchmarks/scale.sh

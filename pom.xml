@@ -49,8 +49,41 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
     <forkCount>2</forkCount>
-    <!-- `make long` runs the tests with this tag. -->
+
+    <!-- Which tests each target of the Makefile runs. CONTRIBUTING.md explains the layers, and TestLayersTest checks these lists. -->
+    <tests.all>*Test, *Properties, *Simulation</tests.all>
+    <!-- `make test` runs these with a tenth of their seeds, `make test-system` with all. -->
+    <tests.seeded>*Simulation, SequencesProperties, OracleTest</tests.seeded>
+    <!-- These break nodes of a cluster inside the JVM. `make test-system` runs them one at a time. -->
+    <tests.faults>
+      broker/ControlledShutdownTest, broker/ControllerFailoverTest, broker/FailedDiskTest, broker/MovingToAndFroTest,
+      broker/QuorumTest, broker/RacksTest, broker/ReadinessTest, broker/ReplicaAdministrationTest, broker/ReplicationTest,
+      broker/VitalActorsTest, metrics/ClusterMetricsTest, testkit/FailedStartTest, testkit/SecuredClusterTest,
+      testkit/SecuringAClusterTest, testkit/SeveralBrokersTest, testkit/StoredStateTest
+    </tests.faults>
+    <!-- `make test` runs these against the built jar. They need no other program. -->
+    <tests.smoke>cli/FirstMinuteIT, cli/PartsIT, cluster/DevNodesIT</tests.smoke>
+    <!-- `make test-system` runs two of these at a time, and every other *IT alone. None of these breaks a cluster of several nodes. -->
+    <tests.sideBySide>
+      cli/*IT, clients/*IT, harness/*IT, hostile/*IT, connect/ConnectorsIT, connect/ConvertersIT, connect/DebeziumOnOneNodeIT,
+      connect/TakeOverIT, http/SchemasOnApacheKafkaIT, http/ShareGroupsIT, link/LinkTourIT, platform/FlowIT,
+      platform/StreamsRunIT, release/LibrariesIT, release/*ReleaseIT
+    </tests.sideBySide>
+    <tests.nested>**/*$*</tests.nested>
+    <tests.included>${tests.all}</tests.included>
+    <tests.excluded>${tests.nested}</tests.excluded>
     <excludedGroups>long</excludedGroups>
+    <!-- The time-out of each test method. It fits the long forms; the profiles that CI runs shorten it. -->
+    <test.timeout>2h</test.timeout>
+    <!-- Ends a JVM whose test ignores the interrupt of its time-out; 0 is never. -->
+    <test.jvm.timeout.s>0</test.jvm.timeout.s>
+    <test.junit>
+      junit.jupiter.execution.timeout.default=${test.timeout}
+      junit.jupiter.execution.timeout.mode=disabled_on_debug
+      junit.jupiter.execution.timeout.threaddump.enabled=true
+    </test.junit>
+    <ottla.seeds.percent>100</ottla.seeds.percent>
+
     <!-- Most tests end before the optimising compiler pays off. Modules with long simulations switch it on. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <scala.binary>2.13</scala.binary>
@@ -570,10 +603,18 @@
           <!-- The common pool is that of a machine of two cores everywhere. -->
           <argLine>${test.jit} -Xmx1g -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=1 --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</argLine>
           <includes>
-            <include>**/*Test.java</include>
-            <include>**/*Properties.java</include>
-            <include>**/*Simulation.java</include>
+            <include>${tests.included}</include>
           </includes>
+          <excludes>
+            <exclude>${tests.excluded}</exclude>
+          </excludes>
+          <forkedProcessTimeoutInSeconds>${test.jvm.timeout.s}</forkedProcessTimeoutInSeconds>
+          <properties>
+            <configurationParameters>${test.junit}</configurationParameters>
+          </properties>
+          <systemPropertyVariables>
+            <ottla.seeds.percent>${ottla.seeds.percent}</ottla.seeds.percent>
+          </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -596,6 +637,62 @@
   </build>
 
   <profiles>
+    <!-- `make test` -->
+    <profile>
+      <id>fast</id>
+      <properties>
+        <tests.excluded>${tests.nested}, ${tests.faults}</tests.excluded>
+        <excludedGroups>long,system</excludedGroups>
+        <ottla.seeds.percent>10</ottla.seeds.percent>
+        <test.timeout>10m</test.timeout>
+        <test.jvm.timeout.s>1800</test.jvm.timeout.s>
+      </properties>
+    </profile>
+    <!-- `make test-system` -->
+    <profile>
+      <id>system</id>
+      <properties>
+        <tests.included>${tests.seeded}</tests.included>
+        <test.timeout>15m</test.timeout>
+        <test.jvm.timeout.s>5400</test.jvm.timeout.s>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>faults</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <forkCount>1</forkCount>
+                  <includes>
+                    <include>${tests.faults}</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- -Dottla.long=true adds the tests tagged "long", and makes the others run their long forms. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>ottla.long</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>none</excludedGroups>
+        <forkCount>1</forkCount>
+      </properties>
+    </profile>
     <!-- Format, lint and type checks. -Dquick leaves them out, so that a new JDK's warning cannot break a user's build. -->
     <profile>
       <id>checks</id>

@@ -13,6 +13,9 @@
   <properties>
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
+    <skipPeers>${skipITs}</skipPeers>
+    <its.included>*IT</its.included>
+    <its.excluded>${tests.nested}</its.excluded>
     <!-- Where the launcher is that the tests start. -->
     <ottla.home>${project.basedir}/..</ottla.home>
     <!-- Tests only: there is nothing to pack or to install. -->
@@ -92,24 +95,10 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${skipITs}</skip>
+              <skip>${skipPeers}</skip>
               <executable>${project.basedir}/peers/resolve.sh</executable>
               <arguments>
                 <argument>${project.build.directory}/peers</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>build-first-release</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <executable>${project.basedir}/peers/release.sh</executable>
-              <arguments>
-                <argument>${project.build.directory}/release</argument>
               </arguments>
             </configuration>
           </execution>
@@ -134,8 +123,18 @@
           </execution>
         </executions>
         <configuration>
-          <!-- Fault tests mostly wait for timeouts: two run side by side, each on its own ports. -->
-          <forkCount>${forkCount}</forkCount>
+          <!-- One at a time: the load of a second test would fence brokers that no test has touched. -->
+          <forkCount>1</forkCount>
+          <includes>
+            <include>${its.included}</include>
+          </includes>
+          <excludes>
+            <exclude>${its.excluded}</exclude>
+          </excludes>
+          <forkedProcessTimeoutInSeconds>${test.jvm.timeout.s}</forkedProcessTimeoutInSeconds>
+          <properties>
+            <configurationParameters>${test.junit}</configurationParameters>
+          </properties>
           <argLine>${test.jit} -Xmx2g -XX:+UseSerialGC -Dottla.fork=${surefire.forkNumber}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
@@ -159,4 +158,48 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- The root pom has the lists, and the other half of each profile. -->
+  <profiles>
+    <profile>
+      <id>fast</id>
+      <properties>
+        <its.included>${tests.smoke}</its.included>
+        <skipPeers>true</skipPeers>
+      </properties>
+    </profile>
+    <profile>
+      <id>system</id>
+      <properties>
+        <its.excluded>${tests.nested}, ${tests.smoke}, ${tests.sideBySide}</its.excluded>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>side-by-side</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <forkCount>${forkCount}</forkCount>
+                  <includes>
+                    <include>${tests.sideBySide}</include>
+                  </includes>
+                  <excludes>
+                    <exclude>${tests.nested}, ${tests.smoke}</exclude>
+                  </excludes>
+                  <summaryFile>${project.build.directory}/failsafe-reports/side-by-side-summary.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

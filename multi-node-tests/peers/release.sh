@@ -1,27 +1,40 @@
 #!/usr/bin/env bash
-# release.sh OUT: builds the first release from this repository's history into OUT, once. Tests run it beside today's build.
-# Without that commit (a shallow clone, a source archive) it warns, and those tests are skipped; with CI=true it fails.
+# release.sh OUT [NAME...]: builds earlier releases (default: all) from this repository's history into OUT/NAME, once.
+# Without their commits (a shallow clone, a source archive) it warns, and their tests are skipped; with CI=true it fails.
 set -uo pipefail
-commit=7cf9837b33bfe57af1d547c753944e232cb5c556
+commits=(7cf9837b33bfe57af1d547c753944e232cb5c556 4704f9f02f2c3bed55b41fb6c244cdd7a10da9c0)
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 out=$1
-[[ $(cat "$out/.built" 2>/dev/null) == "$commit" ]] && exit 0
+shift
+(($#)) || set -- 7cf9837 4704f9f0
 
+# build COMMIT FOLDER: the jar, and the classes of the libraries.
 build() {
-  git -C "$root" archive "$commit" | tar -x -C "$out" || return
-  cd "$out" || return
-  # Its lint and its tests would triple the time, and its lint fails on newer JDKs.
+  if ! git -C "$root" cat-file -e "$1"; then
+    echo "its commit is missing: run 'git fetch --unshallow' in a clone (Debian: sudo apt-get install git)"
+    return 1
+  fi
+  git -C "$root" archive "$1" | tar -x -C "$2" || return
+  cd "$2" || return
+  # Lint and tests would triple the time, and an old lint fails on newer JDKs. No test needs the node inside testkit's jar.
   sed -i.orig -e '/-Xplugin:ErrorProne/d' -e '/-Werror/d' pom.xml
   rm -rf ./*/src/test
-  mvn -q -B -DskipTests -Dspotless.check.skip=true package -pl server,serdes,testkit -am
+  mvn -q -B -T2 -Dquick -Dmaven.test.skip=true -Dspotless.check.skip=true -Dmdep.skip=true package -pl server,serdes,testkit -am
 }
 
-rm -rf "${out:?}"
-mkdir -p "$out"
-if (build) >"$out/build.log" 2>&1; then
-  echo "$commit" >"$out/.built"
-else
-  echo "cannot build release $commit:" >&2
-  tail -n 20 "$out/build.log" >&2
-  [[ ${CI:-} != true ]]
-fi
+failed=0
+for name in "$@"; do
+  folder=$out/$name
+  commit=$(printf '%s\n' "${commits[@]}" | grep "^$name") || { echo "$name is no release: ${commits[*]}" >&2; exit 2; }
+  [[ $(cat "$folder/.built" 2>/dev/null) == "$commit" ]] && continue
+  rm -rf "${folder:?}"
+  mkdir -p "$folder"
+  if (build "$commit" "$folder") >"$folder/build.log" 2>&1; then
+    echo "$commit" >"$folder/.built"
+  else
+    echo "cannot build release $name:" >&2
+    tail -n 20 "$folder/build.log" >&2
+    failed=1
+  fi
+done
+[[ ${CI:-} != true ]] || exit $failed

@@ -6,9 +6,10 @@ import java.util.stream.LongStream;
 public final class Seeds {
     private Seeds() {}
 
-    /** The seeds of this run. */
+    /** The seeds of this run. {@code make test} runs a tenth of the usual number. */
     public static LongStream of(int usually) {
         Long one = Long.getLong("ottla.seed");
-        return one != null ? LongStream.of(one) : LongStream.range(0, Integer.getInteger("ottla.seeds", usually));
+        int share = Math.max(1, usually * Integer.getInteger("ottla.seeds.percent", 100) / 100);
+        return one != null ? LongStream.of(one) : LongStream.range(0, Integer.getInteger("ottla.seeds", share));
     }
 }

@@ -100,7 +100,7 @@ class DistributionIT {
 
     @Test
     void debianPackageHoldsCommandSettingsAndUnit() throws IOException {
-        Requirement.require(shell("command -v dpkg-deb").run().exitCode() == 0, "dpkg-deb is not installed");
+        Requirement.program("dpkg-deb");
 
         shell("dpkg-deb -x ottla_*_all.deb root; root/usr/bin/ottla --version").output();
 
@@ -112,7 +112,7 @@ class DistributionIT {
 
     @Test
     void gitChecksOutTheLauncherWithLfOnWindows() {
-        Requirement.require(shell("command -v git").run().exitCode() == 0, "git is not installed");
+        Requirement.program("git");
 
         String launcher = shell("""
                 git init -q clone

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.NodeExtension;
+import io.ottla.multinode.harness.Requirement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ class HttpTourIT {
 
     @Test
     void doesWhatItSays() throws IOException {
+        Requirement.program("curl");
         String output = ClientProcess.command("bash", "-euo", "pipefail", "-c", script())
                 .output();
 

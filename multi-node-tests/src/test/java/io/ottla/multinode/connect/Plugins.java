@@ -14,15 +14,16 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 
 /** Installs plugins into a plugin path. */
-final class Plugins {
+public final class Plugins {
     private Plugins() {}
 
     /** The default plugin path of a node. */
-    static Path of(OttlaProcess node) throws IOException {
+    public static Path of(OttlaProcess node) throws IOException {
         return Files.createDirectories(node.data().resolve("plugins"));
     }
 
-    static void installFileConnectors(Path plugins) throws IOException {
+    /** Installs the file source and the file sink of Apache Kafka. */
+    public static void installFileConnectors(Path plugins) throws IOException {
         Files.copy(kafkaJar("connect-file"), plugins.resolve("file.jar"));
     }
 
@@ -47,7 +48,7 @@ final class Plugins {
     }
 
     /** Compiles one of the peers' source files into a jar. */
-    static void buildJar(String source, String classPath, Path classes, Path jar) {
+    public static void buildJar(String source, String classPath, Path classes, Path jar) {
         String file = Build.peerSources().resolve(source).toString();
         run("javac", "-proc:none", "-cp", classPath, "-d", classes.toString(), file);
         run("jar", "cf", jar.toString(), "-C", classes.toString(), ".");
@@ -66,7 +67,8 @@ final class Plugins {
                 .orElseThrow();
     }
 
-    static List<Path> files(String peer, String ending) {
+    /** The files of a peer with this ending. */
+    public static List<Path> files(String peer, String ending) {
         return Folders.find(Clients.requirePeer(peer), peer, ending);
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.multinode.harness;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** Where the build put what the tests run. */
 public final class Build {
@@ -19,12 +20,18 @@ public final class Build {
         return HOME.resolve("ottla");
     }
 
-    /** The built checkout of the first release. Skips the test if the build could not make it. */
-    public static Path release() {
-        Path release = TARGET.resolve("release");
-        Requirement.require(
-                Files.exists(release.resolve(".built")), "the first release is not in this clone's history");
-        return release;
+    /** The built checkout of a release. Builds it unless {@code make peers} has, and skips the test if that fails. */
+    static synchronized Path release(String commit) {
+        Path releases = TARGET.resolve("release");
+        Path built = releases.resolve(commit).resolve(".built");
+        if (!Files.exists(built)) {
+            ClientProcess.Result result = ClientProcess.command(
+                            peerSources().resolve("release.sh").toString(), releases.toString(), commit)
+                    .within(Duration.ofMinutes(10))
+                    .run();
+            Requirement.require(Files.exists(built), result.err());
+        }
+        return built.getParent();
     }
 
     /** The page with the table of Kafka APIs. */

@@ -76,8 +76,15 @@ public final class ClientProcess {
         return result.out();
     }
 
-    /** Runs it to its end, whatever that is; fails only when it takes too long. */
+    /** Runs it to its end, whatever that is; fails only when it takes too long. Its program is a {@link Requirement}. */
     public Result run() {
+        if (words.get(0).equals("kill")) {
+            // The shell has it built in; a small system has no such program.
+            return command("sh", "-c", String.join(" ", words)).run();
+        }
+        if (!words.get(0).contains("/")) {
+            Requirement.program(words.get(0));
+        }
         Path dir = Folders.fresh(Path.of(System.getProperty("java.io.tmpdir")), "ottla-client");
         try {
             Files.writeString(dir.resolve("in"), input);

@@ -1,6 +1,6 @@
 package io.ottla.multinode.harness;
 
-/** CI runs the short form of each long test; {@code make multi-node} runs the long form. */
+/** CI runs the short form of each long test; {@code make long} runs the long form. */
 public final class Form {
     private Form() {}
 

@@ -35,7 +35,7 @@ public final class NodeNetwork implements AutoCloseable {
             network.build();
         } catch (IllegalStateException e) {
             network.close();
-            Requirement.require(false, "cannot make network namespaces: " + e.getMessage());
+            Requirement.require(false, "cannot make network namespaces; run the tests as root: " + e.getMessage());
         }
         return network;
     }

@@ -22,7 +22,7 @@ public final class SmallDisk implements AutoCloseable {
         ClientProcess.Result mounted = ClientProcess.command(
                         "mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "ottla-test", dir.toString())
                 .run();
-        Requirement.require(mounted.exitCode() == 0, "cannot mount a tmpfs: " + mounted.err());
+        Requirement.require(mounted.exitCode() == 0, "cannot mount a tmpfs; run the tests as root: " + mounted.err());
         return new SmallDisk(dir);
     }
 

@@ -5,10 +5,20 @@ import java.nio.file.Path;
 /** The build of Ottla that a node runs. */
 public enum Version {
     TODAY,
-    FIRST_RELEASE;
+    FIRST_RELEASE,
+    SECOND_RELEASE;
 
     /** Its launcher script. */
     public Path launcher() {
-        return this == TODAY ? Build.launcher() : Build.release().resolve("ottla");
+        return home().resolve("ottla");
+    }
+
+    /** Its built checkout. */
+    public Path home() {
+        return switch (this) {
+            case TODAY -> Build.launcher().getParent();
+            case FIRST_RELEASE -> Build.release("7cf9837");
+            case SECOND_RELEASE -> Build.release("4704f9f0");
+        };
     }
 }

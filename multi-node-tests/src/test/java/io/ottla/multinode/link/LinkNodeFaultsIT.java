@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.ClusterExtension;
 import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.OttlaProcess;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes of a cluster of three fail while it is the target or the source of a link. */
-@Tag("long")
 class LinkNodeFaultsIT {
     @RegisterExtension
     static final NodeExtension ONE = NodeExtension.with(settings -> settings.renamed("link-single"));
@@ -38,12 +38,14 @@ class LinkNodeFaultsIT {
         cluster.reviveAll();
     }
 
-    /** This kills every leader, the controller and the keeper. A new topic shows that another keeper works. */
+    /** The long form kills every leader, the controller and the keeper. A new topic shows that a keeper works. */
     @Test
-    void eachNodeOfTheTargetIsKilled() {
+    void nodesOfTheTargetAreKilledInTurn() {
         try (Workload workload = Workload.single(ONE.bootstrap(), "each", 3)) {
             Operator operator = Operator.link(cluster.node(1), "each", ONE.bootstrap());
-            for (int node = 1; node <= 3; node++) {
+            operator.awaitStatus("MIRRORING");
+            cluster.awaitAllInSync("each");
+            for (int node : Form.of(List.of(cluster.leader("each", 0)), List.of(1, 2, 3))) {
                 cluster.node(node).kill9();
                 JavaClients.createTopic(ONE.bootstrap(), "each-" + node, 1, Map.of());
                 new Operator(cluster.node(node % 3 + 1), "each").awaitStatus("  each-" + node);
@@ -55,6 +57,7 @@ class LinkNodeFaultsIT {
     }
 
     @Test
+    @Tag("long")
     void theWholeTargetIsKilled() {
         try (Workload workload = Workload.single(ONE.bootstrap(), "whole", 3)) {
             Operator operator = Operator.link(cluster.node(1), "whole", ONE.bootstrap());
@@ -66,6 +69,7 @@ class LinkNodeFaultsIT {
     }
 
     @Test
+    @Tag("long")
     void aFailoverUnderLoadWithoutTheControllerKeepsAPrefix() {
         try (Workload workload = Workload.single(ONE.bootstrap(), "closing", 6)) {
             int controller = cluster.controller();
@@ -99,6 +103,7 @@ class LinkNodeFaultsIT {
     }
 
     @Test
+    @Tag("long")
     void leadersOfTheSourceAreKilledAndHalted() {
         try (Workload workload = Workload.replicated(cluster, "source", 3)) {
             Operator operator = Operator.link(ONE.process(), "source", cluster.bootstrap());

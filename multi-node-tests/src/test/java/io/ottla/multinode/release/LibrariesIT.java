@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClientProcess;
+import io.ottla.multinode.harness.Version;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ class LibrariesIT {
     @ParameterizedTest
     @ValueSource(strings = {"testkit", "serdes"})
     void noPublicClassOrMemberOfTheFirstReleaseIsGone(String module) throws Exception {
-        List<String> classes = PublicApi.classNames(Build.release().resolve(module + "/target/classes"));
+        List<String> classes = PublicApi.classNames(Version.FIRST_RELEASE.home().resolve(module + "/target/classes"));
         List<String> promised = PublicApi.of(classes, firstRelease());
         assertThat(promised).isNotEmpty();
 
@@ -83,11 +84,13 @@ class LibrariesIT {
     private static String firstRelease() {
         return Stream.concat(
                                 Stream.of("testkit/target/classes", "serdes/target/classes")
-                                        .map(path ->
-                                                Build.release().resolve(path).toString()),
+                                        .map(path -> Version.FIRST_RELEASE
+                                                .home()
+                                                .resolve(path)
+                                                .toString()),
                                 Stream.of(today.split(File.pathSeparator)).filter(jar -> !jar.contains("/io/ottla/")))
                         .collect(Collectors.joining(File.pathSeparator))
                 + File.pathSeparator
-                + Build.release().resolve("server/target/ottla.jar");
+                + Version.FIRST_RELEASE.home().resolve("server/target/ottla.jar");
     }
 }

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares generated topologies with Kafka Streams. Set ottla.seeds for a longer run. */
 class OracleTest {
+    private static final int USUALLY = 2_000 * Integer.getInteger("ottla.seeds.percent", 100) / 100;
+
     /**
      * A versioned table filtered with an unnamed store, twice; sessions in RocksDB that close together; a version
      * deleted at its own timestamp before a late write.
@@ -18,7 +20,7 @@ class OracleTest {
     @Test
     void generatedTopologiesBehaveAsOnKafkaStreams(@TempDir Path directory) throws Exception {
         int first = Integer.getInteger("ottla.firstSeed", 0);
-        IntStream range = IntStream.range(first, first + Integer.getInteger("ottla.seeds", 2000));
+        IntStream range = IntStream.range(first, first + Integer.getInteger("ottla.seeds", USUALLY));
         compare(Scenario.class, IntStream.concat(range, IntStream.of(RARE_CASES)), directory);
     }
 

@@ -3,6 +3,7 @@ package io.ottla.actors.group.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.coordinator.state.Answer;
+import io.ottla.actors.simulation.Seeds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ class ClassicGroupSimulation {
 
     static LongStream seeds() {
         String seed = System.getProperty("seed");
-        return seed == null ? LongStream.range(0, 300) : LongStream.of(Long.parseLong(seed));
+        return seed == null ? Seeds.of(300) : LongStream.of(Long.parseLong(seed));
     }
 
     @ParameterizedTest(name = "seed {0}")

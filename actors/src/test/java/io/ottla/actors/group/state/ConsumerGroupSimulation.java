@@ -6,6 +6,7 @@ import io.ottla.actors.coordinator.state.Answer;
 import io.ottla.actors.group.state.assignor.PartitionSet;
 import io.ottla.actors.group.state.consumer.ConsumerMember;
 import io.ottla.actors.group.state.consumer.CurrentAssignment;
+import io.ottla.actors.simulation.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +38,7 @@ class ConsumerGroupSimulation {
 
     static LongStream seeds() {
         String seed = System.getProperty("seed");
-        return seed == null ? LongStream.range(0, 150) : LongStream.of(Long.parseLong(seed));
+        return seed == null ? Seeds.of(150) : LongStream.of(Long.parseLong(seed));
     }
 
     @ParameterizedTest(name = "seed {0}")

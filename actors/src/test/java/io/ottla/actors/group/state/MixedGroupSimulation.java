@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.coordinator.state.Answer;
 import io.ottla.actors.group.state.assignor.PartitionSet;
 import io.ottla.actors.group.state.consumer.CurrentAssignment;
+import io.ottla.actors.simulation.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +35,7 @@ class MixedGroupSimulation {
 
     static LongStream seeds() {
         String seed = System.getProperty("seed");
-        return seed == null ? LongStream.range(0, 200) : LongStream.of(Long.parseLong(seed));
+        return seed == null ? Seeds.of(200) : LongStream.of(Long.parseLong(seed));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.ottla.actors.simulation.Seeds;
 import java.util.EnumSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,6 +27,7 @@ class ClusterSimulation {
 
     @ParameterizedTest
     @EnumSource(Rule.class)
+    @Tag("system")
     void aBrokenRuleIsNoticed(Rule rule) {
         Set<Invariant> others = EnumSet.noneOf(Invariant.class);
         for (long seed = 0; seed < SEEDS_TO_NOTICE; seed++) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.ottla.actors.simulation.Seeds;
 import io.ottla.actors.simulation.cluster.ClusterSimulator;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,6 +30,7 @@ class TransactionsOnClusterSimulation {
 
     @ParameterizedTest
     @EnumSource(Rule.class)
+    @Tag("system")
     void aBrokenRuleIsNoticed(Rule rule) {
         for (long seed = 0; seed < SEEDS_TO_NOTICE; seed++) {
             try {

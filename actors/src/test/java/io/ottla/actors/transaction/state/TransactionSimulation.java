@@ -2,6 +2,7 @@ package io.ottla.actors.transaction.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.simulation.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -38,7 +39,7 @@ class TransactionSimulation {
     private long writes;
 
     static LongStream seeds() {
-        return LongStream.range(0, 300);
+        return Seeds.of(300);
     }
 
     @ParameterizedTest

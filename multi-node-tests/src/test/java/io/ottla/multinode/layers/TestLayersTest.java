@@ -1,0 +1,80 @@
+package io.ottla.multinode.layers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Every test of the repository belongs to a target of the Makefile. */
+class TestLayersTest {
+    private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+    private static final Map<String, String> SOURCES = new TreeMap<>();
+
+    private static String pom;
+    private static String makefile;
+
+    @BeforeAll
+    static void readTheRepository() throws IOException {
+        pom = Files.readString(ROOT.resolve("pom.xml"));
+        makefile = Files.readString(ROOT.resolve("Makefile"));
+        List<Path> folders = Pattern.compile("<module>(.*)</module>")
+                .matcher(pom)
+                .results()
+                .map(module -> ROOT.resolve(module.group(1)).resolve("src/test/java"))
+                .filter(Files::isDirectory)
+                .toList();
+        for (Path folder : folders) {
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file :
+                        files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                    SOURCES.put(ROOT.relativize(file).toString(), Files.readString(file));
+                }
+            }
+        }
+    }
+
+    @Test
+    void everyTestBelongsToATarget() {
+        assertThat(new TestLayers(pom, makefile, SOURCES).problems()).isEmpty();
+    }
+
+    /** In the sources, a tilde stands for a line break. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "storage/LogTests.java | class LogTests {~    @Test | has a name that no target runs",
+                "storage/LogIT.java | class LogIT {~    @Test | has a name that no target runs",
+                "multi-node-tests/More.java | class More extends Faults {} | has a name that no target runs",
+                "storage/LogTest.java | class LogTest {~    @Test~    @Disabled | is disabled",
+                "storage/LogTest.java | class LogTest {~    static class In {~        @Test | nested class",
+                "storage/LogTest.java | class LogTest {~    @Test~    @Tag(\"system\") | tests.seeded",
+                "actors/LogTest.java | import io.ottla.actors.simulation.Seeds;~    @Test | tests.seeded",
+                "storage/LogTest.java | @EnabledIfSystemProperty(named = \"never\")~    @Test | needs never"
+            })
+    void findsATestThatWouldNotRun(String path, String source, String problem) {
+        Map<String, String> sources = new TreeMap<>(SOURCES);
+        sources.put(path, source.replace('~', '\n'));
+
+        assertThat(new TestLayers(pom, makefile, sources).problems())
+                .anySatisfy(line -> assertThat(line).startsWith(path).contains(problem));
+    }
+
+    @Test
+    void findsAnEntryWhoseTestIsGone() {
+        String stale = pom.replace("<tests.smoke>", "<tests.smoke>cli/GoneIT, ");
+
+        assertThat(new TestLayers(stale, makefile, SOURCES).problems())
+                .contains("tests.smoke in pom.xml has cli/GoneIT, which is no test");
+    }
+}
