@@ -8,12 +8,14 @@ import io.ottla.streams.dsl.options.ProducedView;
 import io.ottla.streams.dsl.options.RepartitionedView;
 import io.ottla.streams.dsl.options.StreamJoinedView;
 import io.ottla.streams.operator.Operator;
+import io.ottla.streams.topology.InnerKeyPartitioner;
 import io.ottla.streams.topology.SinkSpec;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.BranchedKStream;
@@ -239,14 +241,15 @@ final class DslStream<K, V> implements KStream<K, V> {
 
     private void sink(
             @Nullable String topic, @Nullable TopicNameExtractor<K, V> extractor, ProducedView<K, V> options) {
+        Serializer<?> keyWriter = Dsl.writer(Dsl.serde(options.keySerde(), keys));
         dsl.node(
                 new SinkSpec(
                         dsl.name(options.processorName(), "", "KSTREAM-SINK"),
                         topic,
                         extractor,
-                        Dsl.writer(Dsl.serde(options.keySerde(), keys)),
+                        keyWriter,
                         Dsl.writer(Dsl.serde(options.valueSerde(), values)),
-                        options.partitioner()),
+                        options.partitioner() == null ? InnerKeyPartitioner.of(keyWriter) : options.partitioner()),
                 step);
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.streams.runtime;
 
+import io.ottla.streams.task.OffsetMetadata;
 import io.ottla.streams.task.Task;
 import java.time.Duration;
 import java.util.Collections;
@@ -118,7 +119,10 @@ final class ActiveTask implements TaskMetadata {
             } else {
                 consumer.seek(input, offset.offset());
             }
-            committed.put(input, offset);
+            committed.put(
+                    input,
+                    new OffsetAndMetadata(
+                            offset.offset(), OffsetMetadata.withPlacement(offset.metadata(), local.placement())));
             fetched.put(input, offset.offset());
         }
         requestChangelogEnds();

@@ -1,19 +1,25 @@
 package io.ottla.streams.runtime;
 
+import io.ottla.streams.task.Placement;
+import io.ottla.streams.topology.InnerKeyPartitioner;
 import io.ottla.streams.topology.Subtopology;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.streams.KeyQueryMetadata;
 import org.apache.kafka.streams.StreamsMetadata;
+import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 import org.apache.kafka.streams.processor.TaskId;
+import org.apache.kafka.streams.processor.internals.DefaultStreamPartitioner;
 import org.apache.kafka.streams.state.HostInfo;
 import org.apache.kafka.streams.state.internals.StreamsMetadataImpl;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +53,22 @@ public record HostDirectory(Instance app) {
         return tasks.stream()
                 .flatMap(task -> layout.inputs(app.part(task), task.partition()).stream())
                 .collect(Collectors.toSet());
+    }
+
+    /** Locates a key where the application's own sinks put it. Returns null for an unknown store. */
+    public <K> @Nullable KeyQueryMetadata locate(String store, K key, Serializer<K> serializer) {
+        List<String> inputs = app.plan.sourceTopicsForStore(store);
+        Optional<StreamPartitioner<Object, Object>> byInnerKey = app.plan.windowedSinks().stream()
+                .filter(sink -> key instanceof Windowed && sink.topic() != null && inputs.contains(sink.topic()))
+                .findFirst()
+                .map(sink -> InnerKeyPartitioner.of(sink.keys()));
+        Optional<Placement> placement = app.windowedKeys.placement();
+        if (byInnerKey.isPresent() && placement.isEmpty()) {
+            return KeyQueryMetadata.NOT_AVAILABLE;
+        }
+        return byInnerKey.isPresent() && placement.equals(Optional.of(Placement.INNER))
+                ? locate(store, key, byInnerKey.get())
+                : locate(store, key, new DefaultStreamPartitioner<K, Object>(serializer));
     }
 
     /** Returns null for an unknown store. */

@@ -54,6 +54,7 @@ public final class Instance {
     final StateDirectory directory;
     final Metrics metrics;
     final Admin admin;
+    final WindowedKeys windowedKeys;
     final Optional<Host> host = Hosts.current();
 
     /** The open tasks. An entry is also the lock on the task's directory. */
@@ -72,6 +73,7 @@ public final class Instance {
         this.clients = clients;
         this.time = time;
 
+        windowedKeys = new WindowedKeys(config);
         plan = TopologyPlan.of(topology, config);
         if (plan.subtopologies().isEmpty() && plan.global() == null) {
             throw new TopologyException("it reads no topic; add a source or a global table");

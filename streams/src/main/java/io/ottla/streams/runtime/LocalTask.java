@@ -3,6 +3,7 @@ package io.ottla.streams.runtime;
 import io.ottla.streams.metrics.MetricsRegistry;
 import io.ottla.streams.store.CacheBudget;
 import io.ottla.streams.store.DamagedStoreException;
+import io.ottla.streams.task.Placement;
 import io.ottla.streams.task.Task;
 import io.ottla.streams.task.TaskHost;
 import io.ottla.streams.topology.Subtopology;
@@ -227,6 +228,11 @@ final class LocalTask implements TaskHost {
     @Override
     public int partitionCount(String topic) {
         return Objects.requireNonNull(output).partitionCount(topic);
+    }
+
+    @Override
+    public Placement placement() {
+        return app.windowedKeys.placement().orElseThrow();
     }
 
     @Override

@@ -78,6 +78,7 @@ final class ThreadTasks {
 
     /** Opens, promotes and starts tasks as far as possible. Returns whether all active tasks run. */
     boolean advance(GroupMessages.Answer answer) {
+        app.windowedKeys.decide(app);
         answer.share().standby().forEach(id -> acquire(id, true));
         for (TaskId id : answer.share().active()) {
             acquire(id, false);

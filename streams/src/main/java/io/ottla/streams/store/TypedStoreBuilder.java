@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.streams.kstream.internals.WindowedSerializer;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.state.KeyValueBytesStoreSupplier;
 import org.apache.kafka.streams.state.KeyValueStore;
@@ -91,6 +93,19 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
             SessionBytesStoreSupplier supplier, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
         return new TypedStoreBuilder<>(
                 supplier, keys, values, options -> new TypedSessionStore<K, V>(supplier.get(), options));
+    }
+
+    /** How many bytes follow the store's key in its changelog's keys. Empty unless that key is known to be windowed. */
+    public static Optional<Integer> bytesBehindWindowedKey(StoreBuilder<?> builder) {
+        if (!(builder instanceof TypedStoreBuilder<?> typed)
+                || typed.keys == null
+                || !(typed.keys.serializer() instanceof WindowedSerializer)) {
+            return Optional.empty();
+        }
+        if (typed.supplier instanceof WindowBytesStoreSupplier) {
+            return Optional.of(Long.BYTES + Integer.BYTES);
+        }
+        return Optional.of(typed.supplier instanceof SessionBytesStoreSupplier ? 2 * Long.BYTES : 0);
     }
 
     /** The topic settings that follow from the kind of store, before the user's own. */

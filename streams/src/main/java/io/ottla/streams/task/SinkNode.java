@@ -2,19 +2,15 @@ package io.ottla.streams.task;
 
 import io.ottla.streams.metrics.EndToEnd;
 import io.ottla.streams.metrics.Traffic;
+import io.ottla.streams.topology.InnerKeyPartitioner;
 import io.ottla.streams.topology.SinkSpec;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serializer;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.errors.ProductionExceptionHandler;
-import org.apache.kafka.streams.kstream.Windowed;
-import org.apache.kafka.streams.kstream.internals.WindowedSerializer;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 import org.apache.kafka.streams.processor.TopicNameExtractor;
 import org.apache.kafka.streams.processor.api.Record;
@@ -43,17 +39,9 @@ final class SinkNode implements Receiver {
         values = NeedsDefaults.resolve(
                 spec.values(), task, () -> task.valueSerde().serializer(), Serializer.class);
         extractor = (TopicNameExtractor<Object, Object>) spec.extractor();
-        partitioner = spec.partitioner() == null && spec.keys() instanceof WindowedSerializer<?> windowed
-                ? byInnerKey(windowed)
+        partitioner = spec.followsPlacement() && task.host.placement() == Placement.INNER
+                ? InnerKeyPartitioner.of(spec.keys())
                 : (StreamPartitioner<Object, Object>) spec.partitioner();
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <T> StreamPartitioner<Object, Object> byInnerKey(WindowedSerializer<T> serializer) {
-        return (topic, key, value, count) -> Optional.ofNullable((Windowed<T>) key)
-                .map(windowed -> Set.of(Utils.toPositive(
-                                Utils.murmur2(serializer.serializeBaseKey(topic, new RecordHeaders(), windowed)))
-                        % count));
     }
 
     @Override

@@ -225,7 +225,9 @@ public final class Task {
                 offsets.put(
                         partition,
                         new OffsetAndMetadata(
-                                input.nextOffset, OffsetMetadata.encode(input.partitionTime, context.progress)));
+                                input.nextOffset,
+                                OffsetMetadata.encode(
+                                        input.partitionTime, context.progress, context.host.placement())));
             }
         });
         return offsets;

@@ -15,6 +15,9 @@ public interface TaskHost {
 
     int partitionCount(String topic);
 
+    /** How sinks without a partitioner place windowed keys. */
+    Placement placement();
+
     long wallClockMs();
 
     File stateDir(TaskId task);

@@ -2,6 +2,7 @@ package io.ottla.streams.testing;
 
 import io.ottla.streams.metrics.MetricsRegistry;
 import io.ottla.streams.store.CacheBudget;
+import io.ottla.streams.task.Placement;
 import io.ottla.streams.task.TaskHost;
 import java.io.File;
 import java.util.ArrayDeque;
@@ -25,6 +26,8 @@ public final class LocalHost implements TaskHost {
     public final Queue<ProducerRecord<byte[], byte[]>> sent = new ArrayDeque<>();
     public final Map<String, StateStore> globals = new HashMap<>();
     public long now;
+    /** The count that partitioners see. All records still go to one task. */
+    public int partitions = 1;
     /** Set the recording level before the first task is created. */
     public final MetricConfig metricConfig = new MetricConfig();
 
@@ -56,7 +59,12 @@ public final class LocalHost implements TaskHost {
 
     @Override
     public int partitionCount(String topic) {
-        return 1;
+        return partitions;
+    }
+
+    @Override
+    public Placement placement() {
+        return Placement.WHOLE;
     }
 
     @Override

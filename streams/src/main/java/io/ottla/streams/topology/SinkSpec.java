@@ -1,6 +1,7 @@
 package io.ottla.streams.topology;
 
 import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.streams.kstream.internals.WindowedSerializer;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 import org.apache.kafka.streams.processor.TopicNameExtractor;
 import org.jspecify.annotations.Nullable;
@@ -13,4 +14,9 @@ public record SinkSpec(
         @Nullable Serializer<?> keys,
         @Nullable Serializer<?> values,
         @Nullable StreamPartitioner<?, ?> partitioner)
-        implements NodeSpec {}
+        implements NodeSpec {
+    /** Whether it writes windowed keys without a partitioner, so that the application's placement applies. */
+    public boolean followsPlacement() {
+        return partitioner == null && keys instanceof WindowedSerializer;
+    }
+}

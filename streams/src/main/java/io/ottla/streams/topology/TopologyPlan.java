@@ -78,6 +78,15 @@ public final class TopologyPlan {
         return topics;
     }
 
+    /** The sinks whose partitions depend on the application's placement of windowed keys. */
+    public List<SinkSpec> windowedSinks() {
+        return subtopologies.stream()
+                .flatMap(part -> part.nodes().stream())
+                .flatMap(node ->
+                        node instanceof SinkSpec sink && sink.followsPlacement() ? Stream.of(sink) : Stream.empty())
+                .toList();
+    }
+
     public List<Set<String>> copartitionGroups() {
         return graph.copartitioned.stream()
                 .map(group -> group.stream().map(this::fullName).collect(Collectors.toSet()))

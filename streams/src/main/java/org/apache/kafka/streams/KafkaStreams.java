@@ -26,7 +26,6 @@ import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
 import org.apache.kafka.streams.processor.StandbyUpdateListener;
 import org.apache.kafka.streams.processor.StateRestoreListener;
 import org.apache.kafka.streams.processor.StreamPartitioner;
-import org.apache.kafka.streams.processor.internals.DefaultStreamPartitioner;
 import org.apache.kafka.streams.query.StateQueryRequest;
 import org.apache.kafka.streams.query.StateQueryResult;
 
@@ -298,7 +297,8 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, Serializer<K> serializer) {
-        return queryMetadataForKey(store, key, new DefaultStreamPartitioner<K, Object>(serializer));
+        validateIsRunningOrRebalancing();
+        return new HostDirectory(app).locate(store, Objects.requireNonNull(key, "key cannot be null"), serializer);
     }
 
     public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, StreamPartitioner<? super K, ?> partitioner) {

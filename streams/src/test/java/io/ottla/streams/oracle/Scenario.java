@@ -34,7 +34,7 @@ public final class Scenario {
 
     public static String run(int seed, String directory) {
         try {
-            return observe(seed, directory);
+            return observe(seed, directory) + (seed % 499 == 0 ? WindowedKeysScenario.run(seed, directory) : "");
         } catch (TopologyException refused) {
             // The wording of errors is our own.
             return "refused";
@@ -78,6 +78,7 @@ public final class Scenario {
         Deserializer<String> hex =
                 (topic, bytes) -> bytes == null ? null : HexFormat.of().formatHex(bytes);
         try (var driver = new TopologyTestDriver(topology, settings, Instant.EPOCH)) {
+            SentPartitions partitions = new SentPartitions(driver);
             for (int i = 0; i < 30; i++) {
                 String input = generator.topics.get(random.nextInt(generator.topics.size()));
                 String key = random.nextInt(15) == 0 ? null : "k" + random.nextInt(3);
@@ -99,6 +100,7 @@ public final class Scenario {
                             .forEach(record -> seen.add(describe(topic, record)));
                 }
             }
+            seen.add(partitions.toString());
             new TreeMap<>(driver.getAllStateStores()).forEach((name, store) -> {
                 seen.add(name);
                 if (name.startsWith("s")) {
