@@ -15,6 +15,8 @@ import io.ottla.web.metrics.MetricsRoutes;
 import io.ottla.web.metrics.NodeMetrics;
 import io.ottla.web.metrics.SeriesLimits;
 import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -75,6 +77,25 @@ final class HttpFronts {
                 HttpFront.start(system, address.host(), address.port(), sources, HttpLimits.defaults(), access);
         started.add(front);
         return front;
+    }
+
+    /** The counter of request heads that the servers have refused. */
+    MultiCollector metric() {
+        return () -> MetricSnapshots.of(CounterSnapshot.builder()
+                .name("ottla_http_refused_heads")
+                .help("HTTP requests refused for the size or the framing of their head or trailers")
+                .dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
+                        .value((double) refusedHeads())
+                        .build())
+                .build());
+    }
+
+    private synchronized long refusedHeads() {
+        return started.stream()
+                .map(CompletionStage::toCompletableFuture)
+                .filter(front -> front.isDone() && !front.isCompletedExceptionally())
+                .mapToLong(front -> front.join().refusedHeads())
+                .sum();
     }
 
     /** Stops them all; one that never started is stopped already. */

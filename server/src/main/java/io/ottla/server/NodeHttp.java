@@ -78,6 +78,7 @@ final class NodeHttp {
         access.gate().health().ifPresent(checks::add);
         HttpFronts fronts = new HttpFronts(
                 system, HttpFronts.sources(system, broker, stats, checks, routes, parts::metrics), access.front());
+        parts.export(fronts.metric());
         resources.add(() -> {
             // With the actor system the fronts have ended too.
             if (!system.getWhenTerminated().toCompletableFuture().isDone()) {

@@ -16,6 +16,10 @@ record Admission(HttpLimits limits, ConnectionWatch watch) {
     private static final int MAX_HEADER_CHARS = 8 << 10;
 
     Optional<HttpResponse> refusal(HttpRequest request) {
+        Optional<HeadRefusal> refused = HeadRefusal.of(request);
+        if (refused.isPresent()) {
+            return Optional.of(closing(refused.get().response()));
+        }
         String path = request.getUri().path();
         if (path.length() > MAX_PATH_CHARS) {
             return Optional.of(closing(JsonError.response(

@@ -18,6 +18,7 @@ final class Connection {
     private long deadline;
     private boolean ending;
     private volatile boolean streaming;
+    private volatile boolean upgraded;
     private volatile @Nullable Delivery lastResponse;
 
     Connection(SocketChannel channel, long deadline) {
@@ -38,6 +39,15 @@ final class Connection {
 
     void startStreaming() {
         streaming = true;
+    }
+
+    /** From here on the client sends WebSocket frames, not requests. */
+    void upgrade() {
+        upgraded = true;
+    }
+
+    boolean isUpgraded() {
+        return upgraded;
     }
 
     boolean isStreaming() {

@@ -4,6 +4,8 @@ import akka.http.javadsl.model.AttributeKey;
 import akka.http.javadsl.model.AttributeKeys;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.StatusCodes;
 import akka.stream.StreamTcpException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -74,6 +76,13 @@ public final class Exchange {
 
     Optional<Delivery> trackedDelivery() {
         return tracked ? Optional.of(delivery) : Optional.empty();
+    }
+
+    /** The route has made its response, which is not written yet. */
+    void responding(HttpResponse response) {
+        if (response.status().equals(StatusCodes.SWITCHING_PROTOCOLS)) {
+            connection.ifPresent(Connection::upgrade);
+        }
     }
 
     void answered() {

@@ -44,10 +44,12 @@ final class FrontHandler {
     Flow<HttpRequest, HttpResponse, NotUsed> flow() {
         return Flow.fromGraph(new ExchangeStage(watch))
                 .mapAsync(
-                        1,
-                        request -> answer(request)
-                                .thenApply(response -> ResponseBody.watched(
-                                        admission.closingIfCrowded(response), Exchange.of(request))));
+                        1, request -> answer(request).thenApply(response -> outgoing(response, Exchange.of(request))));
+    }
+
+    private HttpResponse outgoing(HttpResponse response, Exchange exchange) {
+        exchange.responding(response);
+        return ResponseBody.watched(admission.closingIfCrowded(response), exchange);
     }
 
     private CompletionStage<HttpResponse> answer(HttpRequest request) throws Exception {

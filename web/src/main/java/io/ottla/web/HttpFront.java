@@ -3,10 +3,7 @@ package io.ottla.web;
 import akka.Done;
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
-import akka.event.Logging;
-import akka.http.javadsl.Http;
-import akka.http.javadsl.ServerBinding;
-import akka.http.javadsl.ServerBuilder;
+import akka.http.javadsl.settings.ServerSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -20,12 +17,14 @@ import org.jspecify.annotations.Nullable;
  * before they go down. Thread-safe; requests are handled on the actor system's default dispatcher.
  */
 public final class HttpFront {
-    private final ServerBinding binding;
+    private final BoundedHttp.Binding binding;
     private final HttpLimits limits;
+    private final HeadBudget heads;
     private final Cancellable watching;
     private @Nullable CompletionStage<Done> stopped;
 
-    private HttpFront(ServerBinding binding, HttpLimits limits, Cancellable watching) {
+    private HttpFront(BoundedHttp.Binding binding, HttpLimits limits, HeadBudget heads, Cancellable watching) {
+        this.heads = heads;
         this.binding = binding;
         this.limits = limits;
         this.watching = watching;
@@ -52,13 +51,14 @@ public final class HttpFront {
             FrontAccess access) {
         DefaultTls.defer();
         ConnectionWatch watch = new ConnectionWatch(limits, System::nanoTime);
-        ServerBuilder plain = Http.get(system).newServerAt(host, port);
-        return access.tls()
-                .map(plain::enableHttps)
-                .orElse(plain)
-                .logTo(Logging.getLogger(system.classicSystem(), FrontHandler.class))
-                .adaptSettings(settings -> FrontSettings.limited(settings, limits, watch))
-                .bindFlow(new FrontHandler(system, sources, limits, access.gate(), watch).flow())
+        HeadBudget heads = new HeadBudget(System::nanoTime);
+        return new BoundedHttp(
+                        system.classicSystem(),
+                        FrontSettings.limited(ServerSettings.create(system.classicSystem()), limits, watch),
+                        access.tls(),
+                        new HeadStage(heads, watch),
+                        new FrontHandler(system, sources, limits, access.gate(), watch).flow())
+                .bind(host, port)
                 .handle((binding, failure) -> {
                     if (failure != null) {
                         throw cannotListen(host, port, failure);
@@ -66,6 +66,7 @@ public final class HttpFront {
                     return new HttpFront(
                             binding,
                             limits,
+                            heads,
                             system.scheduler()
                                     .scheduleWithFixedDelay(
                                             watch.interval(),
@@ -78,6 +79,11 @@ public final class HttpFront {
     /** Where the server listens, with the port that was picked when 0 was asked for. */
     public InetSocketAddress address() {
         return binding.localAddress();
+    }
+
+    /** How many requests were refused for the size or the framing of their head or trailers. */
+    public long refusedHeads() {
+        return heads.refusals();
     }
 
     /**

@@ -60,6 +60,10 @@ public final class RunningFront implements AutoCloseable {
         return front.address();
     }
 
+    long refusedHeads() {
+        return front.refusedHeads();
+    }
+
     ActorSystem<Void> system() {
         return system;
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.web.FrontAccess;
 import io.ottla.web.Gate;
+import io.ottla.web.LargeHeadsTest;
 import io.ottla.web.RouteSource;
 import io.ottla.web.RunningFront;
 import java.io.IOException;
@@ -68,6 +69,13 @@ class TlsTest {
                 .inheritIO()
                 .start();
         assertThat(keytool.waitFor()).isZero();
+    }
+
+    @Test
+    void boundsHeadsBehindTls() throws Exception {
+        try (RunningFront front = front()) {
+            LargeHeadsTest.assertBoundsHeads(front, client().sslContext().getSocketFactory());
+        }
     }
 
     @Test

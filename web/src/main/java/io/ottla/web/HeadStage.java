@@ -1,0 +1,226 @@
+package io.ottla.web;
+
+import akka.http.impl.engine.server.HttpAttributes;
+import akka.stream.Attributes;
+import akka.stream.FlowShape;
+import akka.stream.Inlet;
+import akka.stream.Outlet;
+import akka.stream.TLSProtocol.SessionBytes;
+import akka.stream.TLSProtocol.SslTlsInbound;
+import akka.stream.stage.AbstractInOutHandler;
+import akka.stream.stage.AsyncCallback;
+import akka.stream.stage.GraphStage;
+import akka.stream.stage.GraphStageLogic;
+import akka.util.ByteString;
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands between TLS and the parser of each connection. It holds a request head back until it is complete, within the
+ * {@link HeadBudget}, and passes bodies and WebSocket frames on without a copy. After a refusal it discards the connection's input.
+ */
+final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>> {
+    private static final byte[] NOTHING = {};
+
+    private final Inlet<SslTlsInbound> in = Inlet.create("Head.in");
+    private final Outlet<SslTlsInbound> out = Outlet.create("Head.out");
+    private final FlowShape<SslTlsInbound, SslTlsInbound> shape = FlowShape.of(in, out);
+    private final HeadBudget budget;
+    private final ConnectionWatch watch;
+
+    HeadStage(HeadBudget budget, ConnectionWatch watch) {
+        this.watch = watch;
+        this.budget = budget;
+    }
+
+    @Override
+    public FlowShape<SslTlsInbound, SslTlsInbound> shape() {
+        return shape;
+    }
+
+    @Override
+    public GraphStageLogic createLogic(Attributes attributes) {
+        return new Logic(attributes);
+    }
+
+    private final class Logic extends GraphStageLogic {
+        private final RequestFraming framing = new RequestFraming();
+        private final Optional<InetSocketAddress> client;
+        private Optional<Connection> connection = Optional.empty();
+        private final AsyncCallback<HeadBudget.Holder> evictions = createAsyncCallback(this::evicted);
+        private byte[] head = NOTHING;
+        private int headBytes;
+        private HeadBudget.@Nullable Holder holder;
+        private @Nullable SSLSession session;
+        /** What the parser gets next. */
+        private ByteString passed = ByteString.emptyByteString();
+
+        private boolean discarding;
+        /** Whether the parser's input ends behind {@link #passed}. */
+        private boolean ending;
+
+        Logic(Attributes attributes) {
+            super(shape);
+            client = attributes
+                    .getAttribute(HttpAttributes.RemoteAddress.class)
+                    .map(HttpAttributes.RemoteAddress::address);
+            setHandlers(in, out, new AbstractInOutHandler() {
+                @Override
+                public void onPush() {
+                    // The other kind of element reports a truncated TLS stream, whose end follows.
+                    if (grab(in) instanceof SessionBytes bytes && !discarding) {
+                        session = bytes.session();
+                        read(bytes.bytes().compact());
+                    }
+                    proceed();
+                }
+
+                @Override
+                public void onPull() {
+                    proceed();
+                }
+
+                @Override
+                public void onUpstreamFinish() {
+                    dropHead();
+                    ending = true;
+                    proceed();
+                }
+            });
+        }
+
+        private void proceed() {
+            if (passed.nonEmpty() && isAvailable(out)) {
+                push(out, new SessionBytes(Objects.requireNonNull(session), passed));
+                passed = ByteString.emptyByteString();
+            }
+            if (ending && passed.isEmpty() && !isClosed(out)) {
+                complete(out);
+            }
+            if ((discarding || isAvailable(out)) && !isClosed(in) && !hasBeenPulled(in)) {
+                pull(in);
+            }
+        }
+
+        private void read(ByteString data) {
+            connection = connection.or(() -> client.flatMap(watch::find));
+            if (connection.filter(Connection::isUpgraded).isPresent()) {
+                dropHead();
+                passed = passed.concat(data);
+                return;
+            }
+            // The bytes from start to from go to the parser as one slice.
+            int start = 0;
+            int from = 0;
+            while (from < data.size()) {
+                RequestFraming.Part part = framing.read(data, from);
+                boolean passes = part == RequestFraming.Part.BODY || part == RequestFraming.Part.END_OF_HEAD;
+                if (!passes) {
+                    passed = passed.concat(data.slice(start, from));
+                    start = framing.position();
+                    divert(part, data, from);
+                    if (discarding) {
+                        return;
+                    }
+                } else if (headBytes > 0) {
+                    passHead();
+                }
+                from = framing.position();
+            }
+            passed = passed.concat(data.drop(start));
+        }
+
+        private void divert(RequestFraming.Part part, ByteString data, int from) {
+            switch (part) {
+                case UNFINISHED_HEAD -> hold(data.drop(from));
+                case HEAD_TOO_LONG -> refuse(HeadRefusal.TOO_LONG);
+                case UNCLEAR_LENGTH -> refuse(HeadRefusal.UNCLEAR_LENGTH);
+                case TRAILER_TOO_LONG -> {
+                    count("A chunk's size line or the trailers are longer than " + RequestFraming.MAX_TRAILER_BYTES
+                            + " bytes");
+                    endInput();
+                }
+                case MALFORMED -> {
+                    // The parser names the fault in its response.
+                    passHead();
+                    passed = passed.concat(data.slice(from, framing.position()));
+                    endInput();
+                }
+                case GAP, BODY, END_OF_HEAD -> {}
+            }
+        }
+
+        private void hold(ByteString part) {
+            int needed = headBytes + part.size();
+            if (needed > head.length) {
+                int limit = needed <= HeadBudget.FREE_BYTES ? HeadBudget.FREE_BYTES : RequestFraming.MAX_HEAD_BYTES;
+                int capacity = Math.min(limit, Math.max(needed, 2 * head.length));
+                if (capacity > HeadBudget.FREE_BYTES) {
+                    budget.hold(holder(), capacity);
+                }
+                head = Arrays.copyOf(head, capacity);
+            }
+            part.copyToArray(head, headBytes, part.size());
+            headBytes = needed;
+        }
+
+        /** Each head has a holder of its own, so a late eviction does not hit the next head. */
+        private HeadBudget.Holder holder() {
+            if (holder == null) {
+                holder = new HeadBudget.Holder() {
+                    @Override
+                    public void evict() {
+                        evictions.invoke(this);
+                    }
+                };
+            }
+            return holder;
+        }
+
+        private void evicted(HeadBudget.Holder which) {
+            if (which.equals(holder)) {
+                refuse(HeadRefusal.NO_ROOM);
+                proceed();
+            }
+        }
+
+        private void passHead() {
+            passed = passed.concat(ByteString.fromArrayUnsafe(head, 0, headBytes));
+            dropHead();
+        }
+
+        private void dropHead() {
+            head = NOTHING;
+            headBytes = 0;
+            if (holder != null) {
+                budget.release(holder);
+                holder = null;
+            }
+        }
+
+        private void refuse(HeadRefusal reason) {
+            dropHead();
+            count(reason.message());
+            passed = passed.concat(reason.substitute());
+            discarding = true;
+        }
+
+        private void endInput() {
+            discarding = true;
+            ending = true;
+        }
+
+        private void count(String reason) {
+            budget.refused(client.map(InetSocketAddress::getHostString).orElse("an unknown address"), reason);
+        }
+
+        @Override
+        public void postStop() {
+            dropHead();
+        }
+    }
+}
