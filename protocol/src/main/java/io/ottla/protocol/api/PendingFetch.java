@@ -75,6 +75,7 @@ final class PendingFetch {
         timeout = context.connection().schedule(this::expire, limits.maxWaitMs());
         positions.forEach(unused -> waiters.add(new Waiter()));
         await(reads);
+        fetch.onSuperseded(() -> context.connection().eventLoop().execute(this::expire));
     }
 
     private void expire() {
@@ -167,6 +168,7 @@ final class PendingFetch {
         answered = true;
         if (timeout != null) {
             timeout.cancel();
+            fetch.onSuperseded(null);
         }
     }
 

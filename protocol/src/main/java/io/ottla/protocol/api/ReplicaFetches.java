@@ -4,6 +4,8 @@ import io.ottla.actors.Broker;
 import io.ottla.actors.Reply;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.TopicsImage;
+import io.ottla.protocol.fetch.FetchKey;
 import io.ottla.protocol.fetch.Follower;
 import io.ottla.protocol.fetch.NearReplicas;
 import io.ottla.protocol.fetch.ReplicaReader;
@@ -102,7 +104,7 @@ final class ReplicaFetches {
                 && broker.metadata().image().brokers().containsKey(follower.replica());
         int id = lasts ? 1 + random.nextInt(Integer.MAX_VALUE - 1) : NO_SESSION;
         ReplicaSession session =
-                new ReplicaSession(id, request.sessionEpoch(), LAST_NUMBER.incrementAndGet(), follower);
+                new ReplicaSession(id, request.sessionEpoch(), LAST_NUMBER.incrementAndGet(), follower, this::exists);
         Stream opened = new Stream(session, context.connection());
         if (lasts) {
             context.connection().servesCluster();
@@ -112,6 +114,13 @@ final class ReplicaFetches {
             }
         }
         return opened;
+    }
+
+    private boolean exists(FetchKey key) {
+        TopicsImage topics = broker.metadata().image().topics();
+        return (key.byId() ? topics.topic(key.topicId()) : topics.topic(key.topic()))
+                .flatMap(topic -> topic.partition(key.partition()))
+                .isPresent();
     }
 
     private Optional<Stream> find(RequestContext context, FetchRequestData request, Follower follower) {

@@ -4,6 +4,7 @@ import io.ottla.actors.access.Access;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
+import org.jspecify.annotations.Nullable;
 
 /** The partitions that one fetch request reads, and how its response relates to a fetch session. */
 public sealed interface FetchContext {
@@ -14,6 +15,12 @@ public sealed interface FetchContext {
     default Access access(Access ofRequest) {
         return ofRequest;
     }
+
+    /**
+     * Calls back when the fetch should stop waiting, because its session has moved on or ended. Otherwise many small requests
+     * could each hold all partitions of a session. The callback runs on any thread and must not block; null withdraws it.
+     */
+    default void onSuperseded(@Nullable Runnable callback) {}
 
     /** Makes the response's head and picks what goes into it; what is left out is to be released by the caller. */
     Answer answer(List<PartitionRead> reads, long nowMs);
@@ -79,6 +86,11 @@ public sealed interface FetchContext {
         @Override
         public Access access(Access ofRequest) {
             return session.access(ofRequest);
+        }
+
+        @Override
+        public void onSuperseded(@Nullable Runnable callback) {
+            session.onSuperseded(requestEpoch, callback);
         }
 
         @Override

@@ -13,6 +13,8 @@ public record FetchKey(Uuid topicId, String topic, int partition) {
     /** The first version of Fetch that names topics by id. */
     public static final short FIRST_BY_ID = 13;
 
+    private static final int ENTRY_BYTES = 256;
+
     /** The key of a request's fields; only one of id and name means something. */
     static FetchKey of(short version, Uuid topicId, String topic, int partition) {
         return version >= FIRST_BY_ID
@@ -23,6 +25,11 @@ public record FetchKey(Uuid topicId, String topic, int partition) {
     /** Whether it names the topic by id. */
     public boolean byId() {
         return topic.isEmpty();
+    }
+
+    /** An estimate of the heap that a session needs for it. The name may be kept twice, at two bytes a character. */
+    long sessionBytes() {
+        return ENTRY_BYTES + 4L * topic.length();
     }
 
     /** Whether it is of the same topic, named the same way. */

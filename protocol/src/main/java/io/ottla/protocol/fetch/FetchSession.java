@@ -26,6 +26,12 @@ final class FetchSession {
     private final Map<FetchKey, Known> partitions = new LinkedHashMap<>();
     private int epoch;
     private @Nullable Access access;
+    private long bytes;
+    private long peakBytes;
+    private boolean closed;
+
+    /** Ends the wait of the current epoch's fetch. */
+    private @Nullable Runnable parked;
 
     /** One partition of the session. */
     private static final class Known {
@@ -58,7 +64,7 @@ final class FetchSession {
         this.id = id;
         this.byId = byId;
         this.epoch = FetchMetadata.nextEpoch(FetchMetadata.INITIAL_EPOCH);
-        positions.forEach(position -> partitions.put(position.key(), new Known(position)));
+        positions.forEach(this::put);
         told.forEach(read -> {
             Known known = partitions.get(read.key());
             if (known != null) {
@@ -96,12 +102,56 @@ final class FetchSession {
         if (requestById != byId) {
             return Errors.FETCH_SESSION_TOPIC_ID_ERROR;
         }
-        for (FetchPosition position : changed) {
-            partitions.computeIfAbsent(position.key(), unused -> new Known(position)).position = position;
+        changed.forEach(this::put);
+        for (FetchKey key : gone) {
+            if (partitions.remove(key) != null) {
+                bytes -= key.sessionBytes();
+                // Its decisions name topics that are no longer counted.
+                access = null;
+            }
         }
-        gone.forEach(partitions::remove);
         epoch = FetchMetadata.nextEpoch(epoch);
+        endWait();
         return Errors.NONE;
+    }
+
+    private void put(FetchPosition position) {
+        Known known = partitions.get(position.key());
+        if (known != null) {
+            known.position = position;
+            return;
+        }
+        partitions.put(position.key(), new Known(position));
+        bytes += position.key().sessionBytes();
+        peakBytes = Math.max(peakBytes, bytes);
+    }
+
+    /** The most heap that its partitions have needed at once. The map's table does not shrink. */
+    synchronized long peakBytes() {
+        return peakBytes;
+    }
+
+    /** Calls back once the session has moved past this request or is closed. Null withdraws the callback. */
+    synchronized void onSuperseded(int requestEpoch, @Nullable Runnable callback) {
+        if (!closed && epoch == FetchMetadata.nextEpoch(requestEpoch)) {
+            parked = callback;
+        } else if (callback != null) {
+            callback.run();
+        }
+    }
+
+    /** The session has left the cache. */
+    synchronized void close() {
+        closed = true;
+        endWait();
+    }
+
+    private void endWait() {
+        Runnable waiting = parked;
+        parked = null;
+        if (waiting != null) {
+            waiting.run();
+        }
     }
 
     /** Every partition, in the order in which they are to be read. */

@@ -15,12 +15,22 @@ import org.apache.kafka.common.requests.FetchMetadata;
  * The fetch sessions of this node, at most {@code max.incremental.fetch.session.cache.slots}. When all slots are taken a new
  * session takes that of one unused for two minutes; or, as KIP-227 has it, that of a smaller one older than two minutes;
  * followers also take those of consumers, never the other way round. Any thread.
+ *
+ * <p>The sessions also share a budget of heap for their partitions and topic names. A session that does not fit is not opened,
+ * and one that outgrows it is closed. Its client then fetches without a session.
  */
 public final class FetchSessions {
     /** How long a session is safe from those that want its slot. */
     static final long SAFE_MS = 120_000;
 
+    /** The most heap for one session: 32,768 partitions that are named by topic id. */
+    static final long MAX_SESSION_BYTES = 8 << 20;
+
+    private static final int HEAP_FRACTION = 16;
+
     private final int slots;
+    private final long budgetBytes;
+    private long usedBytes;
     private final IntSupplier randomIds;
 
     /** Least recently used first. */
@@ -34,6 +44,7 @@ public final class FetchSessions {
         private final boolean follower;
         private final long createdMs;
         private long usedMs;
+        private long chargedBytes;
 
         Slot(FetchSession session, boolean follower, long nowMs) {
             this.session = session;
@@ -51,13 +62,18 @@ public final class FetchSessions {
     }
 
     /**
-     * An empty cache.
+     * An empty cache with a sixteenth of the heap, and room for at least two sessions of the largest size.
      *
      * @param slots how many sessions there may be
      * @param randomIds where new session ids come from; must be hard to guess, as whoever knows one may use it
      */
     public FetchSessions(int slots, IntSupplier randomIds) {
+        this(slots, Math.max(2 * MAX_SESSION_BYTES, Runtime.getRuntime().maxMemory() / HEAP_FRACTION), randomIds);
+    }
+
+    FetchSessions(int slots, long budgetBytes, IntSupplier randomIds) {
         this.slots = slots;
+        this.budgetBytes = budgetBytes;
         this.randomIds = randomIds;
     }
 
@@ -81,6 +97,9 @@ public final class FetchSessions {
         if (error != Errors.NONE) {
             return new FetchContext.Refused(error);
         }
+        if (!charge(session, nowMs)) {
+            return new FetchContext.Refused(Errors.FETCH_SESSION_ID_NOT_FOUND);
+        }
         if (session.size() == 0) {
             remove(session.id());
             return new FetchContext.Sessionless(List.of());
@@ -95,12 +114,50 @@ public final class FetchSessions {
 
     /** A new session's id, or 0 when there is neither a free slot nor one to take, or nothing to remember. */
     synchronized int create(Kind kind, List<FetchPosition> positions, List<PartitionRead> told, long nowMs) {
-        if (positions.isEmpty() || !makeRoom(kind.follower(), positions.size(), nowMs)) {
+        long bytes = positions.stream()
+                .mapToLong(position -> position.key().sessionBytes())
+                .sum();
+        if (positions.isEmpty()
+                || bytes > MAX_SESSION_BYTES
+                || !freeBytes(bytes, kind.follower(), nowMs)
+                || !makeRoom(kind.follower(), positions.size(), nowMs)) {
             return FetchMetadata.INVALID_SESSION_ID;
         }
         int id = newId();
-        sessions.put(id, new Slot(new FetchSession(id, kind.byId(), positions, told), kind.follower(), nowMs));
-        return id;
+        FetchSession session = new FetchSession(id, kind.byId(), positions, told);
+        sessions.put(id, new Slot(session, kind.follower(), nowMs));
+        return charge(session, nowMs) ? id : FetchMetadata.INVALID_SESSION_ID;
+    }
+
+    /** Counts what a session has grown by. Returns false if the session is closed, for want of room or before. */
+    private synchronized boolean charge(FetchSession session, long nowMs) {
+        Slot slot = sessions.get(session.id());
+        if (slot == null) {
+            return false;
+        }
+        long bytes = session.peakBytes();
+        if (bytes > MAX_SESSION_BYTES || !freeBytes(bytes - slot.chargedBytes, slot.follower, nowMs)) {
+            remove(session.id());
+            return false;
+        }
+        usedBytes += bytes - slot.chargedBytes;
+        slot.chargedBytes = bytes;
+        return true;
+    }
+
+    /** Closes unused sessions, and for a follower those of consumers, until these bytes fit. */
+    private boolean freeBytes(long bytes, boolean follower, long nowMs) {
+        while (usedBytes + bytes > budgetBytes) {
+            Optional<Slot> victim = unused(nowMs)
+                    .or(() -> sessions.values().stream()
+                            .filter(slot -> follower && !slot.follower)
+                            .findFirst());
+            if (victim.isEmpty()) {
+                return false;
+            }
+            remove(victim.get().session.id());
+        }
+        return true;
     }
 
     private synchronized Optional<FetchSession> use(int id, long nowMs) {
@@ -114,7 +171,11 @@ public final class FetchSessions {
     }
 
     private synchronized void remove(int id) {
-        sessions.remove(id);
+        Slot slot = sessions.remove(id);
+        if (slot != null) {
+            usedBytes -= slot.chargedBytes;
+            slot.session.close();
+        }
     }
 
     private boolean makeRoom(boolean follower, int size, long nowMs) {
@@ -125,7 +186,7 @@ public final class FetchSessions {
                 .or(() -> sessions.values().stream()
                         .filter(slot -> slot.yieldsTo(follower, size, nowMs))
                         .min(Comparator.comparingInt(slot -> slot.session.size())));
-        victim.ifPresent(slot -> sessions.remove(slot.session.id()));
+        victim.ifPresent(slot -> remove(slot.session.id()));
         return victim.isPresent();
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
@@ -27,12 +28,16 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaSession {
     private final int id;
     private final long number;
+    private final Predicate<FetchKey> exists;
     private final Map<FetchKey, ReplicaPlace> places = new HashMap<>();
     private final Queue<ReplicaPlace> changed = new ConcurrentLinkedQueue<>();
     private final Set<ReplicaPlace> deferred = new LinkedHashSet<>();
     private final Set<ReplicaPlace> passedOver = new LinkedHashSet<>();
     private Follower follower;
     private int epoch;
+    /** The heap for all partitions that the metadata did not have when they were added. */
+    private long unknownBytes;
+
     private volatile @Nullable Runnable wake;
 
     /**
@@ -41,9 +46,11 @@ public final class ReplicaSession {
      * @param id what the follower names it by
      * @param epoch the number of its first request
      * @param number rises with every session that the process opens
+     * @param exists whether this node's metadata has a partition
      */
-    public ReplicaSession(int id, int epoch, long number, Follower follower) {
+    public ReplicaSession(int id, int epoch, long number, Follower follower, Predicate<FetchKey> exists) {
         this.id = id;
+        this.exists = exists;
         this.epoch = epoch;
         this.number = number;
         this.follower = follower;
@@ -68,8 +75,12 @@ public final class ReplicaSession {
         return places.size();
     }
 
-    /** Takes a request in: NONE, and every partition that it names is looked at; or why it does not fit. */
+    /** Takes a request in: NONE, and every partition that it names is looked at; or why it does not fit. A session that has
+     * named too many partitions that do not exist is closed, and its follower opens a new one. */
     public Errors advance(Follower from, FetchRequestData request, short version, ReplicaReader reader) {
+        if (unknownBytes > FetchSessions.MAX_SESSION_BYTES) {
+            return Errors.FETCH_SESSION_ID_NOT_FOUND;
+        }
         if (request.sessionEpoch() != epoch) {
             return Errors.INVALID_FETCH_SESSION_EPOCH;
         }
@@ -84,6 +95,13 @@ public final class ReplicaSession {
             for (FetchRequestData.FetchPartition partition : topic.partitions()) {
                 FetchKey key = FetchKey.of(version, topic.topicId(), topic.topic(), partition.partition());
                 FetchPosition position = FetchPosition.of(key, partition);
+                if (!places.containsKey(key) && !exists.test(key)) {
+                    unknownBytes += key.sessionBytes();
+                }
+                if (unknownBytes > FetchSessions.MAX_SESSION_BYTES) {
+                    close();
+                    return Errors.FETCH_SESSION_ID_NOT_FOUND;
+                }
                 ReplicaPlace place = places.computeIfAbsent(key, unused -> new ReplicaPlace(this, position));
                 place.moveTo(position, partition.logStartOffset());
                 reader.moved(place, this);

@@ -238,6 +238,49 @@ class FetchHandlerTest {
     }
 
     @Test
+    void closesASessionThatOutgrowsItsMemoryAndServesItsClientWithoutOne() {
+        FetchRequestData large = fetch(BY_NAME, 0, 0).setSessionEpoch(0);
+        int id = ask(large).sessionId();
+        IntStream.range(1, 40_000)
+                .forEach(i -> large.topics().get(0).partitions().add(partition(i, 0)));
+
+        assertThat(ask(large.setSessionId(id).setSessionEpoch(1)).errorCode())
+                .isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND.code());
+        FetchResponseData full = ask(large.setSessionId(0).setSessionEpoch(0));
+        assertThat(full.sessionId()).isZero();
+        assertThat(full.responses().get(0).partitions()).hasSize(40_000);
+    }
+
+    @Test
+    void countsTopicNamesTowardsASessionsMemory() {
+        FetchRequestData request = fetch(BY_NAME, 0, 0)
+                .setSessionEpoch(0)
+                .setTopics(IntStream.range(0, 100)
+                        .mapToObj(i -> new FetchRequestData.FetchTopic()
+                                .setTopic(i + "x".repeat(30_000))
+                                .setPartitions(List.of(partition(0, 0))))
+                        .toList());
+
+        assertThat(ask(request).sessionId()).isZero();
+    }
+
+    @Test
+    void letsOnlyTheNewestFetchOfASessionWait() {
+        int id = ask(fetch(BY_NAME, 0, 0).setSessionEpoch(0)).sessionId();
+        FetchRequestData waiting =
+                new FetchRequestData().setMaxWaitMs(LONG_WAIT_MS).setMinBytes(1).setSessionId(id);
+        client.send(BY_NAME, waiting.duplicate().setSessionEpoch(1));
+        try (WireClient other = node.connect()) {
+            FetchRequestData next = waiting.setSessionEpoch(2).setMaxWaitMs(0);
+            Awaitility.await()
+                    .until(() -> other.<FetchResponseData>ask(BY_NAME, next).errorCode() == Errors.NONE.code());
+        }
+
+        FetchResponseData superseded = client.receive(ApiKeys.FETCH, BY_NAME);
+        assertThat(superseded.errorCode()).isEqualTo(Errors.INVALID_FETCH_SESSION_EPOCH.code());
+    }
+
+    @Test
     void listsAbortedTransactionsOnlyForThoseWhoReadCommitted() {
         node.write(0, 1);
 
@@ -274,6 +317,10 @@ class FetchHandlerTest {
                 .setPartition(partition)
                 .setFetchOffset(offset)
                 .setPartitionMaxBytes(1_000_000);
+    }
+
+    private FetchResponseData ask(FetchRequestData request) {
+        return client.ask(BY_NAME, request);
     }
 
     private Errors error(int version, FetchRequestData request) {

@@ -37,6 +37,21 @@ import org.junit.jupiter.api.Test;
 /** The leader's side of a follower's fetches, without a socket. Node 1 leads both partitions; node 2 follows. */
 class ReplicaFetchesTest extends ReplicaFetchesFixture {
     @Test
+    void closesASessionThatNamesTooManyPartitionsThatDoNotExist() {
+        FetchResponseData opened = ask(full(0, 0));
+        for (int epoch = 1; epoch <= 2; epoch++) {
+            FetchRequestData more = next(opened, epoch);
+            for (int i = 0; i < 20_000; i++) {
+                naming(more, epoch * 20_000 + i, 0);
+            }
+            assertThat(Errors.forCode(ask(more).errorCode()))
+                    .isEqualTo(epoch == 1 ? Errors.NONE : Errors.FETCH_SESSION_ID_NOT_FOUND);
+        }
+
+        assertThat(ask(next(ask(full(0, 0)), 1)).errorCode()).isEqualTo(Errors.NONE.code());
+    }
+
+    @Test
     void refusesAStaleBrokerEpochAndKeepsTheCurrentSession() {
         FetchResponseData current = ask(full(0, 0));
         FetchRequestData stale = full(0, 0);

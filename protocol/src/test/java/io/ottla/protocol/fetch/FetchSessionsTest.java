@@ -22,7 +22,7 @@ class FetchSessionsTest {
     private static final long LONG_AGO = FetchSessions.SAFE_MS + 1;
 
     private final AtomicInteger ids = new AtomicInteger();
-    private final FetchSessions sessions = new FetchSessions(2, ids::incrementAndGet);
+    private FetchSessions sessions = new FetchSessions(2, ids::incrementAndGet);
 
     @Test
     void opensNoSessionForAFetchThatWantsNone() {
@@ -171,6 +171,28 @@ class FetchSessionsTest {
         assertThat(answer(second, 0).sessionId()).isPositive();
 
         assertThat(newSession(1, 9, 0)).isZero();
+    }
+
+    @Test
+    void sharesOneBudgetAmongAllSessionsAndKeepsThoseOfFollowers() {
+        sessions = new FetchSessions(1000, 16 << 20, ids::incrementAndGet);
+        int[] partitions = IntStream.range(0, 30_000).toArray();
+        int first = newSession(0, 30_000, 0);
+        int second = newSession(0, 30_000, 0);
+        assertThat(newSession(0, 30_000, 0)).as("beyond the budget").isZero();
+        int small = newSession(0, 10, 0);
+        assertThat(error(open(small, 1, BY_NAME, 0, partitions))).isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND);
+
+        FetchContext opening = sessions.open(request(0, FetchMetadata.INITIAL_EPOCH, partitions), BY_NAME, true, 0);
+        int follower = answer(opening, 0).sessionId();
+        assertThat(error(open(first, 1, BY_NAME, 0))).isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND);
+        assertThat(newSession(0, 30_000, 0)).isZero();
+        assertThat(error(open(follower, 1, BY_NAME, LONG_AGO))).isEqualTo(Errors.NONE);
+
+        assertThat(newSession(LONG_AGO, 30_000, 0))
+                .as("in place of an unused one")
+                .isPositive();
+        assertThat(error(open(second, 1, BY_NAME, LONG_AGO))).isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND);
     }
 
     private int newSession(long nowMs, int partitions, long highWatermark) {
