@@ -1,8 +1,11 @@
 package io.ottla.actors.controller;
 
 import akka.actor.typed.ActorRef;
+import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.ControlMessage;
 import io.ottla.actors.remote.NodeAddress;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Messages from the active controller to the well-known actors of every broker. Each carries the controller epoch. */
@@ -15,6 +18,9 @@ public final class BrokerLink {
 
     private BrokerLink() {}
 
+    /** The registered process that a message is meant for (safety rule M9). Another may be at its address by now. */
+    public record Addressee(String clusterId, int brokerId, UUID incarnation) {}
+
     /** What the actor {@link #NODE} can be told. */
     public sealed interface ToNode extends ControlMessage {}
 
@@ -26,6 +32,7 @@ public final class BrokerLink {
      * @param brokerEpoch of that process
      * @param fenced whether that process is fenced
      * @param sequenceNr the last committed event
+     * @param to whom it is meant for; empty from an older version
      */
     public record Heartbeat(
             long controllerEpoch,
@@ -34,19 +41,27 @@ public final class BrokerLink {
             long brokerEpoch,
             boolean fenced,
             long sequenceNr,
+            Optional<Addressee> to,
             ActorRef<HeartbeatAnswer> replyTo)
             implements ToNode {}
 
     /**
      * A broker lives.
      *
-     * @param incarnation the process that answers; another than the registered one proves that that is gone
+     * @param incarnation the process that answers
      * @param has the last event of the metadata it has applied
      * @param ready whether its logs are open
      * @param level the highest level of {@code ottla.version} it reads; 0 from a node of the first release, which reads 1
+     * @param asked whom the heartbeat was meant for; if that is another process, it is gone. Empty from an older version
      */
-    public record HeartbeatAnswer(int brokerId, UUID incarnation, long has, boolean ready, int level)
-            implements ControlMessage {}
+    public record HeartbeatAnswer(
+            int brokerId, UUID incarnation, long has, boolean ready, int level, Optional<Addressee> asked)
+            implements ControlMessage {
+        /** The answer of an older version. */
+        public HeartbeatAnswer(int brokerId, UUID incarnation, long has, boolean ready, int level) {
+            this(brokerId, incarnation, has, ready, level, Optional.empty());
+        }
+    }
 
     /**
      * Asks a broker whether the process of another is gone, by the look of its ports (safety rule M5).
@@ -73,9 +88,32 @@ public final class BrokerLink {
      * @param sequenceNr of the image, or that of the image which the events follow
      * @param number from 0
      * @param count how many pieces the whole has
+     * @param to whom it is meant for; empty from an older version
      */
     @SuppressWarnings("ArrayRecordComponent") // a message carries bytes; nobody compares them
     public record MetadataPart(
-            long controllerEpoch, Content content, long sequenceNr, int number, int count, byte[] bytes)
-            implements ControlMessage {}
+            long controllerEpoch,
+            Content content,
+            long sequenceNr,
+            int number,
+            int count,
+            byte[] bytes,
+            Optional<Addressee> to)
+            implements ControlMessage {
+        /** A piece that has no addressee yet. */
+        public MetadataPart(
+                long controllerEpoch, Content content, long sequenceNr, int number, int count, byte[] bytes) {
+            this(controllerEpoch, content, sequenceNr, number, count, bytes, Optional.empty());
+        }
+
+        /** The same piece for this process. */
+        public MetadataPart addressed(Optional<Addressee> addressee) {
+            return new MetadataPart(controllerEpoch, content, sequenceNr, number, count, bytes, addressee);
+        }
+    }
+
+    /** A registered broker as the addressee of a message from this cluster. */
+    static Optional<Addressee> addressee(ClusterGate cluster, BrokerImage broker) {
+        return cluster.clusterId().map(id -> new Addressee(id, broker.id(), broker.incarnation()));
+    }
 }

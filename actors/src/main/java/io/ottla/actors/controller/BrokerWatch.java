@@ -16,12 +16,14 @@ import io.ottla.actors.journal.state.VoterCandidate;
 import io.ottla.actors.membership.PeerProbe;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.remote.NodeAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -34,6 +36,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
 
     private final int nodeId;
     private final long epoch;
+    private final ClusterGate cluster;
     private final ActorRef<Controller.Command> guardian;
     private final ActorRef<MetadataFeed.Command> feed;
     private final GoneBrokers gone;
@@ -52,6 +55,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             TimerScheduler<Command> timers,
             int nodeId,
             long epoch,
+            ClusterGate cluster,
             ActorRef<Controller.Command> guardian,
             ActorRef<MetadataFeed.Command> feed,
             PeerProbe probe,
@@ -60,6 +64,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         context.setLoggerName(BrokerWatch.class);
         this.nodeId = nodeId;
         this.epoch = epoch;
+        this.cluster = cluster;
         this.guardian = guardian;
         this.feed = feed;
         this.gone = new GoneBrokers(context, nodeId, probe);
@@ -79,12 +84,13 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     static Behavior<Command> create(
             int nodeId,
             long epoch,
+            ClusterGate cluster,
             ActorRef<Controller.Command> guardian,
             ActorRef<MetadataFeed.Command> feed,
             PeerProbe probe,
             Consumer<List<VoterCandidate>> candidates) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new BrokerWatch(context, timers, nodeId, epoch, guardian, feed, probe, candidates)));
+                timers -> new BrokerWatch(context, timers, nodeId, epoch, cluster, guardian, feed, probe, candidates)));
     }
 
     /** What it is told. */
@@ -173,18 +179,26 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         if (!broker.control().equals(NodeAddress.UNKNOWN)) {
             ActorRef<Heartbeat> node = NodeActors.at(getContext().getSystem(), broker.control(), BrokerLink.NODE);
             node.tell(new Heartbeat(
-                    epoch, nodeId, broker.incarnation(), broker.epoch(), broker.fenced(), image.sequenceNr(), answers));
+                    epoch,
+                    nodeId,
+                    broker.incarnation(),
+                    broker.epoch(),
+                    broker.fenced(),
+                    image.sequenceNr(),
+                    BrokerLink.addressee(cluster, broker),
+                    answers));
         }
     }
 
     private Behavior<Command> onAnswered(Answered answered) {
         HeartbeatAnswer answer = answered.answer();
-        BrokerImage broker = image.brokers().get(answer.brokerId());
+        // An answer counts against the broker that was asked, never against the one whose id the other process has.
+        answer.asked()
+                .filter(asked -> !asked.incarnation().equals(answer.incarnation()))
+                .flatMap(asked -> registered(asked.brokerId(), asked.incarnation()))
+                .ifPresent(gone -> fence(gone, "another process answers at its address"));
+        BrokerImage broker = registered(answer.brokerId(), answer.incarnation()).orElse(null);
         if (broker == null) {
-            return this;
-        }
-        if (!broker.incarnation().equals(answer.incarnation())) {
-            fence(broker, "another process answers at its address");
             return this;
         }
         long now = nowMs();
@@ -197,6 +211,11 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             guardian.tell(new Controller.BrokerReady(broker.id(), broker.incarnation()));
         }
         return this;
+    }
+
+    private Optional<BrokerImage> registered(int id, UUID incarnation) {
+        return Optional.ofNullable(image.brokers().get(id))
+                .filter(broker -> broker.incarnation().equals(incarnation));
     }
 
     private void fence(BrokerImage broker, String why) {

@@ -210,6 +210,7 @@ public final class Controller {
      * @param logs the replicas whose logs it has found, all of them; empty if it does not say, as the first release
      * @param endpoints all its advertised addresses, if it has several
      * @param firstUser the user that its {@code --first-user} names
+     * @param clusterId the cluster of its folders; empty from an older version
      */
     public record RegisterBroker(
             int id,
@@ -226,6 +227,7 @@ public final class Controller {
             Optional<List<LogsOfTopic>> logs,
             Optional<Endpoints> endpoints,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FirstUser> firstUser,
+            Optional<String> clusterId,
             ActorRef<BrokerRegistration> replyTo)
             implements Request {
         /** A process with one listener that does not say which logs it has found. */
@@ -254,6 +256,7 @@ public final class Controller {
                     cleanShutdownEpoch,
                     has,
                     level,
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),

@@ -18,6 +18,7 @@ import io.ottla.actors.journal.NodeStopsException;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.SupersededException;
 import io.ottla.actors.membership.PeerProbe;
+import io.ottla.actors.remote.ClusterGate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
     private static final double BACK_OFF_JITTER = 0.2;
 
     private final int nodeId;
+    private final ClusterGate cluster;
     private final ControllerDecisions decisions;
     private final PeerProbe probe;
     private final Consumer<NewerJournalException> endNode;
@@ -64,12 +66,14 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
             ActorContext<Controller.Command> context,
             TimerScheduler<Controller.Command> timers,
             int nodeId,
+            ClusterGate cluster,
             ControllerDecisions decisions,
             PeerProbe probe,
             Consumer<NewerJournalException> endNode) {
         super(context);
         this.endNode = endNode;
         this.nodeId = nodeId;
+        this.cluster = cluster;
         this.decisions = decisions;
         this.probe = probe;
         this.timers = timers;
@@ -84,14 +88,18 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
      * @param probe looks whether a process is gone
      */
     public static Behavior<Controller.Command> create(int nodeId, ControllerDecisions decisions, PeerProbe probe) {
-        return create(nodeId, decisions, probe, newer -> {});
+        return create(nodeId, new ClusterGate(), decisions, probe, newer -> {});
     }
 
     /** A controller that calls {@code endNode} when it finds that a newer version wrote the journal. */
     public static Behavior<Controller.Command> create(
-            int nodeId, ControllerDecisions decisions, PeerProbe probe, Consumer<NewerJournalException> endNode) {
+            int nodeId,
+            ClusterGate cluster,
+            ControllerDecisions decisions,
+            PeerProbe probe,
+            Consumer<NewerJournalException> endNode) {
         Behavior<Controller.Command> guardian = Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new ControllerGuardian(context, timers, nodeId, decisions, probe, endNode)));
+                timers -> new ControllerGuardian(context, timers, nodeId, cluster, decisions, probe, endNode)));
         return Behaviors.supervise(guardian)
                 .onFailure(
                         Throwable.class,
@@ -135,6 +143,10 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
                 .onMessage(Controller.RequestPart.class, this::onRequestPart)
                 .onMessage(Controller.MetadataMissing.class, this::onMetadataMissing)
                 .onMessage(Controller.BrokerLooksGone.class, this::onBrokerLooksGone)
+                .onMessage(
+                        Controller.RegisterBroker.class,
+                        broker -> cluster.isForeign(broker.clusterId()),
+                        foreign -> this)
                 .onSignal(Terminated.class, this::onEnded)
                 .onSignal(PreRestart.class, signal -> refuseWaiting())
                 .onSignal(PostStop.class, signal -> refuseWaiting())
@@ -164,7 +176,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
                         journal.ended(opened),
                         (cause, failure) ->
                                 new SessionEnded(opened, cause != null ? cause : new IllegalStateException(failure)));
-        session = ControllerSession.start(getContext(), nodeId, opened, decisions, probe);
+        session = ControllerSession.start(getContext(), nodeId, cluster, opened, decisions, probe);
         return this;
     }
 

@@ -6,6 +6,7 @@ import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.journal.JournalSession;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.membership.PeerProbe;
+import io.ottla.actors.remote.ClusterGate;
 import java.util.List;
 
 /**
@@ -26,14 +27,15 @@ record ControllerSession(
     static ControllerSession start(
             ActorContext<Controller.Command> guardian,
             int nodeId,
+            ClusterGate cluster,
             JournalSession taken,
             ControllerDecisions decisions,
             PeerProbe probe) {
         long epoch = taken.epoch();
         QuorumJournal journal = QuorumJournal.get(guardian.getSystem().classicSystem());
-        ActorRef<MetadataFeed.Command> feed = guardian.spawn(MetadataFeed.create(epoch), "feed-" + epoch);
+        ActorRef<MetadataFeed.Command> feed = guardian.spawn(MetadataFeed.create(epoch, cluster), "feed-" + epoch);
         ActorRef<BrokerWatch.Command> watch = guardian.spawn(
-                BrokerWatch.create(nodeId, epoch, guardian.getSelf(), feed, probe, journal::candidates),
+                BrokerWatch.create(nodeId, epoch, cluster, guardian.getSelf(), feed, probe, journal::candidates),
                 "watch-" + epoch);
         int snapshotEvery = guardian.getSystem().settings().config().getInt("ottla.controller.snapshot-every-events");
         MetadataWriter.Term term = new MetadataWriter.Term(

@@ -15,6 +15,7 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataEventsCodec;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataImageCodec;
+import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.remote.Parts;
@@ -33,6 +34,7 @@ final class MetadataFeed extends AbstractBehavior<MetadataFeed.Command> {
     private static final long MAX_RECENT_CHANGES = 50_000;
 
     private final long epoch;
+    private final ClusterGate cluster;
     private final FeedBook book = new FeedBook();
     private final ImagesUnderWay underWay = new ImagesUnderWay();
     private RecentEvents recent = recentEvents(0);
@@ -40,14 +42,15 @@ final class MetadataFeed extends AbstractBehavior<MetadataFeed.Command> {
     private long encodedSequenceNr = -1;
     private List<MetadataPart> encodedImage = List.of();
 
-    private MetadataFeed(ActorContext<Command> context, long epoch) {
+    private MetadataFeed(ActorContext<Command> context, long epoch, ClusterGate cluster) {
         super(context);
+        this.cluster = cluster;
         this.epoch = epoch;
     }
 
     /** A feed of the controller with this epoch. */
-    static Behavior<Command> create(long epoch) {
-        return Behaviors.setup(context -> new MetadataFeed(context, epoch));
+    static Behavior<Command> create(long epoch, ClusterGate cluster) {
+        return Behaviors.setup(context -> new MetadataFeed(context, epoch, cluster));
     }
 
     /** An empty store of what a feed keeps, beginning after this event. */
@@ -148,12 +151,11 @@ final class MetadataFeed extends AbstractBehavior<MetadataFeed.Command> {
     }
 
     private void send(int brokerId, List<MetadataPart> parts) {
-        NodeAddress address = Optional.ofNullable(image.brokers().get(brokerId))
-                .map(BrokerImage::control)
-                .orElse(NodeAddress.UNKNOWN);
-        if (!address.equals(NodeAddress.UNKNOWN)) {
-            ActorRef<MetadataPart> receiver = NodeActors.at(getContext().getSystem(), address, BrokerLink.METADATA);
-            parts.forEach(receiver::tell);
+        BrokerImage broker = image.brokers().get(brokerId);
+        if (broker != null && !broker.control().equals(NodeAddress.UNKNOWN)) {
+            ActorRef<MetadataPart> receiver =
+                    NodeActors.at(getContext().getSystem(), broker.control(), BrokerLink.METADATA);
+            parts.forEach(part -> receiver.tell(part.addressed(BrokerLink.addressee(cluster, broker))));
         }
     }
 

@@ -91,6 +91,9 @@ final class ActiveMember extends MembershipBehavior {
 
     @Override
     Behavior<Command> onStatus(NodeStatus from) {
+        if (core.gate().isForeign(from.clusterId())) {
+            return this;
+        }
         admissions.heard(from);
         exclusionCheck.heard(from);
         return exclusionCheck.isOpen() ? lookAgain() : this;

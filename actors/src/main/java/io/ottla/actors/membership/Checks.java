@@ -66,6 +66,12 @@ final class Checks {
                 .send(
                         check.from(),
                         new MembershipProtocol.Checked(
-                                check.ask(), subject, answered, core.nodeId(), core.directoryId(), core.voters()));
+                                check.ask(),
+                                subject,
+                                answered,
+                                core.nodeId(),
+                                core.directoryId(),
+                                core.voters(),
+                                core.gate().clusterId()));
     }
 }

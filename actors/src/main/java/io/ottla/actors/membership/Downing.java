@@ -162,8 +162,8 @@ final class Downing {
 
     private void ask(Case about) {
         about.facts.asks(++asks, core.nowMs());
-        MembershipProtocol.Check question =
-                new MembershipProtocol.Check(core.self().address(), asks, about.facts.subject());
+        MembershipProtocol.Check question = new MembershipProtocol.Check(
+                core.self().address(), asks, about.facts.subject(), core.gate().clusterId());
         core.wire().send(core.self().address(), question);
         for (VoterAt voter : about.facts.voters()) {
             if (!voter.is(core.nodeId(), core.directoryId())) {

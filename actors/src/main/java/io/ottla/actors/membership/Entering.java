@@ -5,6 +5,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.cluster.typed.Join;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.MembershipProtocol.Command;
+import io.ottla.actors.membership.state.Foreigners;
 import io.ottla.actors.membership.state.Heard;
 import io.ottla.actors.membership.state.JoinStep;
 import io.ottla.actors.membership.state.Joining;
@@ -12,32 +13,26 @@ import io.ottla.actors.membership.state.Standing;
 import io.ottla.actors.membership.state.SuspendDetector;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** A node whose folders belong to a cluster, on its way into it (safety rule M1). */
 final class Entering extends MembershipBehavior {
     /** So long Akka is left to try a member before the next one is asked. */
     private static final long TRY_MS = 3_000;
 
-    /** So long a node of the own cluster may take to answer when others have. */
-    private static final long FOREIGNERS_MS = 1_500;
-
     /** A node that was let in, but has seen nobody that is up for so long, begins anew. */
     private static final long STRANDED_MS = 5_000;
 
     private final Joining joining;
     private final SuspendDetector suspendDetector;
-    private final long sinceMs;
-    private final Map<NodeAddress, String> foreigners = new TreeMap<>();
-    private boolean heardOwn;
+    private final Foreigners foreigners;
     private long triedAtMs;
     private long upSeenAtMs;
     private int tries;
 
     Entering(MembershipCore core, Checks checks) {
         super(core, checks);
-        sinceMs = core.nowMs();
+        long sinceMs = core.nowMs();
+        foreigners = new Foreigners(core.othersToJoin(), sinceMs);
         joining = new Joining(core.self().address(), sinceMs);
         suspendDetector = new SuspendDetector(sinceMs, System.currentTimeMillis());
     }
@@ -81,16 +76,15 @@ final class Entering extends MembershipBehavior {
         String own = core.belonging().orElseThrow().clusterId();
         String theirs = from.clusterId().orElse("");
         if (theirs.equals(own)) {
-            heardOwn = true;
+            foreigners.heardOwn();
             joining.heard(from.address(), Heard.answer(from.standing(), from.voters(), core.nowMs()));
             return step();
         }
-        if (theirs.isEmpty()) {
-            // It has no folder yet and joins when there is something to join.
-            joining.heard(from.address(), Heard.refusal(core.nowMs()));
-        } else {
-            foreigners.put(from.address(), theirs);
+        if (core.gate().isForeign(from.clusterId())) {
+            foreigners.heard(from.address(), theirs);
         }
+        // Nobody of this cluster is at that address. A node without a cluster joins when there is something to join.
+        joining.heard(from.address(), Heard.refusal(core.nowMs()));
         return this;
     }
 
@@ -102,8 +96,8 @@ final class Entering extends MembershipBehavior {
         if (core.journal().isEmpty()) {
             return this;
         }
-        if (!foreigners.isEmpty() && !heardOwn) {
-            refuseForeigners(now);
+        if (foreigners.blockStart(core.remembered(), votesAlone())) {
+            foreigners.refusal(core.belonging().orElseThrow().clusterId(), now).ifPresent(core.outcome()::refuse);
             return this;
         }
         JoinStep next = joining.step(core.contacts(), core.voters(), now);
@@ -125,15 +119,10 @@ final class Entering extends MembershipBehavior {
         return this;
     }
 
-    /** All that answer are of another cluster; to begin alone beside them is not what the operator wants. */
-    private void refuseForeigners(long now) {
-        if (now - sinceMs > FOREIGNERS_MS) {
-            core.outcome()
-                    .refuse("the nodes " + foreigners
-                            + " are of another cluster than this folder, which belongs to cluster "
-                            + core.belonging().orElseThrow().clusterId()
-                            + ": name nodes of that one with --join, or choose an empty folder with --data");
-        }
+    private boolean votesAlone() {
+        return core.voters()
+                .filter(known -> known.majority() == 1 && known.include(core.nodeId(), core.directoryId()))
+                .isPresent();
     }
 
     private void joinThrough(List<NodeAddress> members, long now) {
@@ -163,7 +152,10 @@ final class Entering extends MembershipBehavior {
                 core.wire()
                         .send(
                                 voter.address(),
-                                new MembershipProtocol.AskGrant(core.self().address(), ask.ask()));
+                                new MembershipProtocol.AskGrant(
+                                        core.self().address(),
+                                        ask.ask(),
+                                        core.gate().clusterId()));
             } else if (core.grants().grant(core.self().address(), core.nowMs())) {
                 joining.granted(ask.ask(), voter);
             }

@@ -15,6 +15,7 @@ import akka.cluster.typed.Subscribe;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import io.ottla.actors.membership.MembershipProtocol.Command;
 import io.ottla.actors.membership.state.MemberAt;
+import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,7 @@ public final class Membership {
     private final NodeAddress address;
     private final int firstNodes;
     private final PeerProbe probe;
+    private final ClusterGate gate;
     private final CompletionStage<Admission> admitted;
     private final CompletionStage<@Nullable Void> entered;
 
@@ -46,6 +48,7 @@ public final class Membership {
         this.actor = actor;
         this.firstNodes = firstNodes;
         this.probe = probe;
+        this.gate = outcome.gate();
         this.address = address;
         this.admitted = outcome.admitted();
         this.entered = outcome.entered();
@@ -54,7 +57,7 @@ public final class Membership {
     /** Begins, after reading a few small files of the folder; {@link #admitted} tells how to format the node's folders. */
     public static Membership start(ActorSystem<?> system, MembershipSettings settings) {
         MembershipCore.Outcome outcome =
-                new MembershipCore.Outcome(new CompletableFuture<>(), new CompletableFuture<>());
+                new MembershipCore.Outcome(new CompletableFuture<>(), new CompletableFuture<>(), new ClusterGate());
         MembershipFiles files = new MembershipFiles(settings.folder());
         MembershipFiles.Stored stored = files.read(System.currentTimeMillis());
         SocketProbe probe = new SocketProbe();
@@ -100,6 +103,11 @@ public final class Membership {
     /** From now on the node knows the brokers, and whom to tell when one of them is gone. */
     public void serve(BrokerDirectory directory, LooksGone controller) {
         actor.tell(new MembershipProtocol.Serve(directory, controller));
+    }
+
+    /** Knows this node's cluster once the node is admitted. */
+    public ClusterGate gate() {
+        return gate;
     }
 
     /** Tells a process that is gone from one that does not answer. */

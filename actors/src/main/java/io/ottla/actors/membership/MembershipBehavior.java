@@ -28,6 +28,10 @@ abstract class MembershipBehavior extends AbstractBehavior<Command> {
 
     final ReceiveBuilder<Command> answering() {
         return newReceiveBuilder()
+                .onMessage(
+                        MembershipProtocol.WithinCluster.class,
+                        message -> core.gate().isForeign(message.clusterId()),
+                        foreign -> this)
                 .onMessage(MembershipProtocol.Hello.class, this::onHello)
                 .onMessage(MembershipProtocol.Told.class, told -> onStatus(told.from()))
                 .onMessage(MembershipProtocol.Ping.class, this::onPing)

@@ -12,6 +12,7 @@ import io.ottla.actors.membership.state.Grants;
 import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.membership.state.Proposal;
 import io.ottla.actors.membership.state.Standing;
+import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,7 +47,7 @@ final class MembershipCore {
     private CompletableFuture<@Nullable Void> disk = CompletableFuture.completedFuture(null);
 
     /** What the rest of the node waits for. */
-    record Outcome(CompletableFuture<Admission> admitted, CompletableFuture<@Nullable Void> entered) {
+    record Outcome(CompletableFuture<Admission> admitted, CompletableFuture<@Nullable Void> entered, ClusterGate gate) {
         void refuse(String why) {
             MembershipRefusedException refusal = new MembershipRefusedException(why);
             admitted.completeExceptionally(refusal);
@@ -92,6 +93,7 @@ final class MembershipCore {
 
     /** Tells the rest of the node which cluster it belongs to. */
     private void admit(MembershipSettings.Belonging to) {
+        outcome.gate().belongTo(to.clusterId());
         outcome.admitted()
                 .complete(new Admission(to.clusterId(), to.nodeId(), bootstrapped.directoryId(), firstVoters()));
     }
@@ -122,6 +124,10 @@ final class MembershipCore {
 
     Outcome outcome() {
         return outcome;
+    }
+
+    ClusterGate gate() {
+        return outcome.gate();
     }
 
     Cluster cluster() {
@@ -210,10 +216,24 @@ final class MembershipCore {
     /** Every other address where a node of the cluster may be. */
     Set<NodeAddress> contacts() {
         Set<NodeAddress> all = new LinkedHashSet<>(settings.join());
-        all.addAll(knownMembers);
+        all.addAll(remembered());
+        all.remove(self.address());
+        return all;
+    }
+
+    /** The addresses at which this node's folder remembers nodes of its cluster. */
+    Set<NodeAddress> remembered() {
+        Set<NodeAddress> all = new LinkedHashSet<>(knownMembers);
         voters().ifPresent(known -> known.voters().forEach(voter -> all.add(voter.address())));
         all.remove(self.address());
         return all;
+    }
+
+    /** The other nodes that {@code --join} names. */
+    Set<NodeAddress> othersToJoin() {
+        Set<NodeAddress> others = new LinkedHashSet<>(settings.join());
+        others.remove(self.address());
+        return others;
     }
 
     NodeStatus status() {

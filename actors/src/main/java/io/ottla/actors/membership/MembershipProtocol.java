@@ -17,6 +17,12 @@ final class MembershipProtocol {
     /** What another node may tell it. */
     sealed interface Remote extends Command, ControlMessage {}
 
+    /** What counts only within one cluster (safety rule M9). Grants and pongs need no cluster id: they name a folder or an incarnation. */
+    sealed interface WithinCluster extends Remote {
+        /** The sender's cluster; empty from an older version. */
+        Optional<String> clusterId();
+    }
+
     /** Here I am; tell me of you. */
     record Hello(NodeStatus from) implements Remote {}
 
@@ -24,7 +30,7 @@ final class MembershipProtocol {
     record Told(NodeStatus from) implements Remote {}
 
     /** May I begin the cluster's membership? (safety rule M1) */
-    record AskGrant(NodeAddress from, long ask) implements Remote {}
+    record AskGrant(NodeAddress from, long ask, Optional<String> clusterId) implements WithinCluster {}
 
     /** You may, says this voter. */
     record Granted(long ask, int nodeId, UUID directoryId) implements Remote {}
@@ -45,12 +51,18 @@ final class MembershipProtocol {
     record Pong(long number, long uid) implements Remote {}
 
     /** Does this member answer you? (safety rule M3) */
-    record Check(NodeAddress from, long ask, MemberAt subject) implements Remote {}
+    record Check(NodeAddress from, long ask, MemberAt subject, Optional<String> clusterId) implements WithinCluster {}
 
     /** It does, or it does not, says this voter. */
     record Checked(
-            long ask, MemberAt subject, boolean answered, int nodeId, UUID directoryId, Optional<KnownVoters> voters)
-            implements Remote {}
+            long ask,
+            MemberAt subject,
+            boolean answered,
+            int nodeId,
+            UUID directoryId,
+            Optional<KnownVoters> voters,
+            Optional<String> clusterId)
+            implements WithinCluster {}
 
     /** What this node's own parts tell it. */
     sealed interface Local extends Command {}

@@ -130,7 +130,7 @@ public final class BrokerNode {
                 groups::onTopicsDeleted,
                 serving,
                 clock);
-        ControllerContact contact = new ControllerContact();
+        ControllerContact contact = new ControllerContact(identity.incarnation(), membership.gate());
         vitals.whenOneHasEnded(contact::silence);
         ActorRef<NodeActor.Command> actor = node(system, identity, parts, controller, contact, membership.probe());
         Broker broker = new Broker(

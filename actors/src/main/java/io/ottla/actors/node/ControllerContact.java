@@ -1,16 +1,54 @@
 package io.ottla.actors.node;
 
+import io.ottla.actors.controller.BrokerLink.Addressee;
+import io.ottla.actors.controller.BrokerLink.Heartbeat;
+import io.ottla.actors.controller.BrokerLink.MetadataPart;
+import io.ottla.actors.remote.ClusterGate;
+import java.util.Optional;
+import java.util.UUID;
+
 /**
  * State shared by the node's actors that receive controller messages: the highest controller epoch seen, and whether
  * the node is ready. Thread-safe.
  */
 final class ControllerContact {
+    private final UUID incarnation;
+    private final ClusterGate cluster;
     private long epoch;
+
+    /** The epoch of the last controller that named no addressee but knew this process: an older version of this cluster. */
+    private long olderControllerEpoch = -1;
+
     private boolean silent;
     private volatile boolean ready;
 
-    /** Whether to listen to a controller of this epoch: none of a lower one than any before (safety rule C3). */
-    synchronized boolean accepts(long controllerEpoch) {
+    ControllerContact(UUID incarnation, ClusterGate cluster) {
+        this.incarnation = incarnation;
+        this.cluster = cluster;
+    }
+
+    /** Whether the heartbeat comes from this cluster's newest controller (safety rules C3, M9). */
+    synchronized boolean accepts(Heartbeat heartbeat) {
+        if (heartbeat.to().isPresent()) {
+            return !cluster.isForeign(heartbeat.to().map(Addressee::clusterId)) && accepts(heartbeat.controllerEpoch());
+        }
+        boolean accepted = heartbeat.incarnation().equals(incarnation) && accepts(heartbeat.controllerEpoch());
+        if (accepted) {
+            olderControllerEpoch = heartbeat.controllerEpoch();
+        }
+        return accepted;
+    }
+
+    /** Whether this cluster's newest controller sent the piece to this process. An older version sends it again after its heartbeat. */
+    synchronized boolean accepts(MetadataPart part) {
+        boolean meantForThis = part.to()
+                .map(to -> !cluster.isForeign(Optional.of(to.clusterId()))
+                        && to.incarnation().equals(incarnation))
+                .orElse(part.controllerEpoch() == olderControllerEpoch);
+        return meantForThis && accepts(part.controllerEpoch());
+    }
+
+    private boolean accepts(long controllerEpoch) {
         if (silent || controllerEpoch < epoch) {
             return false;
         }

@@ -33,7 +33,8 @@ final class ControllerOfNode {
             Consumer<NewerJournalException> endNode) {
         Behavior<Controller.Command> guardian = Behaviors.setup(context -> {
             vitals.over(VitalActor.CONTROLLER, context.getSelf());
-            return ControllerGuardian.create(nodeId, decisions(settings, membership), membership.probe(), endNode);
+            return ControllerGuardian.create(
+                    nodeId, membership.gate(), decisions(settings, membership), membership.probe(), endNode);
         });
         return ClusterSingleton.get(system).init(SingletonActor.of(guardian, "controller"));
     }

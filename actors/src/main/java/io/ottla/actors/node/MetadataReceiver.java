@@ -70,7 +70,7 @@ final class MetadataReceiver extends AbstractBehavior<MetadataPart> {
     }
 
     private Behavior<MetadataPart> onPart(MetadataPart part) {
-        if (contact.accepts(part.controllerEpoch()) && isNext(part)) {
+        if (contact.accepts(part) && isNext(part)) {
             collecting = part;
             collected.add(part.bytes());
             if (collected.size() == part.count()) {

@@ -36,7 +36,7 @@ final class NodeDoor {
         this.heartbeats = heartbeats;
     }
 
-    /** Answers for this node, and passes every accepted heartbeat on to {@code heartbeats}. */
+    /** Answers for this node, and passes the heartbeats that concern its broker on to {@code heartbeats}. */
     static Behavior<ToNode> create(
             NodeIdentity identity,
             ControllerContact contact,
@@ -57,7 +57,8 @@ final class NodeDoor {
     }
 
     private void onHeartbeat(Heartbeat heartbeat) {
-        if (contact.accepts(heartbeat.controllerEpoch())) {
+        boolean accepted = contact.accepts(heartbeat);
+        if (accepted) {
             heartbeat
                     .replyTo()
                     .tell(new HeartbeatAnswer(
@@ -65,7 +66,15 @@ final class NodeDoor {
                             identity.incarnation(),
                             metadata.image().sequenceNr(),
                             contact.ready(),
-                            Feature.OTTLA_VERSION.max()));
+                            Feature.OTTLA_VERSION.max(),
+                            heartbeat.to()));
+        }
+        // An older controller that knows another process here may be this cluster's; registering again does no harm.
+        boolean concernsThisBroker = heartbeat
+                .to()
+                .map(to -> accepted && to.brokerId() == identity.nodeId())
+                .orElse(accepted || !heartbeat.incarnation().equals(identity.incarnation()));
+        if (concernsThisBroker) {
             heartbeats.accept(heartbeat);
         }
     }

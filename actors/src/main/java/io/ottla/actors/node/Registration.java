@@ -75,6 +75,7 @@ final class Registration {
                 foundLogs(),
                 identity.endpoints(),
                 identity.firstUser(),
+                Optional.of(identity.clusterId()),
                 answers));
     }
 

@@ -82,6 +82,7 @@ class ControllerMessagesTest {
                         Optional.of(List.of(new Controller.LogsOfTopic(Uuid.randomUuid(), TOPIC, List.of(0, 3)))),
                         Optional.of(new Endpoints(Map.of("EXTERNAL", NODE), NODE)),
                         Optional.of(FirstUser.of("admin", "secret")),
+                        Optional.of("cluster"),
                         ref()),
                 new Controller.AlterSecurity(List.of(List.of(new SecurityEvent.TokenRenewed("id", 7))), false, ref()),
                 new Controller.ShutDownBroker(1, INCARNATION, ref()),
@@ -125,7 +126,8 @@ class ControllerMessagesTest {
                 new Controller.LeadersElected(List.of(result), 9),
                 new Controller.PartitionsReassigned(List.of(result), 9),
                 new Controller.Changed(Errors.FEATURE_UPDATE_FAILED, "no", 9),
-                new BrokerLink.HeartbeatAnswer(1, INCARNATION, 9, true, 2),
+                new BrokerLink.HeartbeatAnswer(
+                        1, INCARNATION, 9, true, 2, Optional.of(new BrokerLink.Addressee("cluster", 2, INCARNATION))),
                 new BrokerLink.Seen(true));
     }
 
@@ -146,7 +148,15 @@ class ControllerMessagesTest {
 
     private static Stream<ControlMessage> toBrokers() {
         return Stream.of(
-                new BrokerLink.Heartbeat(3, 1, INCARNATION, 5, true, 9, ref()),
+                new BrokerLink.Heartbeat(
+                        3,
+                        1,
+                        INCARNATION,
+                        5,
+                        true,
+                        9,
+                        Optional.of(new BrokerLink.Addressee("cluster", 2, INCARNATION)),
+                        ref()),
                 new BrokerLink.Look(new NodeAddress("host", 9092), NODE, ref()),
                 new BrokerLink.MetadataPart(3, Content.EVENTS, 9, 0, 1, new byte[] {3}));
     }

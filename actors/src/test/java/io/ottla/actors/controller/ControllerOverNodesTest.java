@@ -15,6 +15,7 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.node.NodeConfig;
+import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeActors;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,9 +62,15 @@ class ControllerOverNodesTest {
     }
 
     private ActorRef<Controller.Command> spawnController(String name) {
+        ClusterGate gate = new ClusterGate();
+        gate.belongTo("cluster");
         return first.spawn(
                 ControllerGuardian.create(
-                        1, new ControllerDecisions(new ControllerDefaults(1, 1, 20_000), new Random(1)), probe),
+                        1,
+                        gate,
+                        new ControllerDecisions(new ControllerDefaults(1, 1, 20_000), new Random(1)),
+                        probe,
+                        newer -> {}),
                 name);
     }
 
@@ -119,6 +126,15 @@ class ControllerOverNodesTest {
         broker1.awaitImage(image -> image.liveBroker(2).isEmpty());
         broker2.register(fromSecond);
         assertThat(broker2.image().brokers().get(2).incarnation()).isEqualTo(broker2.incarnation());
+    }
+
+    @Test
+    void aStrangersAnswerCountsOnlyAgainstTheBrokerThatWasAsked() {
+        broker2.replaceBy(1);
+
+        broker1.awaitImage(image -> image.liveBroker(2).isEmpty());
+
+        assertThat(wasFenced(broker1, 1)).isFalse();
     }
 
     @Test

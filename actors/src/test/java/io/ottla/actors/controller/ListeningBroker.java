@@ -43,6 +43,7 @@ public final class ListeningBroker {
     private final UUID folder = UUID.randomUUID();
     private volatile MetadataImage image = MetadataImage.EMPTY;
     private volatile long controllerEpoch;
+    private volatile int answersAs;
     private volatile boolean silent;
     private volatile boolean losing;
     private volatile boolean seesOthersGone;
@@ -50,6 +51,7 @@ public final class ListeningBroker {
     private ListeningBroker(ActorSystem<?> system, int id) {
         this.system = system;
         this.id = id;
+        this.answersAs = id;
     }
 
     /** A broker that runs in this actor system. */
@@ -106,7 +108,9 @@ public final class ListeningBroker {
 
     private void answer(Heartbeat heartbeat) {
         if (!silent) {
-            heartbeat.replyTo().tell(new HeartbeatAnswer(id, incarnation, image.sequenceNr(), true, 2));
+            heartbeat
+                    .replyTo()
+                    .tell(new HeartbeatAnswer(answersAs, incarnation, image.sequenceNr(), true, 2, heartbeat.to()));
         }
     }
 
@@ -184,6 +188,12 @@ public final class ListeningBroker {
     public void restart() {
         incarnation = UUID.randomUUID();
         image = MetadataImage.EMPTY;
+    }
+
+    /** A process with this other id takes its address. */
+    public void replaceBy(int otherId) {
+        restart();
+        answersAs = otherId;
     }
 
     /** The process it is. */

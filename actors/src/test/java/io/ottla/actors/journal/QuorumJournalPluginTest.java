@@ -24,6 +24,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.node.NodeConfig;
+import io.ottla.actors.remote.ClusterGate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +135,11 @@ class QuorumJournalPluginTest {
             CompletableFuture<NewerJournalException> refusal = new CompletableFuture<>();
 
             kit.spawn(ControllerGuardian.create(
-                    1, new ControllerDecisions(DEFAULTS, new Random(1)), new ScriptedProbe(), refusal::complete));
+                    1,
+                    new ClusterGate(),
+                    new ControllerDecisions(DEFAULTS, new Random(1)),
+                    new ScriptedProbe(),
+                    refusal::complete));
 
             assertThat(refusal.get(30, TimeUnit.SECONDS)).hasMessageContaining("level 99");
         } finally {

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import io.ottla.actors.controller.BrokerLink;
+import io.ottla.actors.controller.BrokerLink.Addressee;
 import io.ottla.actors.controller.BrokerLink.Content;
+import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.MetadataPart;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.metadata.MetadataEvent;
@@ -44,9 +47,10 @@ class MetadataReceiverTest {
     private final CompletableFuture<Boolean> serving = new CompletableFuture<>();
     private final AtomicInteger restarts = new AtomicInteger();
     private final TestInbox<Controller.Command> controller = TestInbox.create();
+    private final ControllerContact contact = NodeDoorTest.contactOf(IDENTITY);
     private final BehaviorTestKit<MetadataPart> receiver = BehaviorTestKit.create(MetadataReceiver.create(
             IDENTITY,
-            new ControllerContact(),
+            contact,
             controller.getRef(),
             updates::add,
             new VersionRefusal(serving, restarts::incrementAndGet)));
@@ -161,8 +165,32 @@ class MetadataReceiverTest {
         assertThat(restarts).hasValue(1);
     }
 
+    @Test
+    void anotherClustersEventsAreNotAppliedWhereTheSequenceNumbersMeet() {
+        send(image(5, 3));
+
+        receiver.run(events(5, 3, 66).addressed(Optional.of(new Addressee("other", 3, UUID.randomUUID()))));
+        receiver.run(events(5, 3, 66));
+        receiver.run(events(99, 3, 66));
+        send(events(5, 3, 10));
+
+        assertThat(updates).hasSize(2).endsWith(new MetadataUpdate.EventsCommitted(5, 3, List.of(event(10))));
+    }
+
+    @Test
+    void anOlderControllersMetadataCountsOnceItsHeartbeatHasNamedThisProcess() {
+        TestInbox<BrokerLink.HeartbeatAnswer> answers = TestInbox.create();
+        assertThat(contact.accepts(
+                        new Heartbeat(5, 2, IDENTITY.incarnation(), 1, true, 0, Optional.empty(), answers.getRef())))
+                .isTrue();
+
+        receiver.run(image(5, 3));
+
+        assertThat(updates).containsExactly(new MetadataUpdate.ImageLoaded(5, imageAt(3)));
+    }
+
     private void send(MetadataPart part) {
-        receiver.run(part);
+        receiver.run(part.addressed(Optional.of(new Addressee("cluster", 1, IDENTITY.incarnation()))));
     }
 
     private static MetadataPart image(long epoch, long sequenceNr) {

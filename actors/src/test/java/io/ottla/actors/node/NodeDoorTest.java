@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import io.ottla.actors.controller.BrokerLink.Addressee;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.HeartbeatAnswer;
 import io.ottla.actors.controller.BrokerLink.ToNode;
 import io.ottla.actors.controller.ScriptedProbe;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataCache;
+import io.ottla.actors.remote.ClusterGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +32,7 @@ class NodeDoorTest {
             Optional.empty(),
             Optional.empty());
 
-    private final ControllerContact contact = new ControllerContact();
+    private final ControllerContact contact = contactOf(IDENTITY);
     private final TestInbox<HeartbeatAnswer> answers = TestInbox.create();
     private final List<Heartbeat> heard = new ArrayList<>();
     private final BehaviorTestKit<ToNode> door = BehaviorTestKit.create(
@@ -40,7 +42,13 @@ class NodeDoorTest {
     void aNodeThatIsWellAnswersHeartbeats() {
         door.run(heartbeat());
 
-        answers.expectMessage(new HeartbeatAnswer(1, IDENTITY.incarnation(), 0, false, Feature.OTTLA_VERSION.max()));
+        answers.expectMessage(new HeartbeatAnswer(
+                1,
+                IDENTITY.incarnation(),
+                0,
+                false,
+                Feature.OTTLA_VERSION.max(),
+                heartbeat().to()));
         assertThat(heard).hasSize(1);
     }
 
@@ -54,7 +62,47 @@ class NodeDoorTest {
         assertThat(heard).isEmpty();
     }
 
+    @Test
+    void anotherClustersControllerGetsNoAnswerAndItsHigherEpochIsNotKept() {
+        door.run(heartbeat(99, Optional.of("other"), 3, UUID.randomUUID()));
+        assertThat(answers.hasMessages()).isFalse();
+        assertThat(heard).isEmpty();
+
+        door.run(heartbeat());
+        assertThat(answers.hasMessages()).isTrue();
+    }
+
+    @Test
+    void anOlderControllerIsAnsweredOnlyIfItKnowsThisProcess() {
+        door.run(heartbeat(99, Optional.empty(), 3, UUID.randomUUID()));
+        assertThat(answers.hasMessages()).isFalse();
+
+        door.run(heartbeat(5, Optional.empty(), 1, IDENTITY.incarnation()));
+        assertThat(answers.hasMessages()).isTrue();
+    }
+
+    @Test
+    void aHeartbeatForAnotherBrokerIsAnsweredWithWhoWasAsked() {
+        Heartbeat forAnother = heartbeat(5, Optional.of("cluster"), 2, UUID.randomUUID());
+
+        door.run(forAnother);
+
+        assertThat(answers.receiveMessage().asked()).isEqualTo(forAnother.to());
+        assertThat(heard).isEmpty();
+    }
+
+    static ControllerContact contactOf(NodeIdentity identity) {
+        ClusterGate gate = new ClusterGate();
+        gate.belongTo(identity.clusterId());
+        return new ControllerContact(identity.incarnation(), gate);
+    }
+
     private Heartbeat heartbeat() {
-        return new Heartbeat(5, 2, IDENTITY.incarnation(), 1, false, 0, answers.getRef());
+        return heartbeat(5, Optional.of("cluster"), 1, IDENTITY.incarnation());
+    }
+
+    private Heartbeat heartbeat(long epoch, Optional<String> cluster, int broker, UUID incarnation) {
+        Optional<Addressee> to = cluster.map(id -> new Addressee(id, broker, incarnation));
+        return new Heartbeat(epoch, 2, incarnation, 1, false, 0, to, answers.getRef());
     }
 }

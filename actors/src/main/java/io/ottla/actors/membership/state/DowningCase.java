@@ -79,7 +79,8 @@ public final class DowningCase {
      * @param known the newest voters that the asked one knows of
      */
     public void said(long ask, int nodeId, UUID directoryId, boolean answered, KnownVoters known) {
-        if (known.isNewerThan(newest)) {
+        // Whoever is at a voter's address now may be of another cluster, with other voters (safety rule M9).
+        if (newest.include(nodeId, directoryId) && known.isNewerThan(newest)) {
             newest = known;
         }
         if (ask == now.ask() || ask == before.ask()) {

@@ -107,6 +107,7 @@ final class Clusters {
                 logs,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 TestRefs.nobody());
         return MetadataReplay.replay(image, new BrokerDecisions(PartitionRules.DEFAULT).register(image, wanted));
     }

@@ -107,6 +107,7 @@ class SecurityDecisionsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(FirstUser.of(firstUser, "secret")),
+                Optional.empty(),
                 inbox.getRef()));
         return inbox.receiveMessage();
     }

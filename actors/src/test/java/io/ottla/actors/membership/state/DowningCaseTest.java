@@ -59,6 +59,14 @@ class DowningCaseTest {
     }
 
     @Test
+    void aStrangerAtAVotersAddressCannotNameOtherVoters() {
+        about.said(NOW, 7, Nodes.directory(7), false, voters(9, 7));
+
+        assertThat(about.voters()).isEqualTo(THREE.voters());
+        assertThat(about.finding(0)).isEqualTo(Finding.OPEN);
+    }
+
+    @Test
     void aVoterWithAnotherFolderDoesNotCount() {
         about.said(NOW, 1, Nodes.directory(99), false, THREE);
         about.said(NOW, 2, Nodes.directory(2), false, THREE);

@@ -125,6 +125,7 @@ final class ClusterTraffic {
                 logs,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 TestInbox.<Controller.BrokerRegistration>create().getRef());
         int host = world.controller.host();
         long term = world.controller.term();

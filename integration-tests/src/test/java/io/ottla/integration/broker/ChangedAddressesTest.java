@@ -1,0 +1,59 @@
+package io.ottla.integration.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.server.JoinOptions;
+import io.ottla.server.NodeOptions;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An address is not an identity (safety rule M9). */
+class ChangedAddressesTest {
+    @TempDir
+    Path root;
+
+    @Test
+    void anotherClusterAtADeadNodesAddressChangesNothingInEither() throws Exception {
+        try (OperatedNodes ours = new OperatedNodes(root.resolve("ours"), 3);
+                OperatedNodes theirs = new OperatedNodes(root.resolve("theirs"), 1)) {
+            ours.start(1, 2, 3);
+            ours.fill(2, 1, 2, 3);
+            // Each restart of all nodes begins a higher controller epoch than the other cluster will have.
+            ours.stop(1, 2, 3);
+            ours.start(1, 2, 3);
+            ours.awaitWhole(3, 100);
+            ours.kill(3);
+            ours.awaitWhole(2, 100);
+
+            NodeOptions dead = ours.options(3);
+            theirs.change(
+                    1,
+                    own -> own.withPorts(
+                                    dead.kafka().port(),
+                                    dead.http().port(),
+                                    dead.akka().port())
+                            .withJoin(JoinOptions.ALONE));
+            theirs.start(1);
+
+            await().during(Duration.ofSeconds(2))
+                    .atMost(Duration.ofSeconds(20))
+                    .until(() -> ours.partition().isr().size() == 2);
+            theirs.fill(1, 1);
+            try (Admin admin = theirs.admin()) {
+                admin.createTopics(List.of(new NewTopic("theirs", 1, (short) 1)))
+                        .all()
+                        .get();
+                assertThat(admin.listTopics().names().get()).containsOnly(OperatedNodes.TOPIC, "theirs");
+            }
+            ours.stop(1, 2);
+            ours.start(1, 2);
+            ours.awaitWhole(2, 100);
+        }
+    }
+}
