@@ -2,6 +2,7 @@ package io.ottla.server;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.node.Disks;
+import io.ottla.actors.node.HeldLogs;
 import io.ottla.storage.Disk;
 import io.ottla.storage.LogDirLockedException;
 import io.ottla.storage.LogDirectory;
@@ -51,15 +52,16 @@ final class OpenDisks implements AutoCloseable {
             opened.forEach(LogDirectory::close);
             throw failure;
         }
+        long cleanEpoch = absent.isEmpty() ? CleanShutdown.take(logDirs) : forgetCleanShutdown(opened);
         Disks disks = new Disks(
                 opened,
                 absent,
                 settings.getInt("num.recovery.threads.per.data.dir"),
                 settings.findString("num.replica.alter.log.dirs.threads")
                         .map(Integer::valueOf)
-                        .orElse(opened.size()));
-        return new OpenDisks(
-                logDirs, disks, absent.isEmpty() ? CleanShutdown.take(logDirs) : forgetCleanShutdown(opened));
+                        .orElse(opened.size()),
+                HeldLogs.read(found.journal(), cleanEpoch));
+        return new OpenDisks(logDirs, disks, cleanEpoch);
     }
 
     /** What is in a directory that is not there nobody knows, so the shutdown does not count as clean. */

@@ -346,13 +346,25 @@ public final class LogDirectory implements AutoCloseable {
             return;
         }
         Optional<Uuid> topicId = PartitionMetadataFile.read(context.disk(), folder);
-        if (topicId.isPresent()) {
-            found.put(partition.get(), new FoundLog(partition.get(), topicId.get(), folder));
-        } else {
+        if (topicId.isEmpty()) {
             LOG.warn("{}: no intact {}, so its topic is unknown", folder, PartitionMetadataFile.NAME);
-            checkpoints.forget(partition.get());
-            strays.keep(partition.get(), folder);
+        } else if (lacksSegments(partition.get(), folder)) {
+            LOG.warn("{}: no segment is left, so the folder does not count as a log", folder);
+        } else {
+            found.put(partition.get(), new FoundLog(partition.get(), topicId.get(), folder));
+            return;
         }
+        checkpoints.forget(partition.get());
+        strays.keep(partition.get(), folder);
+    }
+
+    /** A log has at least one segment. Only one that was being restarted at a later offset may lack it for a moment. */
+    private boolean lacksSegments(TopicPartition partition, Path folder) throws IOException {
+        long start = checkpoints.logStart(partition);
+        boolean wasEmptied = start > 0 && start >= checkpoints.recoveryPoint(partition);
+        return !wasEmptied
+                && context.disk().list(folder).stream()
+                        .noneMatch(entry -> entry.name().contains(SegmentFiles.LOG));
     }
 
     void deleteFolder(Path folder) throws IOException {

@@ -208,6 +208,8 @@ public final class Controller {
      * @param has the last event of the metadata it has, 0 for nothing: it is sent what follows
      * @param level the highest level of {@code ottla.version} it reads; 0 from a node of the first release, which reads 1
      * @param logs the replicas whose logs it has found, all of them; empty if it does not say, as the first release
+     * @param lostLogs the logs that it had and has not found; empty if it does not know, or there are too many. Any other log that it
+     *     lacks is new
      * @param endpoints all its advertised addresses, if it has several
      * @param firstUser the user that its {@code --first-user} names
      * @param clusterId the cluster of its folders; empty from an older version
@@ -225,6 +227,7 @@ public final class Controller {
             long has,
             int level,
             Optional<List<LogsOfTopic>> logs,
+            Optional<List<LogsOfTopic>> lostLogs,
             Optional<Endpoints> endpoints,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FirstUser> firstUser,
             Optional<String> clusterId,
@@ -256,6 +259,7 @@ public final class Controller {
                     cleanShutdownEpoch,
                     has,
                     level,
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),

@@ -10,11 +10,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 
 /** Files that are replaced as a whole: the old content or the new one is on disk, whenever a crash comes. */
-final class DurableFile {
+public final class DurableFile {
     private DurableFile() {}
 
     /** Puts the bytes in the place of the file; on disk when this returns, the old content until then. */
-    static void replace(Path file, ByteBuffer bytes) throws IOException {
+    public static void replace(Path file, ByteBuffer bytes) throws IOException {
         install(prepare(file, bytes), file);
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.LogDirs;
+import io.ottla.actors.controller.state.TopicPlace;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.ReplicaLocation;
 import io.ottla.storage.Deletion;
@@ -13,13 +14,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -42,6 +46,8 @@ public final class Disks implements AutoCloseable {
 
     private final List<DiskOfNode> disks;
     private final List<Path> absent;
+    private final HeldLogs held;
+    private final boolean hadLogs;
     private final ThreadPoolExecutor moves;
     private final Map<TopicIdPartition, DiskOfNode> places = new HashMap<>();
     private final Map<TopicPartition, DiskOfNode> wishes = new LinkedHashMap<>();
@@ -51,7 +57,7 @@ public final class Disks implements AutoCloseable {
 
     /** These directories, in the order of {@code log.dirs}. */
     public Disks(List<LogDirectory> directories, int recoveryThreads) {
-        this(directories, List.of(), recoveryThreads, directories.size());
+        this(directories, List.of(), recoveryThreads, directories.size(), HeldLogs.unknown());
     }
 
     /**
@@ -61,8 +67,11 @@ public final class Disks implements AutoCloseable {
      * @param absent those that could not
      * @param recoveryThreads threads of each for recovery, deletion and reads
      * @param moveThreads threads that move replicas between them
+     * @param held the logs that the node has had; closed with the directories
      */
-    public Disks(List<LogDirectory> directories, List<Path> absent, int recoveryThreads, int moveThreads) {
+    public Disks(
+            List<LogDirectory> directories, List<Path> absent, int recoveryThreads, int moveThreads, HeldLogs held) {
+        this.held = held;
         List<DiskOfNode> made = new ArrayList<>();
         for (int i = 0; i < directories.size(); i++) {
             made.add(new DiskOfNode(i, directories.get(i), recoveryThreads));
@@ -83,6 +92,45 @@ public final class Disks implements AutoCloseable {
                 give(new TopicIdPartition(found.topicId(), found.partition()), disk);
             }
         }
+        hadLogs = !places.isEmpty() || !absent.isEmpty();
+    }
+
+    /** Whether the node has had a log of this replica. Without a list of its logs, any node that is not empty may have. */
+    boolean hasHad(TopicIdPartition id) {
+        return held.all().map(logs -> logs.contains(placeOf(id))).orElse(hadLogs);
+    }
+
+    /** The logs that the node has had and cannot read; empty if it has no list of its logs. */
+    Optional<Set<TopicPlace>> lost() {
+        return held.all().map(logs -> {
+            Set<TopicPlace> lost = new HashSet<>(logs);
+            readable().keySet().forEach(id -> lost.remove(placeOf(id)));
+            return lost;
+        });
+    }
+
+    /** The process with this broker epoch holds the logs that were found, and still answers for these missing ones. */
+    void hold(long brokerEpoch, Set<TopicIdPartition> missing) {
+        held.begin(
+                brokerEpoch,
+                Stream.concat(places.keySet().stream(), missing.stream())
+                        .map(Disks::placeOf)
+                        .collect(Collectors.toSet()));
+    }
+
+    /** The log of this replica exists. */
+    void opened(TopicIdPartition id) {
+        held.add(placeOf(id));
+    }
+
+    /** The replica has left the node. */
+    void removed(TopicIdPartition id) {
+        forget(id);
+        held.remove(placeOf(id));
+    }
+
+    private static TopicPlace placeOf(TopicIdPartition id) {
+        return new TopicPlace(id.topicId(), id.partition());
     }
 
     /** Has it told of disks that fail while nobody waits for them. */
@@ -188,8 +236,7 @@ public final class Disks implements AutoCloseable {
         return moves;
     }
 
-    /** The replica's log is deleted. */
-    void forget(TopicIdPartition id) {
+    private void forget(TopicIdPartition id) {
         DiskOfNode disk = places.remove(id);
         if (disk != null) {
             disk.lost();
@@ -293,6 +340,7 @@ public final class Disks implements AutoCloseable {
         if (!DiskOfNode.finish(moves)) {
             throw new IllegalStateException("a replica is still being moved between log directories");
         }
+        held.close();
         disks.forEach(DiskOfNode::close);
     }
 

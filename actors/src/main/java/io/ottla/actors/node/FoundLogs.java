@@ -1,11 +1,13 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.controller.Controller.LogsOfTopic;
+import io.ottla.actors.controller.state.TopicPlace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -17,6 +19,7 @@ final class FoundLogs {
     /** A message between nodes holds 256 KiB. A node with more logs says nothing of them. */
     private static final int MAX_BYTES = 150 * 1024;
 
+    private static final int MAX_LOST_BYTES = 60 * 1024;
     private static final int BYTES_OF_TOPIC = 100;
     private static final int BYTES_OF_PARTITION = 5;
 
@@ -44,8 +47,25 @@ final class FoundLogs {
         logs.forEach((id, directory) -> partitions
                 .computeIfAbsent(new Folder(directory, id.topicId()), unused -> new ArrayList<>())
                 .add(id.partition()));
-        long bytes = (long) BYTES_OF_TOPIC * partitions.size() + (long) BYTES_OF_PARTITION * logs.size();
-        if (bytes > MAX_BYTES) {
+        return list(partitions, directories, MAX_BYTES);
+    }
+
+    /** The logs that a node has lost; empty if it does not know them, or that would be too large for a message. */
+    static Optional<List<LogsOfTopic>> lost(Disks disks) {
+        return disks.lost()
+                .flatMap(places -> list(
+                        places.stream()
+                                .collect(Collectors.groupingBy(
+                                        place -> new Folder(0, place.topicId()),
+                                        Collectors.mapping(TopicPlace::partition, Collectors.toList()))),
+                        List.of(),
+                        MAX_LOST_BYTES));
+    }
+
+    private static Optional<List<LogsOfTopic>> list(
+            Map<Folder, List<Integer>> partitions, List<Uuid> directories, int maxBytes) {
+        long logs = partitions.values().stream().mapToLong(List::size).sum();
+        if ((long) BYTES_OF_TOPIC * partitions.size() + BYTES_OF_PARTITION * logs > maxBytes) {
             return Optional.empty();
         }
         List<LogsOfTopic> result = new ArrayList<>();

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +36,9 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** The replicas on this node, kept as the metadata says. Part of {@link NodeActor}, on its thread. */
 final class LocalReplicas {
+    /** How many missing logs a warning names. */
+    private static final int NAMED_LOGS = 10;
+
     private final ActorContext<NodeActor.Command> context;
     private final int nodeId;
     private final BrokerParts parts;
@@ -44,10 +48,10 @@ final class LocalReplicas {
     private final Map<TopicPartition, CompletableFuture<Boolean>> deleting = new HashMap<>();
 
     private final ReplicaMoves moves;
+    private final MissingLogs missing;
 
     /**
-     * Whether metadata has been applied that knows of this process. While the first such is, a replica whose log is not found is in a directory that
-     * is not there, if there is one, and must not begin anew. What comes later is new.
+     * Whether metadata has been applied that knows of this process. A replica that is assigned later is new.
      */
     private boolean began;
 
@@ -62,11 +66,13 @@ final class LocalReplicas {
     /** A replica, and what it was last told of its role. */
     private static final class Replica {
         final PartitionHandle handle;
+        final boolean withoutLog;
         int toldPartitionEpoch = -1;
         boolean mirrored;
 
-        Replica(PartitionHandle handle) {
+        Replica(PartitionHandle handle, boolean withoutLog) {
             this.handle = handle;
+            this.withoutLog = withoutLog;
         }
     }
 
@@ -75,6 +81,7 @@ final class LocalReplicas {
         this.nodeId = nodeId;
         this.parts = parts;
         this.moves = new ReplicaMoves(parts);
+        this.missing = new MissingLogs(nodeId);
     }
 
     /** Begins to move replicas to other log directories; completes with what became of each. */
@@ -108,8 +115,35 @@ final class LocalReplicas {
             image.topics().all().forEach(topic -> configure(image, topic));
         } else if (knowsThisProcess) {
             parts.disks().setUnclaimedAside(image, nodeId, parts.clock().millis());
+            findMissingLogs(image);
             applyAll(image);
             began = true;
+        }
+    }
+
+    private void findMissingLogs(MetadataImage image) {
+        Disks disks = parts.disks();
+        List<TopicPartition> lost = new ArrayList<>();
+        for (TopicImage topic : image.topics().all()) {
+            for (PartitionImage partition : topic.partitions()) {
+                TopicIdPartition id = new TopicIdPartition(topic.id(), partition.partition(), topic.name());
+                if (partition.replicas().contains(nodeId) && !disks.knows(id)) {
+                    missing.add(id, partition, disks.hasHad(id), disks.anyAbsent());
+                    if (missing.withholds(id, partition) || disks.hasHad(id)) {
+                        lost.add(id.topicPartition());
+                    }
+                }
+            }
+        }
+        disks.hold(Objects.requireNonNull(image.brokers().get(nodeId)).epoch(), missing.all());
+        if (!lost.isEmpty()) {
+            context.getLog()
+                    .warn(
+                            "the logs of {} replicas are missing, such as {}. Those that another node leads are copied from it, unless a log"
+                                    + " directory is absent. The others stay offline: put their folders back and restart, or accept the loss"
+                                    + " with an unclean election",
+                            lost.size(),
+                            lost.subList(0, Math.min(lost.size(), NAMED_LOGS)));
         }
     }
 
@@ -185,6 +219,14 @@ final class LocalReplicas {
         }
     }
 
+    /** The log of this replica is open. */
+    void opened(PartitionHandle handle) {
+        if (parts.partitions().find(handle.id().topicPartition()) == handle) {
+            parts.disks().opened(handle.id());
+        }
+        openingEnded(handle);
+    }
+
     /** The log of this replica is open, or has failed. */
     void openingEnded(PartitionHandle handle) {
         if (opening.remove(handle)) {
@@ -229,10 +271,14 @@ final class LocalReplicas {
             if (partition.replicas().contains(nodeId)) {
                 Map<Integer, Replica> ofTopic = byTopic.computeIfAbsent(topic.id(), unused -> new HashMap<>());
                 Replica replica = ofTopic.get(partition.partition());
+                if (replica != null && replica.withoutLog && !missing.withholds(replica.handle.id(), partition)) {
+                    delete(replica, true);
+                    replica = null;
+                }
                 if (replica == null) {
                     // The same for all replicas of the topic, and what is dearest about a new one.
                     settings = settings == null ? settings(image, topic) : settings;
-                    replica = spawn(topic, partition.partition(), settings);
+                    replica = spawn(topic, partition, settings);
                     ofTopic.put(partition.partition(), replica);
                 } else if (replica.mirrored != mirrored) {
                     settings = settings == null ? settings(image, topic) : settings;
@@ -246,10 +292,11 @@ final class LocalReplicas {
         }
     }
 
-    private Replica spawn(TopicImage topic, int number, PartitionActor.Settings settings) {
+    private Replica spawn(TopicImage topic, PartitionImage partition, PartitionActor.Settings settings) {
+        int number = partition.partition();
         TopicIdPartition id = new TopicIdPartition(topic.id(), new TopicPartition(topic.name(), number));
         PartitionHandle handle = new PartitionHandle(id);
-        boolean absent = !began && parts.disks().anyAbsent() && !parts.disks().knows(id);
+        boolean absent = missing.withholds(id, partition);
         Disks.Place place = absent ? parts.disks().anyPlace() : parts.disks().place(id);
         NodePartitionEvents events = new NodePartitionEvents(context.getSelf(), parts.events());
         Behavior<Partition.Command> replica = absent
@@ -280,7 +327,7 @@ final class LocalReplicas {
             moves.resume(handle);
         }
         parts.partitions().add(handle);
-        return new Replica(handle);
+        return new Replica(handle, absent);
     }
 
     private void tellRole(Replica replica, TopicImage topic, PartitionImage partition) {
@@ -330,7 +377,8 @@ final class LocalReplicas {
         moves.forget(replica.handle);
         parts.partitions().remove(replica.handle);
         opening.remove(replica.handle);
-        parts.disks().forget(replica.handle.id());
+        missing.forget(replica.handle.id());
+        parts.disks().removed(replica.handle.id());
         CompletableFuture<Boolean> deleted = new CompletableFuture<>();
         deleting.put(replica.handle.id().topicPartition(), deleted);
         replica.handle.tell(new Partition.Delete(keepsFiles, deleted::complete));

@@ -65,7 +65,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
                 NodeActors.own(context.getSystem()),
                 controller,
                 context.messageAdapter(Controller.BrokerRegistration.class, RegistrationAnswered::new),
-                () -> FoundLogs.of(parts.disks(), identity.logDirIds()));
+                parts.disks());
         this.replicas = new LocalReplicas(context, identity.nodeId(), parts);
         this.schedule = new MaintenanceSchedule(parts, Uptime::ms);
         this.failedReplicas = new FailedReplicas(
@@ -283,7 +283,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     }
 
     private Behavior<Command> onReplicaOpened(ReplicaOpened opened) {
-        replicas.openingEnded(opened.partition());
+        replicas.opened(opened.partition());
         failedReplicas.opened(opened.partition(), image);
         askToServe();
         return this;

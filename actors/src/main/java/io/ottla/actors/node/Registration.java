@@ -7,7 +7,6 @@ import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,28 +22,24 @@ final class Registration {
     private final NodeAddress control;
     private final ActorRef<Controller.Command> controller;
     private final ActorRef<Controller.BrokerRegistration> answers;
-    private final Supplier<Optional<List<LogsOfTopic>>> logs;
+    private final Disks disks;
     private boolean registered;
     private boolean refused;
     private boolean warnedOfLogs;
     private long refusedSinceMs;
 
-    /**
-     * A process that is not registered yet.
-     *
-     * @param logs the replicas whose logs can be read; empty to say nothing of them
-     */
+    /** A process that is not registered yet. */
     Registration(
             NodeIdentity identity,
             NodeAddress control,
             ActorRef<Controller.Command> controller,
             ActorRef<Controller.BrokerRegistration> answers,
-            Supplier<Optional<List<LogsOfTopic>>> logs) {
+            Disks disks) {
         this.identity = identity;
         this.control = control;
         this.controller = controller;
         this.answers = answers;
-        this.logs = logs;
+        this.disks = disks;
     }
 
     boolean isAccepted() {
@@ -60,6 +55,11 @@ final class Registration {
 
     /** Asks, registered or not: the answer tells how the controller sees this process. */
     void ask(long has) {
+        Optional<List<LogsOfTopic>> found = FoundLogs.of(disks, identity.logDirIds());
+        Optional<List<LogsOfTopic>> lost = FoundLogs.lost(disks);
+        if (found.isEmpty() && lost.isEmpty()) {
+            warnOfLogs();
+        }
         controller.tell(new Controller.RegisterBroker(
                 identity.nodeId(),
                 identity.incarnation(),
@@ -72,7 +72,8 @@ final class Registration {
                 identity.cleanShutdownEpoch(),
                 has,
                 Feature.OTTLA_VERSION.max(),
-                foundLogs(),
+                found,
+                lost,
                 identity.endpoints(),
                 identity.firstUser(),
                 Optional.of(identity.clusterId()),
@@ -102,13 +103,11 @@ final class Registration {
         return nowMs - refusedSinceMs >= GIVE_UP_MS ? Optional.of(answer.message()) : Optional.empty();
     }
 
-    private Optional<List<LogsOfTopic>> foundLogs() {
-        Optional<List<LogsOfTopic>> found = logs.get();
-        if (found.isEmpty() && !warnedOfLogs) {
+    private void warnOfLogs() {
+        if (!warnedOfLogs) {
             warnedOfLogs = true;
             log.warn("this node has too many logs to list them when it registers: if it lacks a log directory or was"
                     + " unregistered, partitions that were in sync only here need an unclean election");
         }
-        return found;
     }
 }

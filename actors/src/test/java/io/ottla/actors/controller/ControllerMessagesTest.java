@@ -80,6 +80,7 @@ class ControllerMessagesTest {
                         8,
                         2,
                         Optional.of(List.of(new Controller.LogsOfTopic(Uuid.randomUuid(), TOPIC, List.of(0, 3)))),
+                        Optional.of(List.of(new Controller.LogsOfTopic(Uuid.ZERO_UUID, TOPIC, List.of(1)))),
                         Optional.of(new Endpoints(Map.of("EXTERNAL", NODE), NODE)),
                         Optional.of(FirstUser.of("admin", "secret")),
                         Optional.of("cluster"),

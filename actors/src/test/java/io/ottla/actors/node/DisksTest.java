@@ -44,7 +44,7 @@ class DisksTest {
     void newReplicasGoWhereTheFewestAre() {
         assertThat(place(0)).isSameAs(first);
         assertThat(place(1)).isSameAs(second);
-        disks.forget(replica(0));
+        disks.removed(replica(0));
 
         assertThat(place(2)).isSameAs(first);
         assertThat(place(1)).isSameAs(second);

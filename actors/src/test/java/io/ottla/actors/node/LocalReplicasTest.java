@@ -126,6 +126,25 @@ class LocalReplicasTest {
         }
     }
 
+    /** As under a controller of an older version, which elects it all the same. */
+    @Test
+    void aLostLogIsNotCreatedUntilAnotherReplicaLeads() {
+        Uuid id = Uuid.randomUuid();
+        try (Disks disks = disks(List.of())) {
+            ActorRef<NodeActor.Command> node = kit.spawn(node(disks));
+
+            node.tell(
+                    events(CREATED, new MetadataEvent.TopicCreated("lost", id, 2, List.of(List.of(1, 2))), REGISTERED));
+            await().until(() -> isOpen("orders") && failed.contains("lost"));
+            assertThat(here.resolve("lost-0")).doesNotExist();
+
+            node.tell(events(new MetadataEvent.PartitionsChanged(
+                    List.of(new MetadataEvent.PartitionChange(id, 0, 2, true, List.of(2))))));
+            await().until(() -> Files.isDirectory(here.resolve("lost-0")));
+            stop(node);
+        }
+    }
+
     @Test
     void aPartitionThatComesBackTheMomentItLeftIsServedAgain() {
         try (Disks disks = disks(List.of())) {
@@ -215,7 +234,12 @@ class LocalReplicasTest {
     }
 
     private Disks disks(List<Path> missing) {
-        return new Disks(List.of(LogDirectory.open(Disk.real(), here, LogDirectoryOptions.DEFAULT)), missing, 1, 1);
+        return new Disks(
+                List.of(LogDirectory.open(Disk.real(), here, LogDirectoryOptions.DEFAULT)),
+                missing,
+                1,
+                1,
+                HeldLogs.unknown());
     }
 
     /** As much of the node's actor as makes its replicas what the metadata says. */

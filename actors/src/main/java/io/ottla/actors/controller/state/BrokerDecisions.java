@@ -30,19 +30,17 @@ public final class BrokerDecisions {
     /**
      * Registers a process of a broker (safety rule M8): it starts fenced, and so leads nothing. The same incarnation again
      * changes nothing. One that did not shut down cleanly may have lost the tail of its logs: it is no longer in sync or
-     * eligible anywhere. One that comes without a log directory that it had may have lost all of a log: neither does it lead
-     * because it was the last one to, nor does an unclean election take it before others that live. Of one that was unregistered
-     * nobody knows any more which directories it had. Both do so only where the process has not found the log.
+     * eligible anywhere. Where it has lost a log, also after a clean shutdown, it does not lead because it was the last one to,
+     * and an unclean election takes it last (safety rule R9).
      */
     public List<MetadataEvent> register(MetadataImage image, RegisterBroker wanted) {
         BrokerImage before = image.brokers().get(wanted.id());
         if (before != null && before.incarnation().equals(wanted.incarnation())) {
             return List.of();
         }
-        boolean replaced = before == null || !wanted.logDirs().containsAll(before.logDirs());
-        boolean clean = before != null && !replaced && before.epoch() == wanted.cleanShutdownEpoch();
         int id = wanted.id();
         Findings logs = new Findings(wanted, before);
+        boolean clean = before != null && !logs.lacksDirectory() && before.epoch() == wanted.cleanShutdownEpoch();
         return with(
                 image,
                 new MetadataEvent.BrokerRegistered(
@@ -55,16 +53,21 @@ public final class BrokerDecisions {
                         wanted.quorumDirectoryId(),
                         wanted.logDirs(),
                         wanted.endpoints()),
-                partition ->
-                        (replaced || logs.hasAnyAgain()) ? partition.replicas().contains(id) : counts(partition, id),
-                draft -> {
-                    if (clean) {
-                        return draft;
-                    } else if (logs.hasAgain(draft.place())) {
-                        return draft.regain(id);
-                    }
-                    return replaced && !logs.has(draft.place()) ? draft.lose(id) : draft.forget(id);
-                });
+                partition -> partition.replicas().contains(id),
+                draft -> registered(draft, id, logs, clean));
+    }
+
+    private static PartitionDraft registered(PartitionDraft draft, int id, Findings logs, boolean clean) {
+        if (logs.hasLost(draft.place())) {
+            return draft.lose(id);
+        }
+        if (logs.hasKept(draft.place())) {
+            draft.keep(id);
+        }
+        if (clean) {
+            return draft;
+        }
+        return logs.hasAgain(draft.place()) ? draft.regain(id) : draft.forget(id);
     }
 
     /** Unfences the registered process of a broker, which may lead what nobody leads; anything else changes nothing. */

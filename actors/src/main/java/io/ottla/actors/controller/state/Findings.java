@@ -3,15 +3,18 @@ package io.ottla.actors.controller.state;
 import io.ottla.actors.controller.Controller.LogsOfTopic;
 import io.ottla.actors.controller.Controller.RegisterBroker;
 import io.ottla.actors.metadata.BrokerImage;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The logs that a registering broker found on its disks; empty if it reports none. */
+/** What a registering broker has found on its disks, and what it has lost (safety rule R9). */
 final class Findings {
-    private final Set<TopicPlace> found = new HashSet<>();
-    private final Set<TopicPlace> regained = new HashSet<>();
+    private final Optional<Set<TopicPlace>> found;
+    private final Optional<Set<TopicPlace>> lost;
+    private final Set<TopicPlace> regained;
+    private final boolean lacksDirectory;
 
     /**
      * What a process has found.
@@ -19,32 +22,44 @@ final class Findings {
      * @param before the process that was registered before it, if one was
      */
     Findings(RegisterBroker process, @Nullable BrokerImage before) {
-        for (LogsOfTopic logs : process.logs().orElse(List.of())) {
-            boolean isBack = before != null
-                    && process.logDirs().contains(logs.directoryId())
-                    && !before.logDirs().contains(logs.directoryId());
-            for (int partition : logs.partitions()) {
-                TopicPlace place = new TopicPlace(logs.topicId(), partition);
-                found.add(place);
-                if (isBack) {
-                    regained.add(place);
-                }
-            }
-        }
+        lacksDirectory = before == null || !process.logDirs().containsAll(before.logDirs());
+        found = process.logs().map(Findings::places);
+        // The node's list of its logs lies in its quorum folder. Another folder's list may lack what the last process
+        // created.
+        boolean sameFolder = before != null && before.quorumDirectoryId().equals(process.quorumDirectoryId());
+        lost = process.lostLogs().filter(logs -> sameFolder).map(Findings::places);
+        regained = places(process.logs().orElse(List.of()).stream()
+                .filter(logs -> before != null
+                        && process.logDirs().contains(logs.directoryId())
+                        && !before.logDirs().contains(logs.directoryId()))
+                .toList());
     }
 
-    /** Whether it has a log of this partition. */
-    boolean has(TopicPlace place) {
-        return found.contains(place);
+    /** Whether it lacks a log directory of the process before it, or nobody knows which that one had. */
+    boolean lacksDirectory() {
+        return lacksDirectory;
     }
 
-    /** Whether it has one that the process before it lacked: its directory was missing then, so the log is older than that. */
+    /** Whether its log of this partition is gone. Where the process cannot tell, a log that it has not found counts as gone. */
+    boolean hasLost(TopicPlace place) {
+        return lost.map(places -> places.contains(place))
+                .or(() -> found.map(places -> !places.contains(place)))
+                .orElse(lacksDirectory);
+    }
+
+    /** Whether it says that its log of this partition is not gone. */
+    boolean hasKept(TopicPlace place) {
+        return (lost.isPresent() || found.isPresent()) && !hasLost(place);
+    }
+
+    /** Whether it has a log that the process before it lacked: its directory was missing then, so the log is older than that. */
     boolean hasAgain(TopicPlace place) {
         return regained.contains(place);
     }
 
-    /** Whether there is any such log. */
-    boolean hasAnyAgain() {
-        return !regained.isEmpty();
+    private static Set<TopicPlace> places(List<LogsOfTopic> logs) {
+        return logs.stream()
+                .flatMap(topic -> topic.partitions().stream().map(number -> new TopicPlace(topic.topicId(), number)))
+                .collect(Collectors.toSet());
     }
 }

@@ -97,16 +97,28 @@ final class PartitionDraft {
     }
 
     /**
-     * A broker comes back without a disk that it had: it holds nothing any more. Where others have a copy, which lacks at most the end,
-     * it does not lead because it was the last one to; an operator says who does. Until it is in sync again, it is the last
-     * that an unclean election takes.
+     * A broker comes back without its log (safety rule R9). It does not lead because it was the last one to: it would cut the other
+     * copies, or hand out its offsets again. An operator says who leads. Until it is in sync again, it is the last that an
+     * unclean election takes.
      */
     PartitionDraft lose(int id) {
-        if (lastKnownLeader == id && replicas.size() > 1) {
+        if (lastKnownLeader == id) {
             lastKnownLeader = PartitionImage.NO_LEADER;
         }
         emptied.add(id);
         return forget(id);
+    }
+
+    /**
+     * A broker comes back with its log. If that is the only replica and was lost before, it may lead again: a node does not create
+     * a lost log while the partition has no leader, so this is the original.
+     */
+    PartitionDraft keep(int id) {
+        if (lastKnownLeader == PartitionImage.NO_LEADER && replicas.equals(List.of(id))) {
+            lastKnownLeader = id;
+            emptied.remove(id);
+        }
+        return this;
     }
 
     /**

@@ -2,12 +2,15 @@ package io.ottla.actors.controller.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.Controller.ReplicaFailed;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -103,11 +106,18 @@ class BrokerDecisionsTest {
     }
 
     @Test
-    void theOnlyReplicaLeadsAgainAlsoAfterItWasUnregistered() {
+    void theOnlyReplicaLeadsAgainAfterItWasUnregisteredIfItHasItsLog() {
         MetadataImage unregistered =
                 MetadataReplay.replay(one, brokers.unregister(one, 1).events());
 
-        MetadataImage back = Clusters.unfenced(registered(unregistered, 1, -1), 1);
+        MetadataImage back = Clusters.unfenced(
+                Clusters.restarted(
+                        unregistered,
+                        1,
+                        List.of(),
+                        Optional.of(List.of(new Controller.LogsOfTopic(
+                                Uuid.ZERO_UUID, Clusters.topic(one, "orders").id(), List.of(0))))),
+                1);
 
         assertThat(orders(back).leader()).isEqualTo(1);
     }
@@ -120,10 +130,11 @@ class BrokerDecisionsTest {
     }
 
     @Test
-    void theOnlyReplicaLeadsAlsoWithAnotherDisk() {
+    void theOnlyReplicaWithAnotherDiskWaitsForAnUncleanElection() {
         MetadataImage back = Clusters.unfenced(Clusters.restarted(Clusters.restarted(one, 1, 11), 1, 12), 1);
 
-        assertThat(orders(back).leader()).isEqualTo(1);
+        assertThat(orders(back).leader()).isEqualTo(PartitionImage.NO_LEADER);
+        assertThat(orders(Clusters.electedUncleanly(back, "orders")).leader()).isEqualTo(1);
     }
 
     /** The third broker leads alone; the others are gone, and lack what came since. */

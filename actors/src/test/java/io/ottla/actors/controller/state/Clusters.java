@@ -91,6 +91,17 @@ final class Clusters {
     /** The same for a process that says which logs it has found. */
     static MetadataImage restarted(
             MetadataImage image, int id, List<Uuid> directories, Optional<List<LogsOfTopic>> logs) {
+        return restarted(image, id, directories, -1, logs, Optional.empty());
+    }
+
+    /** The same for a process that may have stopped cleanly, and may say which logs it has lost. */
+    static MetadataImage restarted(
+            MetadataImage image,
+            int id,
+            List<Uuid> directories,
+            long cleanShutdownEpoch,
+            Optional<List<LogsOfTopic>> logs,
+            Optional<List<LogsOfTopic>> lostLogs) {
         RegisterBroker plain = registration(id, UUID.randomUUID(), -1);
         RegisterBroker wanted = new RegisterBroker(
                 id,
@@ -101,10 +112,11 @@ final class Clusters {
                 plain.control(),
                 plain.quorumDirectoryId(),
                 directories,
-                -1,
+                cleanShutdownEpoch,
                 0,
                 Feature.OTTLA_VERSION.max(),
                 logs,
+                lostLogs,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

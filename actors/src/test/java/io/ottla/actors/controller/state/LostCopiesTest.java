@@ -170,6 +170,62 @@ class LostCopiesTest {
         assertThat(orders(Clusters.electedUncleanly(back, "orders")).leader()).isEqualTo(1);
     }
 
+    @ParameterizedTest(name = "level {0}")
+    @ValueSource(ints = {1, 2, 3})
+    void theLastLeaderThatStoppedCleanlyAndLostItsFolderIsNotElected(int level) {
+        MetadataImage dark = Clusters.fenced(three(level), 3, 2, 1);
+        Optional<List<LogsOfTopic>> none = Optional.of(List.of());
+
+        for (MetadataImage back :
+                List.of(cleanly(dark, none, ordersIn(11, dark)), cleanly(dark, none, Optional.empty()))) {
+            MetadataImage all = Clusters.unfenced(Clusters.unfenced(back, 2), 3);
+            assertThat(orders(all).leader()).isEqualTo(PartitionImage.NO_LEADER);
+            assertThat(orders(Clusters.electedUncleanly(all, "orders")).leader())
+                    .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void anotherEligibleReplicaLeadsInPlaceOfTheOneThatLostItsFolder() {
+        MetadataImage dark =
+                Clusters.fenced(Clusters.configured(three(2), "orders", "min.insync.replicas", "2"), 3, 2, 1);
+
+        MetadataImage back = cleanly(dark, Optional.of(List.of()), ordersIn(11, dark));
+
+        assertThat(orders(back).elr()).containsExactly(2);
+        assertThat(orders(Clusters.unfenced(back, 2)).leader()).isEqualTo(2);
+    }
+
+    @Test
+    void aLogThatWasNeverCreatedOrIsNotListedIsNotLost() {
+        MetadataImage dark = Clusters.fenced(three(2), 3, 2, 1);
+        Optional<List<LogsOfTopic>> none = Optional.of(List.of());
+
+        assertThat(orders(cleanly(dark, none, none)).leader()).isEqualTo(1);
+        assertThat(orders(cleanly(dark, Optional.empty(), Optional.empty())).leader())
+                .isEqualTo(1);
+    }
+
+    @ParameterizedTest(name = "level {0}")
+    @ValueSource(ints = {1, 2, 3})
+    void theOnlyReplicaIsOfflineWithoutItsFolderAndLeadsWhenThatIsBack(int level) {
+        MetadataImage only = Clusters.with(Clusters.atLevel(Clusters.of(1), level), "orders", 1, List.of(List.of(1)));
+        Optional<List<LogsOfTopic>> none = Optional.of(List.of());
+
+        MetadataImage without = cleanly(only, none, ordersIn(11, only));
+        assertThat(orders(without).leader()).isEqualTo(PartitionImage.NO_LEADER);
+        assertThat(orders(cleanly(without, none, ordersIn(11, only))).leader()).isEqualTo(PartitionImage.NO_LEADER);
+
+        assertThat(orders(cleanly(without, ordersIn(11, only), none)).leader()).isEqualTo(1);
+    }
+
+    /** The first broker serves again after a clean shutdown, on the same directory. */
+    private static MetadataImage cleanly(
+            MetadataImage image, Optional<List<LogsOfTopic>> found, Optional<List<LogsOfTopic>> lost) {
+        long epoch = image.brokers().get(1).epoch();
+        return Clusters.unfenced(Clusters.restarted(image, 1, List.of(new Uuid(0, 11)), epoch, found, lost), 1);
+    }
+
     /** One log, in this directory. */
     private static Optional<List<LogsOfTopic>> ordersIn(long directory, MetadataImage image) {
         return Optional.of(List.of(new LogsOfTopic(

@@ -106,6 +106,7 @@ class SecurityDecisionsTest {
                 2,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.of(FirstUser.of(firstUser, "secret")),
                 Optional.empty(),
                 inbox.getRef()));

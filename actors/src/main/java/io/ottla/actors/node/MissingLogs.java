@@ -1,0 +1,69 @@
+package io.ottla.actors.node;
+
+import io.ottla.actors.controller.state.BrokerDecisions;
+import io.ottla.actors.metadata.PartitionImage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicIdPartition;
+
+/**
+ * Decides when a replica whose log was not found at the start may begin an empty one (safety rule R9). Until then the replica is
+ * offline, so an operator can still put the log back. Confined to {@link NodeActor}.
+ */
+final class MissingLogs {
+    private final int nodeId;
+    private final Map<TopicIdPartition, State> withheld = new HashMap<>();
+
+    private enum State {
+        /** The log may be in a directory that is absent. It is not created while this process runs. */
+        ABSENT,
+        /** The controller would still elect the replica: it is of an older version, or was not told. */
+        COUNTED_ON,
+        /** The controller knows of the loss. The log is created once the partition has a leader. */
+        RELEASED
+    }
+
+    MissingLogs(int nodeId) {
+        this.nodeId = nodeId;
+    }
+
+    /**
+     * The first metadata assigns this node a replica without a log.
+     *
+     * @param hadLog whether the node has had the log, or may have
+     * @param directoryIsAbsent whether one of the node's log directories is absent
+     */
+    void add(TopicIdPartition id, PartitionImage partition, boolean hadLog, boolean directoryIsAbsent) {
+        if (hadLog) {
+            withheld.put(id, directoryIsAbsent ? State.ABSENT : State.COUNTED_ON);
+        } else if (!isCountedOn(partition)) {
+            withheld.put(id, State.RELEASED);
+        }
+    }
+
+    /** Whether the replica has to stay without a log, now that its partition is in this state. */
+    boolean withholds(TopicIdPartition id, PartitionImage partition) {
+        if (!isCountedOn(partition)) {
+            withheld.replace(id, State.COUNTED_ON, State.RELEASED);
+        }
+        if (partition.hasLeader()) {
+            withheld.remove(id, State.RELEASED);
+        }
+        return withheld.containsKey(id);
+    }
+
+    /** The replica has left this node. */
+    void forget(TopicIdPartition id) {
+        withheld.remove(id);
+    }
+
+    /** The replicas that stay without a log. */
+    Set<TopicIdPartition> all() {
+        return Set.copyOf(withheld.keySet());
+    }
+
+    private boolean isCountedOn(PartitionImage partition) {
+        return BrokerDecisions.counts(partition, nodeId) || partition.lastKnownLeader() == nodeId;
+    }
+}

@@ -1,0 +1,75 @@
+package io.ottla.integration.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Absent is not empty (safety rule R9). */
+class LostFoldersTest {
+    private static final TopicPartition ORDERS = new TopicPartition(OperatedNodes.TOPIC, 0);
+
+    @TempDir
+    Path root;
+
+    @Test
+    void theLastLeaderWithoutItsFolderDoesNotCutTheOtherCopies() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 3)) {
+            nodes.start(1, 2, 3);
+            nodes.fill(1, 1, 2, 3);
+            nodes.awaitWhole(3, 100);
+            nodes.stop(3, 2, 1);
+
+            nodes.takeAway(folder(nodes, 1));
+            nodes.start(1, 2, 3);
+
+            // Whether the second node is still eligible depends on whether a controller saw it stop.
+            if (nodes.partition().leader() == null) {
+                assertThat(folder(nodes, 1)).doesNotExist();
+                electUncleanly(nodes);
+            }
+            nodes.awaitWhole(3, 100);
+        }
+    }
+
+    @Test
+    void theOnlyReplicaWaitsForItsSegmentsOrForAnUncleanElection() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 1)) {
+            nodes.start(1);
+            nodes.fill(1, 1);
+            nodes.kill(1);
+
+            Path saved = nodes.takeAway(folder(nodes, 1));
+            nodes.start(1);
+            assertThat(nodes.partition().leader()).isNull();
+
+            nodes.stop(1);
+            Files.move(saved, folder(nodes, 1));
+            nodes.start(1);
+            nodes.awaitWhole(1, 100);
+
+            nodes.stop(1);
+            Files.delete(folder(nodes, 1).resolve("00000000000000000000.log"));
+            nodes.start(1);
+            assertThat(nodes.partition().leader()).isNull();
+            electUncleanly(nodes);
+            nodes.awaitWhole(1, 0);
+        }
+    }
+
+    private static Path folder(OperatedNodes nodes, int id) {
+        return nodes.data(id).resolve("data").resolve(ORDERS.toString());
+    }
+
+    private static void electUncleanly(OperatedNodes nodes) throws Exception {
+        try (Admin admin = nodes.admin()) {
+            admin.electLeaders(ElectionType.UNCLEAN, Set.of(ORDERS)).all().get();
+        }
+    }
+}
