@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
@@ -20,10 +22,12 @@ import org.slf4j.LoggerFactory;
  *
  * @param journal the node's part of the metadata journal
  * @param logDirs the partitions' logs
- * @param absent folders of partitions' logs that cannot be used: their disks failed
+ * @param absent folders of partitions' logs that cannot be used: their disks failed or are not mounted
+ * @param known the log directories of the last start
  * @param belonging the cluster and node they belong to; empty if they are new
  */
-record FoundFolders(Path journal, List<Path> logDirs, List<Path> absent, Optional<Belonging> belonging) {
+record FoundFolders(
+        Path journal, List<Path> logDirs, List<Path> absent, KnownLogDirs known, Optional<Belonging> belonging) {
     private static final Logger log = LoggerFactory.getLogger(FoundFolders.class);
     private static final String JOURNAL = "quorum";
     private static final KnownVoters NO_VOTERS = new KnownVoters(0, 0, List.of());
@@ -32,25 +36,26 @@ record FoundFolders(Path journal, List<Path> logDirs, List<Path> absent, Optiona
      * Looks at the folders and makes those that are not there.
      *
      * @param dataDir holds the journal
-     * @param logDirs hold the partitions
-     * @param wantedNodeId the number in the node's settings, if any
      * @throws StartFailure if a folder cannot be used
      */
-    static FoundFolders look(Path dataDir, List<Path> logDirs, Optional<Integer> wantedNodeId) {
+    static FoundFolders look(Path dataDir, NodeSettings settings) {
         Path journal = journal(dataDir);
-        List<Path> absent = MetaProperties.load(journal).isEmpty() ? List.of() : absent(logDirs);
+        KnownLogDirs known = KnownLogDirs.read(dataDir, journal);
+        List<Path> absent = MetaProperties.load(journal).isEmpty() ? List.of() : absent(settings, known);
         List<Path> usable =
-                logDirs.stream().filter(dir -> !absent.contains(dir)).toList();
+                settings.logDirs().stream().filter(dir -> !absent.contains(dir)).toList();
         usable.forEach(FoundFolders::checkUsable);
-        return new FoundFolders(journal, usable, absent, owner(journal, usable, wantedNodeId));
+        return new FoundFolders(journal, usable, absent, known, owner(journal, usable, settings.nodeId()));
     }
 
     /**
      * Checks the folders without creating or changing anything.
      *
-     * @throws StartFailure if a folder is unusable, or belongs to Apache Kafka, another cluster or another node
+     * @throws StartFailure if a folder is unusable, or belongs to Apache Kafka, another cluster or another node,
+     *     or if every log directory is missing
      */
-    static void check(Path dataDir, List<Path> logDirs, Optional<Integer> wantedNodeId) {
+    static void check(Path dataDir, NodeSettings settings) {
+        List<Path> logDirs = settings.logDirs();
         Path journal = dataDir.resolve(JOURNAL);
         logDirs.forEach(KafkaFolders::refuse);
         List<Path> folders = new ArrayList<>(logDirs);
@@ -59,7 +64,21 @@ record FoundFolders(Path journal, List<Path> logDirs, List<Path> absent, Optiona
             folders.add(dataDir);
             folders.forEach(FoundFolders::checkCreatable);
         }
-        var unused = owner(journal, folders.stream().filter(Files::isWritable).toList(), wantedNodeId);
+        var unused = owner(journal, folders.stream().filter(Files::isWritable).toList(), settings.nodeId());
+        if (MetaProperties.load(journal).isPresent()) {
+            var unusedToo = missing(settings, KnownLogDirs.read(dataDir, journal));
+        }
+    }
+
+    /** The log directories that are not what they were. One that cannot be written to has failed, which is another cause. */
+    private static List<Path> missing(NodeSettings settings, KnownLogDirs known) {
+        List<Path> missing = known.missing(settings.logDirs(), settings.replacedLogDirs()).stream()
+                .filter(dir -> Files.notExists(dir) || (Files.isDirectory(dir) && Files.isWritable(dir)))
+                .toList();
+        if (missing.size() == settings.logDirs().size()) {
+            throw StartFailure.failed(KnownLogDirs.whyMissing(missing.get(0)));
+        }
+        return missing;
     }
 
     private static void checkCreatable(Path folder) {
@@ -104,6 +123,7 @@ record FoundFolders(Path journal, List<Path> logDirs, List<Path> absent, Optiona
      */
     DataFolders format(Admission admission, NodeAddress reachedAt) {
         if (QuorumFolder.read(journal).isEmpty() && belonging.isEmpty()) {
+            known.begin();
             QuorumFolder.format(journal, admission.firstVoters().orElse(NO_VOTERS), admission.directoryId());
         }
         formatIfNew(
@@ -115,6 +135,7 @@ record FoundFolders(Path journal, List<Path> logDirs, List<Path> absent, Optiona
         for (Path logDir : logDirs) {
             formatIfNew(logDir, admission, Uuid.randomUuid());
         }
+        known.remember(logDirs, absent);
         QuorumFolder quorum = QuorumFolder.prepare(journal, admission.nodeId(), reachedAt);
         return new DataFolders(journal, logDirs, admission.clusterId(), admission.nodeId(), quorum.directoryId());
     }
@@ -127,18 +148,31 @@ record FoundFolders(Path journal, List<Path> logDirs, List<Path> absent, Optiona
         }
     }
 
-    /** A node that has run before does without a log directory whose disk has failed, but not without all of them. */
-    private static List<Path> absent(List<Path> logDirs) {
-        List<Path> absent = new ArrayList<>();
-        for (Path logDir : logDirs) {
+    /** A node that has run before does without a log directory that has failed or is missing, but not without all of them. */
+    private static List<Path> absent(NodeSettings settings, KnownLogDirs known) {
+        List<Path> missing = missing(settings, known);
+        Map<Path, String> absent = new LinkedHashMap<>();
+        for (Path logDir : settings.logDirs()) {
             try {
-                checkUsable(logDir);
+                if (missing.contains(logDir)) {
+                    absent.put(logDir, KnownLogDirs.whyMissing(logDir));
+                } else {
+                    checkUsable(logDir);
+                }
             } catch (StartFailure failure) {
-                log.error("{}; its replicas are offline", failure.getMessage());
-                absent.add(logDir);
+                absent.put(logDir, String.valueOf(failure.getMessage()));
             }
         }
-        return absent.size() == logDirs.size() ? List.of() : absent;
+        if (absent.size() == settings.logDirs().size()) {
+            throw StartFailure.failed(absent.values().iterator().next());
+        }
+        absent.values().forEach(why -> log.error("{}; until then its replicas are offline", why));
+        if (!settings.replacedLogDirs().isEmpty()) {
+            log.warn(
+                    "{} count as replaced: leave --replaced-log-dir out of the next start, or a volume that is not mounted goes unnoticed",
+                    settings.replacedLogDirs());
+        }
+        return List.copyOf(absent.keySet());
     }
 
     private static void checkUsable(Path folder) {

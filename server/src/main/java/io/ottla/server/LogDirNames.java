@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,6 +21,13 @@ final class LogDirNames {
         Map<Path, Path> byLocation = new LinkedHashMap<>();
         folders.forEach(folder -> byLocation.putIfAbsent(location(folder), folder));
         return List.copyOf(byLocation.values());
+    }
+
+    /** The one of these folders that is the wanted one, however it is spelled or linked. */
+    static Optional<Path> find(Path wanted, List<Path> folders) {
+        return folders.stream()
+                .filter(folder -> location(folder).equals(location(wanted)))
+                .findFirst();
     }
 
     /** Refuses a list with quotes or a comment, and an empty entry whose removal would hide partitions. */

@@ -21,6 +21,9 @@ public record NodeFlags(
         Optional<HostAndPort> akka,
         JoinOptions join,
         Map<String, String> set) {
+    /** What {@code --replaced-log-dir} says, as a setting. */
+    public static final String REPLACED_LOG_DIRS = "ottla.replaced.log.dirs";
+
     public NodeFlags {
         set = Map.copyOf(set);
     }

@@ -87,7 +87,7 @@ final class NodeRun implements AutoCloseable {
     private static NodeRun start(NodeOptions options, NodeSettings settings, NodeResources resources) {
         HttpFronts.requireFree(options.http());
         settings.conventionalHttp(options).forEach(HttpFronts::requireFree);
-        FoundFolders found = FoundFolders.look(options.dataDir(), settings.logDirs(), settings.nodeId());
+        FoundFolders found = FoundFolders.look(options.dataDir(), settings);
         QuorumFolder.requireKnownVersion(found.journal());
         Optional<ClusterTls> tls = NodeCertificate.load(settings.broker());
         PortSecurity security = PortSecurity.load(settings.broker());

@@ -49,6 +49,19 @@ record NodeSettings(BrokerSettings broker, List<Path> logDirs, Optional<Integer>
     }
 
     /**
+     * The log directories whose old logs the operator gives up, as {@link #logDirs} names them.
+     *
+     * @throws StartFailure if one is no log directory
+     */
+    List<Path> replacedLogDirs() {
+        return broker.getList(NodeFlags.REPLACED_LOG_DIRS).stream()
+                .map(name -> LogDirNames.find(Path.of(name), logDirs)
+                        .orElseThrow(() -> StartFailure.usage(
+                                "--replaced-log-dir " + name + " is none of the log directories " + logDirs)))
+                .toList();
+    }
+
+    /**
      * Where the HTTP port listens beside the node's own, for clients that know the services by their port.
      */
     Stream<HostAndPort> conventionalHttp(NodeOptions options) {

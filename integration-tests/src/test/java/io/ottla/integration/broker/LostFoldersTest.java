@@ -1,9 +1,12 @@
 package io.ottla.integration.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.ElectionType;
@@ -60,6 +63,57 @@ class LostFoldersTest {
             assertThat(nodes.partition().leader()).isNull();
             electUncleanly(nodes);
             nodes.awaitWhole(1, 0);
+        }
+    }
+
+    @Test
+    void aNodeWhoseOnlyVolumeIsNotMountedIsRefusedUntilItIsBackOrReplaced() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 1)) {
+            Path volume = root.resolve("volume");
+            String logDir = volume.resolve("logs").toString();
+            nodes.set(1, "log.dirs", logDir);
+            nodes.start(1);
+            nodes.fill(1, 1);
+            nodes.stop(1);
+
+            Path unmounted = nodes.takeAway(volume);
+            Files.createDirectory(volume);
+            Map<Path, Integer> before = OperatedNodes.contents(root);
+            assertThatThrownBy(() -> nodes.start(1)).hasMessageContaining("--replaced-log-dir " + logDir);
+            assertThat(OperatedNodes.contents(root)).isEqualTo(before);
+
+            Files.move(unmounted, volume, StandardCopyOption.REPLACE_EXISTING);
+            nodes.start(1);
+            nodes.awaitWhole(1, 100);
+
+            nodes.stop(1);
+            nodes.takeAway(volume);
+            nodes.set(1, "ottla.replaced.log.dirs", logDir + "/");
+            nodes.start(1);
+            assertThat(nodes.partition().leader()).isNull();
+        }
+    }
+
+    @Test
+    void oneOfTwoVolumesThatIsNotMountedStaysUntouchedAndItsReplicaReturnsWithIt() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 1)) {
+            Path first = root.resolve("first");
+            nodes.set(1, "log.dirs", first.toString());
+            nodes.start(1);
+            nodes.fill(1, 1);
+            nodes.stop(1);
+
+            Path unmounted = nodes.takeAway(first);
+            Files.createDirectory(first);
+            nodes.set(1, "log.dirs", first + "," + root.resolve("second"));
+            nodes.start(1);
+            assertThat(nodes.partition().leader()).isNull();
+            nodes.stop(1);
+            assertThat(first).isEmptyDirectory();
+
+            Files.move(unmounted, first, StandardCopyOption.REPLACE_EXISTING);
+            nodes.start(1);
+            nodes.awaitWhole(1, 100);
         }
     }
 

@@ -43,6 +43,13 @@ final class NodeArguments {
             description = "What the node runs: broker (required), http (the REST proxy), registry (default: all).")
     private @Nullable String roles;
 
+    @Option(
+            names = "--replaced-log-dir",
+            paramLabel = "DIR",
+            description =
+                    "Confirms that this log directory is a new disk and that its old logs are lost. May be repeated.")
+    private List<String> replacedLogDirs = List.of();
+
     @Mixin
     private JoinArguments join;
 
@@ -56,6 +63,9 @@ final class NodeArguments {
     NodeFlags flags() {
         Map<String, String> settings = new HashMap<>(KeyValues.parseAll("--set", set));
         settings.putAll(join.settings());
+        if (!replacedLogDirs.isEmpty()) {
+            settings.put(NodeFlags.REPLACED_LOG_DIRS, String.join(",", replacedLogDirs));
+        }
         if (roles != null) {
             settings.put(PartSettings.ROLES, roles);
         }
