@@ -17,6 +17,7 @@ import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.PeerProbe;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEventsCodec;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataImageCodec;
@@ -283,7 +284,11 @@ final class MetadataScale {
                                 heartbeat
                                         .replyTo()
                                         .tell(new BrokerLink.HeartbeatAnswer(
-                                                id, incarnation, image.sequenceNr(), true, 2));
+                                                id,
+                                                incarnation,
+                                                image.sequenceNr(),
+                                                true,
+                                                Feature.OTTLA_VERSION.max()));
                                 return Behaviors.same();
                             })
                             .build(),
@@ -309,7 +314,7 @@ final class MetadataScale {
                                         List.of(),
                                         -1,
                                         0,
-                                        2,
+                                        Feature.OTTLA_VERSION.max(),
                                         replyTo),
                                 PATIENCE,
                                 system.scheduler())

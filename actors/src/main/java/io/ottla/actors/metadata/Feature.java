@@ -15,10 +15,10 @@ public enum Feature {
     /** Tools read it as the version of the cluster; the form of our own metadata does not depend on it. */
     METADATA_VERSION("metadata.version", 7, 33),
     /**
-     * The forms in which nodes write metadata and talk to each other: the cluster's level. At 1 a node of the first release
-     * reads all of them. The operator raises it when the last node is upgraded, and from then on there is no way back.
+     * The forms in which nodes write metadata and talk to each other: the cluster's level. A version reads
+     * every level up to its own. The operator raises it when the last node is upgraded, and from then on there is no way back.
      */
-    OTTLA_VERSION("ottla.version", 1, 2),
+    OTTLA_VERSION("ottla.version", 1, 3),
     /** Transactions that get a new epoch with every end (KIP-890). */
     TRANSACTION_VERSION("transaction.version", 0, 2);
 

@@ -14,6 +14,7 @@ import io.ottla.actors.controller.BrokerLink.Look;
 import io.ottla.actors.controller.BrokerLink.MetadataPart;
 import io.ottla.actors.controller.BrokerLink.Seen;
 import io.ottla.actors.controller.BrokerLink.ToNode;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataEventsCodec;
 import io.ottla.actors.metadata.MetadataImage;
@@ -110,7 +111,13 @@ public final class ListeningBroker {
         if (!silent) {
             heartbeat
                     .replyTo()
-                    .tell(new HeartbeatAnswer(answersAs, incarnation, image.sequenceNr(), true, 2, heartbeat.to()));
+                    .tell(new HeartbeatAnswer(
+                            answersAs,
+                            incarnation,
+                            image.sequenceNr(),
+                            true,
+                            Feature.OTTLA_VERSION.max(),
+                            heartbeat.to()));
         }
     }
 
@@ -135,7 +142,7 @@ public final class ListeningBroker {
                                 List.of(),
                                 -1,
                                 image.sequenceNr(),
-                                2,
+                                Feature.OTTLA_VERSION.max(),
                                 replyTo),
                         TIMEOUT,
                         system.scheduler())

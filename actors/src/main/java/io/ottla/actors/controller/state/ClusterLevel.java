@@ -14,8 +14,8 @@ import org.apache.kafka.common.protocol.Errors;
  * Decides the level of {@link Feature#OTTLA_VERSION}: in which forms a cluster writes its metadata and its nodes talk to each
  * other. No broker may be registered that cannot read them.
  *
- * <p>A new cluster begins with the newest level that all of its first nodes read. One that was begun by the first release has
- * level 1 until its operator raises it. It never goes down.
+ * <p>A new cluster begins with the highest level that all of its first nodes read ({@link FirstLevel}). After an upgrade it keeps
+ * its level until the operator raises it. It never goes down.
  */
 public final class ClusterLevel {
     /** Why a cluster at level 1 stores no security state, and the way out. */
@@ -30,7 +30,7 @@ public final class ClusterLevel {
 
     /**
      * What the first controller of a new cluster writes. Where several nodes begin it, their number is noted as a negative
-     * level, and {@link #settle} decides when all of them are there.
+     * level, and {@link FirstLevel} decides when all of them are there.
      */
     static List<MetadataEvent> begin(int nodes) {
         return List.of(
@@ -39,21 +39,16 @@ public final class ClusterLevel {
                         : new MetadataEvent.FeatureChanged(KEY, -nodes));
     }
 
-    /**
-     * Decides the level of a new cluster as soon as all the nodes that begin it have registered and answered.
-     *
-     * @param reads the highest level that each living process reads, by its incarnation
-     */
-    static List<MetadataEvent> settle(MetadataImage image, Map<UUID, Integer> reads) {
-        int noted = image.features().getOrDefault(KEY, 0);
-        if (noted >= 0 || image.brokers().size() < -noted || !allKnown(image, reads)) {
-            return List.of();
-        }
-        boolean allReadTheNewest = whyNot(image, NEWEST, reads).isEmpty();
-        return List.of(
-                allReadTheNewest
-                        ? new MetadataEvent.ClusterLevelRaised(NEWEST)
-                        : new MetadataEvent.FeatureChanged(KEY, FIRST));
+    /** The event that gives a new cluster this level. The first release cannot read the event of the higher ones. */
+    static MetadataEvent settleAt(int level) {
+        return level > FIRST
+                ? new MetadataEvent.ClusterLevelRaised(level)
+                : new MetadataEvent.FeatureChanged(KEY, FIRST);
+    }
+
+    /** How many nodes begin a cluster whose level is not decided. */
+    static int firstNodes(MetadataImage image) {
+        return -image.features().getOrDefault(KEY, 0);
     }
 
     /** Whether the level allows users, ACLs, quotas and tokens, or is not decided yet. */
@@ -63,25 +58,21 @@ public final class ClusterLevel {
 
     /** Whether the cluster is new and still waits for its first nodes. */
     static boolean undecided(MetadataImage image) {
-        return image.features().getOrDefault(KEY, 0) < 0;
+        return firstNodes(image) > 0;
     }
 
     /**
-     * The events that must precede a security event. A new cluster gets the newest level at once if its brokers read it.
+     * Checks that the cluster may store a security event.
      *
-     * @throws CommandRejectedException if the level is too low, or cannot be decided yet
+     * @throws CommandRejectedException if the level is too low, or not decided yet
      */
-    static List<MetadataEvent> requireForSecurity(MetadataImage image, Map<UUID, Integer> reads) {
-        if (Feature.OTTLA_VERSION.level(image) > FIRST) {
-            return List.of();
-        }
-        if (undecided(image) && !allKnown(image, reads)) {
+    static void requireForSecurity(MetadataImage image) {
+        if (undecided(image)) {
             throw new CommandRejectedException(Errors.NOT_CONTROLLER, "The cluster is still forming; try again.");
         }
-        if (!undecided(image) || whyNot(image, NEWEST, reads).isPresent()) {
+        if (!mayStoreSecurity(image)) {
             throw new CommandRejectedException(Errors.UNSUPPORTED_VERSION, TOO_LOW_FOR_SECURITY);
         }
-        return List.of(new MetadataEvent.ClusterLevelRaised(NEWEST));
     }
 
     /** Why the level cannot be raised to this one; nothing if it can. */
@@ -115,12 +106,8 @@ public final class ClusterLevel {
                         + ": start this node with a newer version");
     }
 
-    private static boolean allKnown(MetadataImage image, Map<UUID, Integer> reads) {
-        return image.brokers().values().stream().allMatch(broker -> reads.containsKey(broker.incarnation()));
-    }
-
     /** The first release does not say what it reads. */
-    private static int read(int told) {
+    static int read(int told) {
         return Math.max(FIRST, told);
     }
 }

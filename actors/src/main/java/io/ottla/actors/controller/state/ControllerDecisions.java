@@ -29,6 +29,7 @@ public final class ControllerDecisions {
     private final ElectionDecisions elections;
     private final ReassignmentDecisions reassignments;
     private final SecurityDecisions security = new SecurityDecisions();
+    private final FirstLevel firstLevel = new FirstLevel();
     private final Upkeep upkeep;
     private final int firstNodes;
 
@@ -101,7 +102,7 @@ public final class ControllerDecisions {
         } else if (command instanceof Controller.AllocateProducerIds allocate) {
             return allocate(image, allocate);
         } else if (command instanceof Controller.RegisterBroker register) {
-            return security.register(image, register, registrations.register(image, register));
+            return register(image, register);
         } else if (command instanceof Controller.AlterSecurity alter) {
             return each(
                     image,
@@ -149,10 +150,18 @@ public final class ControllerDecisions {
         throw new IllegalStateException("command without a rule: " + command);
     }
 
+    private Verdict register(MetadataImage image, Controller.RegisterBroker broker) {
+        List<MetadataEvent> events = new ArrayList<>(firstLevel.asked(image, broker));
+        MetadataImage settled = MetadataReplay.replay(image, events);
+        Verdict verdict = security.register(settled, broker, registrations.register(settled, broker));
+        events.addAll(verdict.events());
+        return new Verdict(events, verdict.reply());
+    }
+
     private List<MetadataEvent> tend(MetadataImage image, Controller.Tend tend) {
         reads = tend.reads();
-        security.learnLevels(image, reads);
-        List<MetadataEvent> events = new ArrayList<>(ClusterLevel.settle(image, reads));
+
+        List<MetadataEvent> events = new ArrayList<>(firstLevel.tend(image, tend));
         events.addAll(upkeep.tend(MetadataReplay.replay(image, events), tend.answering(), tend.nowMs()));
         return events;
     }

@@ -73,10 +73,10 @@ final class RegistrationDecisions {
                 && before.port() == wanted.port();
     }
 
-    /** Lets a registered process serve that does not leave. */
+    /** Lets a registered process serve that does not leave, once the cluster has its level. */
     List<MetadataEvent> ready(MetadataImage image, BrokerReady ready) {
         return registered(image, ready.id(), ready.incarnation())
-                .filter(broker -> !broker.inControlledShutdown())
+                .filter(broker -> !broker.inControlledShutdown() && !ClusterLevel.undecided(image))
                 .map(broker -> brokers.ready(image, ready))
                 .orElse(List.of());
     }

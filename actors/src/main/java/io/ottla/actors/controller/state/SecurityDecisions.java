@@ -1,7 +1,6 @@
 package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.Controller;
-import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -9,11 +8,8 @@ import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.metadata.security.SecurityImage;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Decides changes of users, delegation tokens, client quotas and ACLs. A change without effect writes nothing. */
@@ -27,22 +23,6 @@ final class SecurityDecisions {
     /** For this long a client that renews an expired token is told that it has expired, not that it is unknown. */
     static final long KEEP_EXPIRED_TOKEN_MS = 600_000;
 
-    /** The level that each registered process reads, by incarnation. Kept only until a new cluster has its level. */
-    private final Map<UUID, Integer> reads = new HashMap<>();
-
-    /** Notes the highest levels of {@code ottla.version} that these processes read. */
-    void learnLevels(MetadataImage image, Map<UUID, Integer> levels) {
-        if (ClusterLevel.undecided(image)) {
-            reads.keySet()
-                    .retainAll(image.brokers().values().stream()
-                            .map(BrokerImage::incarnation)
-                            .toList());
-            reads.putAll(levels);
-        } else {
-            reads.clear();
-        }
-    }
-
     /** Accepts all of these events or none. */
     Decision<Controller.SecurityResult> alter(MetadataImage image, List<SecurityEvent> change) {
         try {
@@ -54,7 +34,7 @@ final class SecurityDecisions {
 
     /** Adds a node's first user to the events of its registration, or refuses the registration. */
     Verdict register(MetadataImage image, Controller.RegisterBroker broker, Verdict registration) {
-        learnLevels(image, Map.of(broker.incarnation(), broker.level()));
+
         if (broker.firstUser().isEmpty() || registration.events().isEmpty()) {
             return registration;
         }
@@ -107,7 +87,8 @@ final class SecurityDecisions {
     }
 
     private List<MetadataEvent> events(MetadataImage image, List<SecurityEvent> change) {
-        List<MetadataEvent> events = new ArrayList<>(ClusterLevel.requireForSecurity(image, reads));
+        ClusterLevel.requireForSecurity(image);
+        List<MetadataEvent> events = new ArrayList<>();
         for (SecurityEvent event : change) {
             check(image.security(), event);
             if (hasEffect(image.security(), event)) {

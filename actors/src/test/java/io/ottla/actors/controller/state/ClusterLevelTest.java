@@ -14,9 +14,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterLevelTest {
     /** What a process of the first release says: nothing. */
@@ -32,32 +35,58 @@ class ClusterLevelTest {
     @Test
     void aClusterThatOneNodeBeginsHasTheNewestLevelFromItsFirstEvent() {
         assertThat(level(MetadataReplay.replay(MetadataImage.EMPTY, ClusterLevel.begin(1))))
-                .isEqualTo(2);
+                .isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3,3", "2,2", "0,1", "4,3"})
+    void aNewClusterTakesTheHighestLevelThatAllItsFirstNodesReadBeforeAnyServes(int secondReads, int level) {
+        NewCluster cluster = new NewCluster();
+        cluster.registerAndAskToServe(1, 3);
+        cluster.registerAndAskToServe(2, secondReads);
+        assertThat(cluster.image.brokers().values()).hasSize(2).allMatch(BrokerImage::fenced);
+
+        cluster.registerAndAskToServe(3, 3);
+
+        assertThat(level(cluster.image)).isEqualTo(level);
+        assertThat(cluster.image.liveBroker(3)).isPresent();
     }
 
     @Test
-    void aClusterThatSeveralNodesBeginWaitsForAllOfThem() {
-        MetadataImage begun = MetadataReplay.replay(Clusters.of(2), ClusterLevel.begin(3));
-        assertThat(ClusterLevel.settle(begun, reads(begun, 2))).isEmpty();
-        MetadataImage whole = MetadataReplay.replay(three, ClusterLevel.begin(3));
-        assertThat(ClusterLevel.settle(whole, Map.of())).isEmpty();
+    void aFirstNodeThatDoesNotComeIsNotAwaitedForEver() {
+        NewCluster cluster = new NewCluster();
+        cluster.registerAndAskToServe(1, 3);
+        cluster.registerAndAskToServe(2, 3);
 
-        MetadataImage settled = MetadataReplay.replay(whole, ClusterLevel.settle(whole, reads(whole, 2)));
+        cluster.decide(new Controller.Tend(0, Map.of(), Set.of()));
+        cluster.decide(new Controller.Tend(FirstLevel.PATIENCE_MS - 1, Map.of(), Set.of()));
+        assertThat(ClusterLevel.undecided(cluster.image)).isTrue();
+        cluster.decide(new Controller.Tend(FirstLevel.PATIENCE_MS, Map.of(), Set.of()));
 
-        assertThat(level(whole)).isEqualTo(1);
-        assertThat(level(settled)).isEqualTo(2);
+        assertThat(level(cluster.image)).isEqualTo(3);
     }
 
     @Test
-    void aClusterThatAnOlderNodeBeginsTooKeepsTheFirstLevelUntilItsOperatorRaisesIt() {
-        MetadataImage begun = MetadataReplay.replay(three, ClusterLevel.begin(3));
-        Map<UUID, Integer> reads = reads(begun, 2);
-        reads.put(broker(begun, 2).incarnation(), FIRST_RELEASE);
+    void theNextControllerLearnsTheLevelsFromHeartbeats() {
+        NewCluster cluster = new NewCluster();
+        cluster.image = MetadataReplay.replay(three, ClusterLevel.begin(3));
 
-        MetadataImage settled = MetadataReplay.replay(begun, ClusterLevel.settle(begun, reads));
+        cluster.decide(new Controller.Tend(0, reads(three, 2), Set.of()));
 
-        assertThat(level(settled)).isEqualTo(1);
-        assertThat(ClusterLevel.settle(settled, reads(settled, 2))).isEmpty();
+        assertThat(level(cluster.image)).isEqualTo(2);
+    }
+
+    @Test
+    void aClusterAtLevelTwoIsRaisedOnlyWhenEveryBrokerReadsLevelThree() {
+        MetadataImage second = Clusters.atLevel(three, 2);
+        Map<UUID, Integer> reads = reads(second, 3);
+        reads.put(broker(second, 2).incarnation(), 2);
+        assertThat(raise(second, 3, reads).answer().message()).contains("Broker 2", "only up to 2");
+
+        MetadataImage raised =
+                MetadataReplay.replay(second, raise(second, 3, reads(second, 3)).events());
+
+        assertThat(ClusterLevel.whyNotRegister(raised, 2).orElseThrow()).contains("level 3");
     }
 
     @Test
@@ -95,6 +124,24 @@ class ClusterLevelTest {
         assertThat(decisions.decide(three, older).events()).isNotEmpty();
         assertThat(ClusterLevel.whyNotRegister(raised, FIRST_RELEASE))
                 .hasValueSatisfying(why -> assertThat(why).contains("level 2", "newer version"));
+    }
+
+    /** A cluster that three nodes begin. */
+    private static final class NewCluster {
+        final ControllerDecisions decisions =
+                new ControllerDecisions(new ControllerDefaults(1, 1, 100), new Random(1), 3);
+        MetadataImage image = MetadataReplay.replay(MetadataImage.EMPTY, decisions.begin());
+
+        void registerAndAskToServe(int id, int reads) {
+            UUID incarnation = UUID.randomUUID();
+            decide(Clusters.registration(id, incarnation, -1, reads));
+            decide(new Controller.BrokerReady(id, incarnation));
+        }
+
+        void decide(Controller.Command command) {
+            image = MetadataReplay.replay(
+                    image, decisions.decide(image, command).events());
+        }
     }
 
     private static Decision<Controller.Changed> raise(MetadataImage image, int level, Map<UUID, Integer> reads) {

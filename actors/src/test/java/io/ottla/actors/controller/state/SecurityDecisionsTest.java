@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class SecurityDecisionsTest {
 
     private final ControllerDecisions decisions =
             new ControllerDecisions(new ControllerDefaults(1, 1, 100), new Random(1), 3);
-    private MetadataImage image = MetadataReplay.replay(MetadataImage.EMPTY, decisions.begin());
+    private MetadataImage image = Clusters.atLevel(MetadataImage.EMPTY, 2);
 
     @Test
     void firstUserIsWrittenOnceAndAnotherIsRefused() {
@@ -52,8 +53,23 @@ class SecurityDecisionsTest {
     }
 
     @Test
+    void firstUserOfANewClusterWaitsUntilAllFirstNodesHaveToldTheirLevel() {
+        image = MetadataReplay.replay(MetadataImage.EMPTY, decisions.begin());
+
+        assertThat(register(1, "admin").error()).isEqualTo(Errors.NOT_CONTROLLER);
+        assertThat(register(2, "admin").error()).isEqualTo(Errors.NOT_CONTROLLER);
+        assertThat(register(3, "admin").brokerEpoch())
+                .isEqualTo(image.brokers().get(3).epoch());
+
+        assertThat(register(1, "admin").error()).isEqualTo(Errors.NONE);
+        assertThat(image.security().firstUser()).contains("admin");
+    }
+
+    @Test
     void newClusterWithAnOldNodeStoresNothing() {
-        decide(Clusters.registration(1, UUID.randomUUID(), -1, 0));
+        image = MetadataReplay.replay(MetadataImage.EMPTY, decisions.begin());
+        IntStream.rangeClosed(1, 3)
+                .forEach(id -> decide(Clusters.registration(id, UUID.randomUUID(), -1, id == 2 ? 0 : 3)));
 
         assertThat(alter(ISSUE)).isEqualTo(Errors.UNSUPPORTED_VERSION);
     }

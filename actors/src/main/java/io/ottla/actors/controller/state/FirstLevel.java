@@ -1,0 +1,60 @@
+package io.ottla.actors.controller.state;
+
+import io.ottla.actors.controller.Controller;
+import io.ottla.actors.metadata.Feature;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataImage;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Decides the level of a cluster that several nodes begin: the highest that all of them read. No broker is unfenced before that,
+ * so no client meets a cluster whose level is still to come.
+ */
+final class FirstLevel {
+    /** How long the others wait for a first node that does not come. If that one is older, it is refused later. */
+    static final long PATIENCE_MS = 10_000;
+
+    private final Map<Integer, Integer> readsById = new HashMap<>();
+    private OptionalLong sinceMs = OptionalLong.empty();
+
+    /** A process asks to register; returns the event of the level if that decides it. */
+    List<MetadataEvent> asked(MetadataImage image, Controller.RegisterBroker broker) {
+        if (!ClusterLevel.undecided(image)) {
+            return List.of();
+        }
+        readsById.put(broker.id(), broker.level());
+        return settle(image, false);
+    }
+
+    /** Time passes; returns the event of the level if that is decided now. */
+    List<MetadataEvent> tend(MetadataImage image, Controller.Tend tend) {
+        if (!ClusterLevel.undecided(image)) {
+            return List.of();
+        }
+        image.brokers()
+                .forEach((id, broker) -> Optional.ofNullable(tend.reads().get(broker.incarnation()))
+                        .ifPresent(level -> readsById.put(id, level)));
+        sinceMs = OptionalLong.of(sinceMs.orElse(tend.nowMs()));
+        return settle(image, tend.nowMs() - sinceMs.getAsLong() >= PATIENCE_MS);
+    }
+
+    private List<MetadataEvent> settle(MetadataImage image, boolean timeIsUp) {
+        Set<Integer> nodes = new HashSet<>(readsById.keySet());
+        nodes.addAll(image.brokers().keySet());
+        boolean allTold = readsById.size() >= Math.max(nodes.size(), ClusterLevel.firstNodes(image));
+        if (!allTold && (!timeIsUp || readsById.isEmpty())) {
+            return List.of();
+        }
+        // A registered broker that has not told this controller its level may be of the oldest version.
+        int level = nodes.stream()
+                .map(id -> ClusterLevel.read(readsById.getOrDefault(id, 0)))
+                .reduce(Feature.OTTLA_VERSION.max(), Math::min);
+        return List.of(ClusterLevel.settleAt(level));
+    }
+}
