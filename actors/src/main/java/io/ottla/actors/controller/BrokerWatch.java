@@ -68,9 +68,8 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         this.guardian = guardian;
         this.feed = feed;
         this.gone = new GoneBrokers(context, nodeId, probe);
-        this.voters = new VoterDuty(
-                candidates,
-                id -> QuorumJournal.get(context.getSystem().classicSystem()).decommission(id));
+        this.voters =
+                new VoterDuty(candidates, QuorumJournal.get(context.getSystem().classicSystem())::decommission);
         this.answers = context.messageAdapter(HeartbeatAnswer.class, Answered::new);
         timers.startTimerAtFixedRate(new Tick(), Duration.ofMillis(LivenessTiming.DEFAULT.intervalMs()));
     }

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -148,7 +149,7 @@ public final class QuorumJournal implements Extension {
      * of them heard a higher writer in the last two seconds (rule C2). Fails after some seconds if too many ask at once.
      */
     public CompletionStage<Boolean> mayTakeOverAfter(long epoch) {
-        return ask(survey -> survey.allowsWriterAfter(epoch));
+        return ask(Set.of(), survey -> survey.allowsWriterAfter(epoch));
     }
 
     /** The newest voters this node knows of; empty before it knows any. May be asked on any thread. */
@@ -156,9 +157,14 @@ public final class QuorumJournal implements Extension {
         return Optional.ofNullable(known);
     }
 
-    /** How the journal stands on all nodes that answer within a second; may be asked on any node. */
+    /** How the journal stands on all nodes that answer within a second; may be asked on any node. Waits only for the voters. */
     public CompletionStage<QuorumDescription> describe() {
-        return ask(Survey::description);
+        return describe(Set.of());
+    }
+
+    /** The same, but waits for the nodes with these ids too, so that they are listed as observers. */
+    public CompletionStage<QuorumDescription> describe(Set<Integer> awaited) {
+        return ask(awaited, Survey::description);
     }
 
     /** Tells the addresses of all nodes that this one knows of: where to look for voters. */
@@ -176,14 +182,9 @@ public final class QuorumJournal implements Extension {
         writer.tell(new WriterActor.KeepBy(rules));
     }
 
-    /**
-     * Completes when this node is no voter, and that is committed; at once if it is none. Works where the session is, and fails
-     * when that ends.
-     */
-    public CompletionStage<Done> decommission(int nodeId) {
-        CompletableFuture<Done> done = new CompletableFuture<>();
-        writer.tell(new WriterActor.Decommission(nodeId, done));
-        return done;
+    /** Tells all nodes that shall not vote; any other may, also one that was named before. Holds for the session of this node. */
+    public void decommission(Set<Integer> nodeIds) {
+        writer.tell(new WriterActor.Decommission(Set.copyOf(nodeIds)));
     }
 
     /**
@@ -236,9 +237,9 @@ public final class QuorumJournal implements Extension {
         return taking;
     }
 
-    private <T> CompletionStage<T> ask(Function<Survey, T> evaluate) {
+    private <T> CompletionStage<T> ask(Set<Integer> awaited, Function<Survey, T> evaluate) {
         CompletableFuture<T> result = new CompletableFuture<T>().orTimeout(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS);
-        writer.tell(new WriterActor.Ask(survey -> result.complete(evaluate.apply(survey))));
+        writer.tell(new WriterActor.Ask(awaited, survey -> result.complete(evaluate.apply(survey))));
         return result;
     }
 

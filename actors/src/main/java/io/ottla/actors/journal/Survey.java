@@ -5,15 +5,18 @@ import io.ottla.actors.journal.state.QuorumDescription;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.journal.state.VoterReply;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Queries all nodes for their journal status. It completes when all of the newest voters have replied, or times out.
+ * Queries all nodes for their journal status. It completes when all of the newest voters and all awaited nodes
+ * have replied, or times out.
  */
 final class Survey {
     private static final long PATIENCE_MS = 1_000;
@@ -21,11 +24,13 @@ final class Survey {
     private static final long RECENTLY_MS = 2_000;
 
     private final Consumer<Survey> whenDone;
+    private final Set<Integer> awaited;
     private final long untilMs;
     private final Map<UUID, VoterReply.Described> answers = new LinkedHashMap<>();
     private KnownVoters newest;
 
-    Survey(KnownVoters known, long nowMs, Consumer<Survey> whenDone) {
+    Survey(KnownVoters known, Set<Integer> awaited, long nowMs, Consumer<Survey> whenDone) {
+        this.awaited = new HashSet<>(awaited);
         this.newest = known;
         this.untilMs = nowMs + PATIENCE_MS;
         this.whenDone = whenDone;
@@ -34,12 +39,14 @@ final class Survey {
     /** Takes an answer. */
     void onDescribed(VoterReply.Described described) {
         answers.put(described.directoryId(), described);
+        awaited.remove(described.nodeId());
         newest = newest.orNewer(described.known());
     }
 
     /** Reports if it is over; whether it is. */
     boolean isOver(long nowMs) {
-        boolean all = !newest.voters().isEmpty()
+        boolean all = awaited.isEmpty()
+                && !newest.voters().isEmpty()
                 && newest.voters().stream().allMatch(voter -> answers.containsKey(voter.directoryId()));
         if (all || nowMs >= untilMs) {
             whenDone.accept(this);

@@ -1,6 +1,5 @@
 package io.ottla.actors.journal;
 
-import akka.Done;
 import io.ottla.actors.journal.state.Replication;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.journal.state.VoterCandidate;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -30,11 +28,12 @@ final class VoterCare {
 
     private final UUID here;
     private final Supplier<VoterRules> rules;
-    private final Map<Integer, CompletableFuture<Done>> decommissioned = new HashMap<>();
+
     private final Map<UUID, Long> goneSinceMs = new HashMap<>();
     private final Map<UUID, Long> avoidUntilMs = new HashMap<>();
     private final Map<Integer, Long> unregisteredSinceMs = new HashMap<>();
     private List<VoterCandidate> candidates = List.of();
+    private Set<Integer> decommissioned = Set.of();
     private long learningSinceMs;
 
     /**
@@ -60,12 +59,9 @@ final class VoterCare {
                 .forEach(gone -> goneSinceMs.putIfAbsent(gone.directoryId(), nowMs));
     }
 
-    /** This node shall vote no more; {@code done} completes when that is committed. */
-    void decommission(int nodeId, CompletableFuture<Done> done) {
-        CompletableFuture<Done> before = decommissioned.put(nodeId, done);
-        if (before != null) {
-            done.thenAccept(before::complete);
-        }
+    /** These nodes shall not vote, and no others. */
+    void decommission(Set<Integer> nodeIds) {
+        decommissioned = nodeIds;
     }
 
     /** Takes the next step, if one is due and possible. */
@@ -74,7 +70,7 @@ final class VoterCare {
             return;
         }
         List<VoterAt> voters = replication.voters().voters();
-        complete(voters);
+
         if (candidates.isEmpty() && decommissioned.isEmpty()) {
             return;
         }
@@ -101,7 +97,7 @@ final class VoterCare {
 
     /** Nodes that are decommissioned, and voters that have been registered by no broker for as long as would replace them. */
     private Set<Integer> leaving(List<VoterAt> voters, long replaceAfterMs, long nowMs) {
-        Set<Integer> leaving = new HashSet<>(decommissioned.keySet());
+        Set<Integer> leaving = new HashSet<>(decommissioned);
         Set<Integer> registered =
                 candidates.stream().map(VoterCandidate::nodeId).collect(Collectors.toSet());
         unregisteredSinceMs.keySet().removeIf(registered::contains);
@@ -136,18 +132,5 @@ final class VoterCare {
                 "voters of the metadata journal: {}",
                 voters.stream().map(VoterAt::nodeId).toList());
         replication.changeVoters(voters, nowMs);
-    }
-
-    private void complete(List<VoterAt> voters) {
-        decommissioned.forEach((nodeId, done) -> {
-            if (voters.stream().noneMatch(voter -> voter.nodeId() == nodeId)) {
-                done.complete(Done.getInstance());
-            }
-        });
-    }
-
-    /** Nobody waits for a decommission any more; whoever asked asks the next controller. */
-    void close(RuntimeException cause) {
-        decommissioned.values().forEach(done -> done.completeExceptionally(cause));
     }
 }

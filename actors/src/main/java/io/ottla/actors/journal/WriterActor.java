@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -122,8 +123,8 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
         }
     }
 
-    /** Asks all nodes how the journal stands. */
-    record Ask(Consumer<Survey> whenDone) implements Command {}
+    /** Asks all nodes how the journal stands, and waits for the voters and for the nodes with these ids. */
+    record Ask(Set<Integer> awaited, Consumer<Survey> whenDone) implements Command {}
 
     /** The cluster whose journal this is. */
     record BelongTo(String clusterId) implements Command {}
@@ -132,7 +133,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
 
     record Candidates(List<VoterCandidate> registered) implements Command {}
 
-    record Decommission(int nodeId, CompletableFuture<Done> done) implements Command {}
+    record Decommission(Set<Integer> nodeIds) implements Command {}
 
     /** The voters are kept by these rules from now on, as they are at each moment. */
     record KeepBy(Supplier<VoterRules> rules) implements Command {}
@@ -308,7 +309,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
 
     private void onAsk(Ask ask) {
         if (surveys.size() < MAX_SURVEYS) {
-            surveys.add(new Survey(known, nowMs(), ask.whenDone()));
+            surveys.add(new Survey(known, ask.awaited(), nowMs(), ask.whenDone()));
         }
         links.askAll(
                 new VoterRequest.Describe(known),
@@ -330,10 +331,8 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
     }
 
     private void onDecommission(Decommission gone) {
-        if (care == null) {
-            gone.done().completeExceptionally(new IllegalStateException("this node has not taken the journal over"));
-        } else {
-            care.decommission(gone.nodeId(), gone.done());
+        if (care != null) {
+            care.decommission(gone.nodeIds());
             careForVoters();
         }
     }
@@ -357,10 +356,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
             ended.accept(new Ended(closing.session(), cause));
             closing.close(cause);
         }
-        if (care != null) {
-            care.close(cause);
-            care = null;
-        }
+        care = null;
     }
 
     /** Only differences of it count. */

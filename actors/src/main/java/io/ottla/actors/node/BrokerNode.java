@@ -32,6 +32,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -202,7 +203,10 @@ public final class BrokerNode {
                 .map(BrokerImage::control)
                 .filter(address -> !address.equals(NodeAddress.UNKNOWN))
                 .toList());
-        return journal.describe();
+        return journal.describe(metadata.image().brokers().values().stream()
+                .filter(broker -> !broker.fenced())
+                .map(BrokerImage::id)
+                .collect(Collectors.toSet()));
     }
 
     /** What the front doors of the node work with. */

@@ -11,12 +11,13 @@ import io.ottla.actors.remote.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class VoterDutyTest {
     private final List<List<VoterCandidate>> told = new ArrayList<>();
-    private final List<Integer> decommissioned = new ArrayList<>();
+    private final List<Set<Integer>> decommissioned = new ArrayList<>();
     private final VoterDuty duty = new VoterDuty(told::add, decommissioned::add);
     private final MetadataImage two = registered(registered(MetadataImage.EMPTY, 2), 1);
 
@@ -32,15 +33,31 @@ class VoterDutyTest {
     }
 
     @Test
-    void takesTheVoteOfADrainedBrokerAwayOnce() {
+    void aBrokerMayVoteAgainWhenItsDecommissionIsUndone() {
+        duty.follow(drained(two, "2"));
+        duty.follow(drained(two, "2"));
+        duty.follow(drained(two, ""));
+        duty.follow(drained(two, "2"));
+
+        assertThat(decommissioned).containsExactly(Set.of(2), Set.of(), Set.of(2));
+    }
+
+    @Test
+    void aBrokerThatWasDecommissionedAndUnregisteredMayVoteOnlyWhenItRegistersAgain() {
+        MetadataImage gone = MetadataReplay.replay(two, new MetadataEvent.BrokerUnregistered(2));
+        duty.follow(drained(two, "2"));
+        duty.follow(gone);
+        assertThat(decommissioned).containsExactly(Set.of(2));
+
+        duty.follow(registered(gone, 2));
+
+        assertThat(decommissioned).containsExactly(Set.of(2), Set.of());
+    }
+
+    private static MetadataImage drained(MetadataImage image, String ids) {
         ConfigResource cluster = new ConfigResource(ConfigResource.Type.BROKER, "");
-        MetadataImage drained = MetadataReplay.replay(
-                two, new MetadataEvent.ConfigChanged(cluster, "ottla.decommission.brokers", Optional.of("2")));
-
-        duty.follow(drained);
-        duty.follow(drained);
-
-        assertThat(decommissioned).containsExactly(2);
+        return MetadataReplay.replay(
+                image, new MetadataEvent.ConfigChanged(cluster, "ottla.decommission.brokers", Optional.of(ids)));
     }
 
     private static MetadataImage registered(MetadataImage image, int id) {

@@ -136,7 +136,7 @@ class QuorumOfNodesTest {
             get(nodes.journal(1).takeOver());
             nodes.journal(1).candidates(nodes.candidates());
 
-            get(nodes.journal(1).decommission(2));
+            nodes.journal(1).decommission(Set.of(2));
 
             awaitVoters(nodes.journal(1), Set.of(1, 3, 4));
         }
@@ -154,7 +154,7 @@ class QuorumOfNodesTest {
                     .ignoreExceptionsInstanceOf(FileAlreadyExistsException.class)
                     .until(() -> Files.isDirectory(Files.createDirectory(obstacle)));
 
-            get(nodes.journal(1).decommission(2));
+            nodes.journal(1).decommission(Set.of(2));
             awaitVoters(nodes.journal(3), Set.of(1, 3, 4));
             nodes.stop(4);
 
