@@ -6,7 +6,6 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -16,6 +15,9 @@ import java.util.concurrent.TimeUnit;
 /** Probes by connecting. A few threads that end when idle: a connect to a host that is gone takes its whole timeout. */
 public final class SocketProbe implements PeerProbe, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMillis(500);
+    /** No kernel gives a connect up sooner. */
+    private static final Duration KERNEL_GIVES_UP = Duration.ofSeconds(3);
+
     private static final int THREADS = 8;
     private static final int WAITING_MAX = 1_000;
 
@@ -56,15 +58,21 @@ public final class SocketProbe implements PeerProbe, AutoCloseable {
     }
 
     private static boolean connectIsRefused(NodeAddress address) {
+        long startNanos = System.nanoTime();
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address.host(), address.port()), (int) TIMEOUT.toMillis());
             return isConnectedToItself(socket);
-        } catch (ConnectException refusedOrTimedOut) {
-            String message = String.valueOf(refusedOrTimedOut.getMessage()).toLowerCase(Locale.ROOT);
-            return message.contains("refused") || message.contains("reset");
-        } catch (IOException unreachable) {
-            return false;
+        } catch (IOException failure) {
+            return isRefusal(failure, Duration.ofNanos(System.nanoTime() - startNanos));
         }
+    }
+
+    /**
+     * Goes by type and time, because the message is in the system's language. Java reports the kernel's own time-out with the same
+     * type, but only a process that was paused meanwhile waits for that.
+     */
+    static boolean isRefusal(IOException failure, Duration took) {
+        return failure instanceof ConnectException && took.compareTo(KERNEL_GIVES_UP) < 0;
     }
 
     /** Linux lets a socket that tries a free port of the ephemeral range meet itself there, when it happens to get that port. */
