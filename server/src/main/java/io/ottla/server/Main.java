@@ -13,6 +13,7 @@ public final class Main {
             System.err.println("ottla: " + error);
             Runtime.getRuntime().halt(StartFailure.FAILED);
         });
+        NameCache.shorten();
         Preload.startFor(arguments);
         System.exit(OttlaCli.run(arguments));
     }
