@@ -167,7 +167,7 @@ final class Downing {
         core.wire().send(core.self().address(), question);
         for (VoterAt voter : about.facts.voters()) {
             if (!voter.is(core.nodeId(), core.directoryId())) {
-                core.wire().send(voter.address(), question);
+                core.send(voter, question);
             }
         }
     }

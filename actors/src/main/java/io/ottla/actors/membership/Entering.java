@@ -149,13 +149,10 @@ final class Entering extends MembershipBehavior {
     private Behavior<Command> askVoters(JoinStep.AskFor ask) {
         for (VoterAt voter : ask.voters()) {
             if (!voter.is(core.nodeId(), core.directoryId())) {
-                core.wire()
-                        .send(
-                                voter.address(),
-                                new MembershipProtocol.AskGrant(
-                                        core.self().address(),
-                                        ask.ask(),
-                                        core.gate().clusterId()));
+                core.send(
+                        voter,
+                        new MembershipProtocol.AskGrant(
+                                core.self().address(), ask.ask(), core.gate().clusterId()));
             } else if (core.grants().grant(core.self().address(), core.nowMs())) {
                 joining.granted(ask.ask(), voter);
             }
@@ -164,7 +161,7 @@ final class Entering extends MembershipBehavior {
             begin();
         } else {
             core.waitsFor("asking the voters "
-                    + ask.voters().stream().map(VoterAt::address).toList() + ask.why());
+                    + ask.voters().stream().map(VoterAt::nodeId).toList() + ask.why());
         }
         return this;
     }

@@ -84,7 +84,7 @@ final class ExclusionCheck {
             }
             for (VoterAt voter : open.voters()) {
                 if (!voter.is(core.nodeId(), core.directoryId())) {
-                    core.wire().send(voter.address(), new MembershipProtocol.Hello(core.status()));
+                    core.send(voter, new MembershipProtocol.Hello(core.status()));
                 }
             }
         });

@@ -33,7 +33,7 @@ abstract class MembershipBehavior extends AbstractBehavior<Command> {
                         message -> core.gate().isForeign(message.clusterId()),
                         foreign -> this)
                 .onMessage(MembershipProtocol.Hello.class, this::onHello)
-                .onMessage(MembershipProtocol.Told.class, told -> onStatus(told.from()))
+                .onMessage(MembershipProtocol.Told.class, told -> heard(told.from()))
                 .onMessage(MembershipProtocol.Ping.class, this::onPing)
                 .onMessage(MembershipProtocol.Check.class, check -> {
                     checks.begin(check);
@@ -57,8 +57,13 @@ abstract class MembershipBehavior extends AbstractBehavior<Command> {
                 .onMessage(MembershipProtocol.GrantNotSaved.class, this::onGrantNotSaved);
     }
 
+    private Behavior<Command> heard(NodeStatus from) {
+        core.heard(from);
+        return onStatus(from);
+    }
+
     private Behavior<Command> onHello(MembershipProtocol.Hello hello) {
-        Behavior<Command> next = onStatus(hello.from());
+        Behavior<Command> next = heard(hello.from());
         core.wire().send(hello.from().address(), new MembershipProtocol.Told(core.status()));
         return next;
     }

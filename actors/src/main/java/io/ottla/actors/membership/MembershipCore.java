@@ -6,12 +6,14 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
 import io.ottla.actors.journal.state.KnownVoters;
+import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.MembershipProtocol.Command;
 import io.ottla.actors.membership.state.Candidate;
 import io.ottla.actors.membership.state.Grants;
 import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.membership.state.Proposal;
 import io.ottla.actors.membership.state.Standing;
+import io.ottla.actors.membership.state.Whereabouts;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.LinkedHashSet;
@@ -38,6 +40,7 @@ final class MembershipCore {
     private final Grants grants = new Grants();
     private final WaitReporter waiting;
     private final List<NodeAddress> knownMembers;
+    private final Whereabouts whereabouts = new Whereabouts();
     private MembershipFiles.Bootstrapped bootstrapped;
     private Optional<MembershipSettings.Belonging> belonging;
     private Optional<JournalView> journal = Optional.empty();
@@ -227,6 +230,20 @@ final class MembershipCore {
         voters().ifPresent(known -> known.voters().forEach(voter -> all.add(voter.address())));
         all.remove(self.address());
         return all;
+    }
+
+    /** A node has told where it is. */
+    void heard(NodeStatus status) {
+        if (status.clusterId().isPresent() && status.clusterId().equals(gate().clusterId())) {
+            whereabouts.heard(status.directoryId(), status.address());
+        }
+    }
+
+    /** Sends to another voter, wherever it may be. */
+    void send(VoterAt voter, MembershipProtocol.Remote message) {
+        whereabouts.of(voter).stream()
+                .filter(address -> !address.equals(self.address()))
+                .forEach(address -> wire.send(address, message));
     }
 
     /** The other nodes that {@code --join} names. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.server.JoinOptions;
-import io.ottla.server.NodeOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,14 +30,8 @@ class ChangedAddressesTest {
             ours.kill(3);
             ours.awaitWhole(2, 100);
 
-            NodeOptions dead = ours.options(3);
-            theirs.change(
-                    1,
-                    own -> own.withPorts(
-                                    dead.kafka().port(),
-                                    dead.http().port(),
-                                    dead.akka().port())
-                            .withJoin(JoinOptions.ALONE));
+            theirs.takePorts(1, ours.options(3));
+            theirs.change(1, own -> own.withJoin(JoinOptions.ALONE));
             theirs.start(1);
 
             await().during(Duration.ofSeconds(2))
@@ -54,6 +47,26 @@ class ChangedAddressesTest {
             ours.stop(1, 2);
             ours.start(1, 2);
             ours.awaitWhole(2, 100);
+        }
+    }
+
+    @Test
+    void allNodesComeBackAtNewAddressesAndAtEachOthers() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 3)) {
+            nodes.start(1, 2, 3);
+            nodes.fill(2, 1, 2, 3);
+            nodes.stop(1, 2, 3);
+
+            nodes.moveAll();
+            nodes.start(1, 2, 3);
+            nodes.awaitWhole(3, 100);
+            nodes.stop(1, 2, 3);
+
+            nodes.swap(1, 2);
+            nodes.start(1, 2);
+            nodes.start(3);
+            nodes.awaitWhole(3, 100);
+            nodes.awaitVoters(1, 2, 3);
         }
     }
 }

@@ -79,6 +79,20 @@ final class OperatedNodes implements AutoCloseable {
                         .withJoin(JoinOptions.together(others)));
     }
 
+    /** Each of two nodes gets the other's ports. */
+    void swap(int one, int other) {
+        NodeOptions first = options(one);
+        takePorts(one, options(other));
+        takePorts(other, first);
+    }
+
+    void takePorts(int id, NodeOptions of) {
+        change(
+                id,
+                own -> own.withPorts(
+                        of.kafka().port(), of.http().port(), of.akka().port()));
+    }
+
     void change(int id, UnaryOperator<NodeOptions> change) {
         options.put(id, change.apply(options(id)));
     }
