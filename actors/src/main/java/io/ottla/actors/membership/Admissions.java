@@ -2,30 +2,26 @@ package io.ottla.actors.membership;
 
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
-import io.ottla.actors.membership.state.NodeIds;
+import io.ottla.actors.membership.state.IdOwners;
+import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.remote.NodeAddress;
+import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Assigns ids to new nodes. Only the oldest member assigns them, so concurrent joiners get different ids. If a change
  * of the oldest member causes a duplicate, the controller rejects it at registration.
  */
 final class Admissions {
-    private static final int KEPT_MAX = 1_000;
-
     private final MembershipCore core;
-    private final Map<Integer, Owner> given = bounded();
+    private final IdOwners owners = new IdOwners();
 
     Admissions(MembershipCore core) {
         this.core = core;
     }
-
-    private record Owner(NodeAddress address, UUID directoryId) {}
 
     /** A node with a new folder asks for its number. */
     void asked(MembershipProtocol.AskAdmission asked) {
@@ -34,87 +30,93 @@ final class Admissions {
             core.wire().send(oldest, asked);
             return;
         }
-        Owner owner = new Owner(asked.from(), asked.directoryId());
-        Optional<NodeAddress> taken = asked.wantedNodeId().flatMap(wanted -> takenBy(wanted, owner));
-        if (taken.isPresent()) {
-            refuse(asked.from(), asked.wantedNodeId().orElseThrow(), taken.get());
-            return;
+        IdOwners.Outcome outcome =
+                decide(new IdOwners.Claimant(asked.from(), asked.directoryId()), asked.wantedNodeId());
+        if (outcome instanceof IdOwners.Admit admit) {
+            core.wire()
+                    .send(
+                            asked.from(),
+                            new MembershipProtocol.Admitted(
+                                    core.belonging().orElseThrow().clusterId(), admit.nodeId()));
+        } else if (outcome instanceof IdOwners.Refuse refuse) {
+            refuse(
+                    asked.from(),
+                    refuse.nodeId(),
+                    refuse.owner(),
+                    "stop that node first to replace it, or choose another id with --node-id");
         }
-        int nodeId = asked.wantedNodeId().or(() -> alreadyGiven(owner)).orElseGet(() -> NodeIds.lowestFree(taken()));
-        given.put(nodeId, owner);
-        core.wire()
-                .send(
-                        asked.from(),
-                        new MembershipProtocol.Admitted(
-                                core.belonging().orElseThrow().clusterId(), nodeId));
+    }
+
+    private IdOwners.Outcome decide(IdOwners.Claimant asking, Optional<Integer> wanted) {
+        if (wanted.isEmpty()) {
+            Set<Integer> taken = new HashSet<>(Set.of(core.nodeId()));
+            core.directory().brokers().forEach(broker -> taken.add(broker.id()));
+            return owners.any(asking, taken, core.nowMs());
+        }
+        return wanted.get() == core.nodeId()
+                ? new IdOwners.Refuse(core.nodeId(), core.self().address())
+                : owners.wanted(wanted.get(), asking, view(), core.nowMs());
     }
 
     /** A node that is on its way in, or a member, says who it is. */
     void heard(NodeStatus status) {
-        if (status.nodeId() < 0
-                || !status.clusterId().equals(core.belonging().map(MembershipSettings.Belonging::clusterId))) {
+        if (status.nodeId() < 0 || !status.clusterId().equals(core.gate().clusterId())) {
             return;
         }
-        Owner owner = new Owner(status.address(), status.directoryId());
-        boolean isMember =
-                core.members().stream().anyMatch(member -> member.address().equals(status.address()));
-        if (!isMember) {
-            Optional<NodeAddress> member = memberWith(status.nodeId(), owner);
-            if (member.isPresent()) {
-                refuse(status.address(), status.nodeId(), member.get());
-                return;
-            }
+        IdOwners.View view = view();
+        Optional<NodeAddress> rival =
+                runningWith(status.nodeId(), view).filter(address -> !address.equals(status.address()));
+        if (rival.isPresent() && !view.members().contains(status.address())) {
+            refuse(
+                    status.address(),
+                    status.nodeId(),
+                    rival.get(),
+                    "this data folder was replaced or is a copy; start with empty folders and another --node-id");
+        } else {
+            owners.heard(status.nodeId(), new IdOwners.Claimant(status.address(), status.directoryId()), core.nowMs());
         }
-        given.put(status.nodeId(), owner);
     }
 
-    private void refuse(NodeAddress to, int nodeId, NodeAddress owner) {
+    private void refuse(NodeAddress to, int nodeId, NodeAddress owner, String wayOut) {
         core.wire()
                 .send(
                         to,
-                        new MembershipProtocol.Refused("node id " + nodeId + " is that of the node at " + owner
-                                + ": choose another with --node-id, and never copy the data folder of a node"));
+                        new MembershipProtocol.Refused(
+                                "node id " + nodeId + " is that of the running node at " + owner + ": " + wayOut));
     }
 
-    private Optional<NodeAddress> takenBy(int nodeId, Owner asking) {
-        return Optional.ofNullable(given.get(nodeId))
-                .filter(owner -> !owner.directoryId().equals(asking.directoryId()))
-                .map(Owner::address)
-                .filter(address -> !address.equals(asking.address()))
-                .or(() -> memberWith(nodeId, asking));
-    }
-
-    /** The reachable member that has this number already, at another address. */
-    private Optional<NodeAddress> memberWith(int nodeId, Owner asking) {
+    /** The reachable member that serves under this id. */
+    private Optional<NodeAddress> runningWith(int nodeId, IdOwners.View view) {
         if (nodeId == core.nodeId()) {
-            return Optional.of(core.self().address()).filter(address -> !address.equals(asking.address()));
+            return Optional.of(core.self().address());
         }
-        Set<NodeAddress> reachable = new HashSet<>();
-        core.members().forEach(member -> reachable.add(member.address()));
+        return core.directory().brokers().stream()
+                .filter(broker -> broker.id() == nodeId && broker.live())
+                .map(BrokerDirectory.Entry::control)
+                .filter(address -> view.members().contains(address)
+                        && !view.unreachable().contains(address)
+                        && !address.equals(core.self().address()))
+                .findFirst();
+    }
+
+    private IdOwners.View view() {
+        Collection<BrokerDirectory.Entry> brokers = core.directory().brokers();
+        Set<NodeAddress> served = brokers.stream()
+                .filter(BrokerDirectory.Entry::live)
+                .map(BrokerDirectory.Entry::control)
+                .collect(Collectors.toSet());
+        Set<NodeAddress> unreachable = new HashSet<>();
         core.cluster()
                 .state()
                 .getUnreachable()
                 .forEach(member ->
-                        reachable.remove(Wire.member(member.uniqueAddress()).address()));
-        return core.directory().brokers().stream()
-                .filter(broker -> broker.id() == nodeId && broker.live())
-                .map(BrokerDirectory.Entry::control)
-                .filter(address -> reachable.contains(address) && !address.equals(asking.address()))
-                .findFirst();
-    }
-
-    private Optional<Integer> alreadyGiven(Owner owner) {
-        return given.entrySet().stream()
-                .filter(entry -> entry.getValue().directoryId().equals(owner.directoryId()))
-                .map(Map.Entry::getKey)
-                .findFirst();
-    }
-
-    private Set<Integer> taken() {
-        Set<Integer> taken = new HashSet<>(given.keySet());
-        taken.add(core.nodeId());
-        core.directory().brokers().forEach(broker -> taken.add(broker.id()));
-        return taken;
+                        unreachable.add(Wire.member(member.uniqueAddress()).address()));
+        return new IdOwners.View(
+                brokers.stream()
+                        .filter(broker -> broker.live() || !served.contains(broker.control()))
+                        .collect(Collectors.toMap(BrokerDirectory.Entry::id, BrokerDirectory.Entry::control)),
+                core.members().stream().map(MemberAt::address).collect(Collectors.toSet()),
+                unreachable);
     }
 
     private NodeAddress oldest() {
@@ -125,16 +127,5 @@ final class Admissions {
             }
         }
         return Wire.member(oldest.uniqueAddress()).address();
-    }
-
-    private static Map<Integer, Owner> bounded() {
-        return new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<Integer, Owner> eldest) {
-                return size() > KEPT_MAX;
-            }
-        };
     }
 }

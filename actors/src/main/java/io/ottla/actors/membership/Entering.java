@@ -93,7 +93,7 @@ final class Entering extends MembershipBehavior {
         if (suspendDetector.isOver(now, System.currentTimeMillis())) {
             joining.forget();
         }
-        if (core.journal().isEmpty()) {
+        if (core.journal().isEmpty() || core.outcome().entered().isCompletedExceptionally()) {
             return this;
         }
         if (foreigners.blockStart(core.remembered(), votesAlone())) {

@@ -207,6 +207,10 @@ final class MembershipCore {
         return journal.map(JournalView::directoryId).orElse(bootstrapped.directoryId());
     }
 
+    Optional<Integer> wantedNodeId() {
+        return settings.wantedNodeId();
+    }
+
     Candidate candidate() {
         return new Candidate(self.address(), directoryId(), settings.wantedNodeId(), settings.expected());
     }

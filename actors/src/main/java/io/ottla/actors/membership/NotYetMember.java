@@ -150,14 +150,19 @@ final class NotYetMember extends MembershipBehavior {
                 .filter(status -> status.clusterId().equals(Optional.of(clusterId)) && status.standing() == Standing.UP)
                 .findAny()
                 .ifPresentOrElse(
-                        member -> core.wire()
-                                .send(
-                                        member.address(),
-                                        new MembershipProtocol.AskAdmission(
-                                                core.self().address(),
-                                                core.directoryId(),
-                                                core.settings().wantedNodeId())),
-                        () -> core.waitsFor("cluster " + clusterId + " has no member yet"));
+                        this::askAdmissionAt, () -> core.waitsFor("cluster " + clusterId + " has no member yet"));
+    }
+
+    private void askAdmissionAt(NodeStatus member) {
+        core.wire()
+                .send(
+                        member.address(),
+                        new MembershipProtocol.AskAdmission(
+                                core.self().address(), core.directoryId(), core.wantedNodeId()));
+        core.waitsFor("asking " + member.address() + " for admission"
+                + core.wantedNodeId()
+                        .map(id -> " as node " + id + "; a silent node with that id is removed first")
+                        .orElse(""));
     }
 
     private Behavior<Command> onAdmitted(MembershipProtocol.Admitted admitted) {

@@ -1,12 +1,16 @@
 package io.ottla.integration.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.server.JoinOptions;
+import io.ottla.server.Node;
+import io.ottla.server.NodeOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
@@ -67,6 +71,34 @@ class ChangedAddressesTest {
             nodes.start(3);
             nodes.awaitWhole(3, 100);
             nodes.awaitVoters(1, 2, 3);
+        }
+    }
+
+    @Test
+    void aReplacementTakesTheIdAtAnotherAddressAndTheOwnerIsRefusedAfterThat() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 3)) {
+            nodes.start(1, 2, 3);
+            nodes.fill(2, 1, 2, 3);
+            NodeOptions owner = nodes.options(3);
+            nodes.kill(3);
+
+            Path ownersData = nodes.takeAway(nodes.data(3));
+            nodes.move(3);
+            nodes.start(3);
+            nodes.awaitWhole(3, 100);
+            nodes.awaitVoters(1, 2, 3);
+
+            Map<Path, Integer> before = OperatedNodes.contents(ownersData);
+            NodeOptions returning = new NodeOptions(
+                    owner.mode(),
+                    ownersData,
+                    owner.kafka(),
+                    owner.http(),
+                    owner.akka(),
+                    owner.join(),
+                    owner.settings());
+            assertThatThrownBy(() -> Node.start(returning).close()).hasMessageContaining("was replaced");
+            assertThat(OperatedNodes.contents(ownersData)).isEqualTo(before);
         }
     }
 }

@@ -11,6 +11,7 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -54,10 +55,23 @@ final class RegistrationDecisions {
                     + "; stop that process, or give this one another --node-id";
             return new Verdict(List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
         }
+        if (before != null && wasReplaced(before, wanted)) {
+            String why = "node " + wanted.id() + " was replaced by the node at " + before.control()
+                    + ", which has other folders: start that one. To go back to these folders, delete the folder 'quorum' in"
+                    + " --data and start with --join";
+            return new Verdict(List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
+        }
         long epoch = image.sequenceNr() + 1;
         return new Verdict(
                 brokers.register(image, wanted),
                 sequenceNr -> wanted.replyTo().tell(new BrokerRegistration(Errors.NONE, "", epoch, true, sequenceNr)));
+    }
+
+    /** A node that has served before has a list of its logs. If it shares no folder with the registered one, that replaced it (M9). */
+    private static boolean wasReplaced(BrokerImage before, RegisterBroker wanted) {
+        return wanted.lostLogs().isPresent()
+                && !before.quorumDirectoryId().equals(wanted.quorumDirectoryId())
+                && Collections.disjoint(before.logDirs(), wanted.logDirs());
     }
 
     private static boolean hasEnded(BrokerImage before, RegisterBroker wanted) {

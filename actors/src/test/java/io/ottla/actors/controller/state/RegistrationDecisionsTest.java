@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -121,6 +122,33 @@ class RegistrationDecisionsTest {
         assertThat(progress.getAllReceived())
                 .containsExactly(
                         new ShutDownProgress(Errors.NONE, 0, marked), new ShutDownProgress(Errors.NONE, 0, marked));
+    }
+
+    @Test
+    void anOwnerThatReturnsAfterItsReplacementIsRefusedAlsoWhileThatIsDown() {
+        register(FIRST, "replacement", -1);
+
+        decide(new RegisterBroker(
+                1,
+                UUID.randomUUID(),
+                "owner",
+                9092,
+                Optional.empty(),
+                new NodeAddress("owner", 2551),
+                UUID.randomUUID(),
+                List.of(Uuid.randomUuid()),
+                -1,
+                0,
+                3,
+                Optional.of(List.of()),
+                Optional.of(List.of()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                answers.getRef()));
+
+        assertThat(answers.receiveMessage().message()).contains("was replaced", "replacement:2551");
+        assertThat(image.brokers().get(1).incarnation()).isEqualTo(FIRST);
     }
 
     private void serve(UUID incarnation, String host) {
