@@ -13,10 +13,8 @@ import io.ottla.actors.controller.state.LivenessBook;
 import io.ottla.actors.controller.state.LivenessTiming;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.state.VoterCandidate;
-import io.ottla.actors.membership.PeerProbe;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.remote.NodeAddress;
 import java.time.Duration;
@@ -34,14 +32,14 @@ import java.util.function.Consumer;
 final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     private static final long TEND_EVERY_MS = 1_000;
 
-    private final int nodeId;
+    private final ControllerHost host;
     private final long epoch;
-    private final ClusterGate cluster;
+    private final TimerScheduler<Command> timers;
     private final ActorRef<Controller.Command> guardian;
     private final ActorRef<MetadataFeed.Command> feed;
     private final GoneBrokers gone;
     private final ActorRef<HeartbeatAnswer> answers;
-    private final LivenessBook book = new LivenessBook(LivenessTiming.DEFAULT);
+    private final LivenessBook book;
     private final VoterDuty voters;
 
     /** The highest level of ottla.version that registered processes have said they read. */
@@ -53,43 +51,43 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     private BrokerWatch(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            int nodeId,
+            ControllerHost host,
             long epoch,
-            ClusterGate cluster,
             ActorRef<Controller.Command> guardian,
             ActorRef<MetadataFeed.Command> feed,
-            PeerProbe probe,
             Consumer<List<VoterCandidate>> candidates) {
         super(context);
         context.setLoggerName(BrokerWatch.class);
-        this.nodeId = nodeId;
+        this.host = host;
         this.epoch = epoch;
-        this.cluster = cluster;
+        this.timers = timers;
+        this.book = new LivenessBook(host.timing().get());
         this.guardian = guardian;
         this.feed = feed;
-        this.gone = new GoneBrokers(context, nodeId, probe);
+        this.gone = new GoneBrokers(context, host.nodeId(), host.probe());
         this.voters =
                 new VoterDuty(candidates, QuorumJournal.get(context.getSystem().classicSystem())::decommission);
         this.answers = context.messageAdapter(HeartbeatAnswer.class, Answered::new);
-        timers.startTimerAtFixedRate(new Tick(), Duration.ofMillis(LivenessTiming.DEFAULT.intervalMs()));
+        startTicks();
+    }
+
+    private void startTicks() {
+        timers.startTimerAtFixedRate(new Tick(), Duration.ofMillis(book.timing().intervalMs()));
     }
 
     /**
      * A watch of the controller with this epoch on this node.
      *
-     * @param probe looks whether a process is gone
      * @param candidates is told who is registered, and so may vote in the metadata journal
      */
     static Behavior<Command> create(
-            int nodeId,
+            ControllerHost host,
             long epoch,
-            ClusterGate cluster,
             ActorRef<Controller.Command> guardian,
             ActorRef<MetadataFeed.Command> feed,
-            PeerProbe probe,
             Consumer<List<VoterCandidate>> candidates) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new BrokerWatch(context, timers, nodeId, epoch, cluster, guardian, feed, probe, candidates)));
+                timers -> new BrokerWatch(context, timers, host, epoch, guardian, feed, candidates)));
     }
 
     /** What it is told. */
@@ -140,11 +138,16 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
 
     private Behavior<Command> onTick(Tick tick) {
         long now = nowMs();
+        LivenessTiming timing = host.timing().get();
+        if (!timing.equals(book.timing())) {
+            book.retime(timing, now);
+            startTicks();
+        }
         book.tick(now);
         for (int silent : book.silent(now)) {
             BrokerImage broker = image.brokers().get(silent);
             if (broker != null) {
-                fence(broker, "it has not answered for " + LivenessTiming.DEFAULT.silenceMs() + " ms");
+                fence(broker, "it has not answered for " + timing.silenceMs() + " ms");
             }
         }
         image.brokers().values().forEach(this::beat);
@@ -179,12 +182,12 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             ActorRef<Heartbeat> node = NodeActors.at(getContext().getSystem(), broker.control(), BrokerLink.NODE);
             node.tell(new Heartbeat(
                     epoch,
-                    nodeId,
+                    host.nodeId(),
                     broker.incarnation(),
                     broker.epoch(),
                     broker.fenced(),
                     image.sequenceNr(),
-                    BrokerLink.addressee(cluster, broker),
+                    BrokerLink.addressee(host.cluster(), broker),
                     answers));
         }
     }

@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ottla.actors.Backoff;
 import io.ottla.actors.controller.state.ControllerDecisions;
+import io.ottla.actors.controller.state.LivenessTiming;
 import io.ottla.actors.journal.JournalSession;
 import io.ottla.actors.journal.NewerJournalException;
 import io.ottla.actors.journal.NodeStopsException;
@@ -43,10 +44,9 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
     private static final Backoff BACKOFF = new Backoff(200, 3_000);
     private static final double BACK_OFF_JITTER = 0.2;
 
-    private final int nodeId;
-    private final ClusterGate cluster;
+    private final ControllerHost host;
     private final ControllerDecisions decisions;
-    private final PeerProbe probe;
+
     private final Consumer<NewerJournalException> endNode;
     private final TimerScheduler<Controller.Command> timers;
     private final QuorumJournal journal;
@@ -65,17 +65,14 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
     private ControllerGuardian(
             ActorContext<Controller.Command> context,
             TimerScheduler<Controller.Command> timers,
-            int nodeId,
-            ClusterGate cluster,
+            ControllerHost host,
             ControllerDecisions decisions,
-            PeerProbe probe,
             Consumer<NewerJournalException> endNode) {
         super(context);
         this.endNode = endNode;
-        this.nodeId = nodeId;
-        this.cluster = cluster;
+        this.host = host;
         this.decisions = decisions;
-        this.probe = probe;
+
         this.timers = timers;
         this.journal = QuorumJournal.get(context.getSystem().classicSystem());
         this.parts = new RequestParts(context.getSystem());
@@ -88,18 +85,17 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
      * @param probe looks whether a process is gone
      */
     public static Behavior<Controller.Command> create(int nodeId, ControllerDecisions decisions, PeerProbe probe) {
-        return create(nodeId, new ClusterGate(), decisions, probe, newer -> {});
+        return create(
+                new ControllerHost(nodeId, new ClusterGate(), probe, () -> LivenessTiming.DEFAULT),
+                decisions,
+                newer -> {});
     }
 
     /** A controller that calls {@code endNode} when it finds that a newer version wrote the journal. */
     public static Behavior<Controller.Command> create(
-            int nodeId,
-            ClusterGate cluster,
-            ControllerDecisions decisions,
-            PeerProbe probe,
-            Consumer<NewerJournalException> endNode) {
-        Behavior<Controller.Command> guardian = Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new ControllerGuardian(context, timers, nodeId, cluster, decisions, probe, endNode)));
+            ControllerHost host, ControllerDecisions decisions, Consumer<NewerJournalException> endNode) {
+        Behavior<Controller.Command> guardian = Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new ControllerGuardian(context, timers, host, decisions, endNode)));
         return Behaviors.supervise(guardian)
                 .onFailure(
                         Throwable.class,
@@ -145,7 +141,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
                 .onMessage(Controller.BrokerLooksGone.class, this::onBrokerLooksGone)
                 .onMessage(
                         Controller.RegisterBroker.class,
-                        broker -> cluster.isForeign(broker.clusterId()),
+                        broker -> host.cluster().isForeign(broker.clusterId()),
                         foreign -> this)
                 .onSignal(Terminated.class, this::onEnded)
                 .onSignal(PreRestart.class, signal -> refuseWaiting())
@@ -176,7 +172,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
                         journal.ended(opened),
                         (cause, failure) ->
                                 new SessionEnded(opened, cause != null ? cause : new IllegalStateException(failure)));
-        session = ControllerSession.start(getContext(), nodeId, cluster, opened, decisions, probe);
+        session = ControllerSession.start(getContext(), host, opened, decisions);
         return this;
     }
 

@@ -5,8 +5,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.journal.JournalSession;
 import io.ottla.actors.journal.QuorumJournal;
-import io.ottla.actors.membership.PeerProbe;
-import io.ottla.actors.remote.ClusterGate;
 import java.util.List;
 
 /**
@@ -26,20 +24,18 @@ record ControllerSession(
     /** Starts them as children of the guardian, which watches each of them: without one the others are of no use. */
     static ControllerSession start(
             ActorContext<Controller.Command> guardian,
-            int nodeId,
-            ClusterGate cluster,
+            ControllerHost host,
             JournalSession taken,
-            ControllerDecisions decisions,
-            PeerProbe probe) {
+            ControllerDecisions decisions) {
         long epoch = taken.epoch();
         QuorumJournal journal = QuorumJournal.get(guardian.getSystem().classicSystem());
-        ActorRef<MetadataFeed.Command> feed = guardian.spawn(MetadataFeed.create(epoch, cluster), "feed-" + epoch);
+        ActorRef<MetadataFeed.Command> feed =
+                guardian.spawn(MetadataFeed.create(epoch, host.cluster()), "feed-" + epoch);
         ActorRef<BrokerWatch.Command> watch = guardian.spawn(
-                BrokerWatch.create(nodeId, epoch, cluster, guardian.getSelf(), feed, probe, journal::candidates),
-                "watch-" + epoch);
+                BrokerWatch.create(host, epoch, guardian.getSelf(), feed, journal::candidates), "watch-" + epoch);
         int snapshotEvery = guardian.getSystem().settings().config().getInt("ottla.controller.snapshot-every-events");
         MetadataWriter.Term term = new MetadataWriter.Term(
-                nodeId, epoch, snapshotEvery, () -> journal.confirm(taken), guardian.getSelf(), feed, watch);
+                host.nodeId(), epoch, snapshotEvery, () -> journal.confirm(taken), guardian.getSelf(), feed, watch);
         ActorRef<MetadataWriter.Command> writer =
                 guardian.spawn(MetadataWriter.create(term, decisions), "writer-" + epoch);
         ControllerSession session = new ControllerSession(epoch, writer, feed, watch);

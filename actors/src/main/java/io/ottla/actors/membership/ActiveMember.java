@@ -4,6 +4,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Receive;
 import io.ottla.actors.membership.MembershipProtocol.Command;
 import io.ottla.actors.membership.state.MemberAt;
+import io.ottla.actors.membership.state.Standing;
 import io.ottla.actors.remote.NodeAddress;
 import java.time.Duration;
 import java.util.HashSet;
@@ -54,6 +55,7 @@ final class ActiveMember extends MembershipBehavior {
                 })
                 .onMessage(MembershipProtocol.Tick.class, tick -> onTick())
                 .onMessage(MembershipProtocol.AskAdmission.class, asked -> {
+                    downing.joinerHeard();
                     admissions.asked(asked);
                     return this;
                 })
@@ -93,6 +95,9 @@ final class ActiveMember extends MembershipBehavior {
     Behavior<Command> onStatus(NodeStatus from) {
         if (core.gate().isForeign(from.clusterId())) {
             return this;
+        }
+        if (from.standing() == Standing.JOINING) {
+            downing.joinerHeard();
         }
         admissions.heard(from);
         exclusionCheck.heard(from);

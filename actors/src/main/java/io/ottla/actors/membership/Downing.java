@@ -8,10 +8,10 @@ import akka.cluster.typed.Down;
 import akka.remote.RemoteActorRefProvider;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.state.DowningCase;
+import io.ottla.actors.membership.state.DowningPatience;
 import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.membership.state.PairPatience;
 import io.ottla.actors.remote.NodeAddress;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import scala.Option;
 
 /**
- * Downs members that a majority of the voters has no answer from (safety rule M3): those that Akka's failure detector misses,
- * and at once those whose process is seen to be gone (M5).
+ * Downs members that a majority of the voters has no answer from (safety rule M3): at once those whose process is seen to be
+ * gone (M5), and others when {@link DowningPatience} is over (M10).
  */
 final class Downing {
     private static final long ASK_AGAIN_MS = 1_000;
@@ -36,6 +36,7 @@ final class Downing {
     private final Set<NodeAddress> probing = new HashSet<>();
     private final Set<MemberAt> downed = new HashSet<>();
     private final PairPatience patience = new PairPatience();
+    private final Dependants dependants;
     private final Consumer<MemberAt> onQuarantine;
     private long asks;
 
@@ -46,6 +47,7 @@ final class Downing {
      */
     Downing(MembershipCore core, Consumer<MemberAt> onQuarantine) {
         this.core = core;
+        this.dependants = new Dependants(core);
         this.onQuarantine = onQuarantine;
     }
 
@@ -57,15 +59,24 @@ final class Downing {
         /** Whether it did not answer this node itself. */
         private boolean missedByMe;
 
+        /** Since when no majority has reached it. */
+        private long missedSinceMs;
+
         private long provenAtMs = NOT_PROVEN;
 
-        Case(DowningCase facts) {
+        Case(DowningCase facts, long nowMs) {
+            this.missedSinceMs = nowMs;
             this.facts = facts;
         }
     }
 
     boolean isBusy() {
         return !cases.isEmpty();
+    }
+
+    /** A node asks to get in. */
+    void joinerHeard() {
+        dependants.joinerHeard();
     }
 
     /** A connection to this broker broke. */
@@ -157,7 +168,8 @@ final class Downing {
             return Optional.empty();
         }
         return core.voters()
-                .map(voters -> cases.computeIfAbsent(subject, unused -> new Case(new DowningCase(subject, voters))));
+                .map(voters -> cases.computeIfAbsent(
+                        subject, unused -> new Case(new DowningCase(subject, voters), core.nowMs())));
     }
 
     private void ask(Case about) {
@@ -176,6 +188,10 @@ final class Downing {
         long now = core.nowMs();
         switch (about.facts.finding(now)) {
             case GONE -> {
+                if (!about.gone && !isPatienceOver(about, now)) {
+                    about.provenAtMs = NOT_PROVEN;
+                    return;
+                }
                 about.provenAtMs = about.provenAtMs == NOT_PROVEN ? now : about.provenAtMs;
                 // One change spreads faster than several; a second one would do no harm (M3).
                 if (isLowest(about.facts.subject()) || now - about.provenAtMs > LEAVE_IT_TO_OTHERS_MS) {
@@ -184,12 +200,19 @@ final class Downing {
             }
             case REACHED_BY_OTHERS -> {
                 about.gone = false;
+                about.missedSinceMs = now;
                 if (about.missedByMe) {
                     lackOnlyEachOther(about.facts.subject());
                 }
             }
             case OPEN -> about.provenAtMs = NOT_PROVEN;
         }
+    }
+
+    private boolean isPatienceOver(Case about, long nowMs) {
+        MemberAt subject = about.facts.subject();
+        return new DowningPatience(core.silenceMs())
+                .isOver(nowMs - about.missedSinceMs, dependants.of(subject), dependants.isStarting(subject));
     }
 
     private boolean isLowest(MemberAt subject) {
@@ -234,16 +257,14 @@ final class Downing {
     }
 
     private void lackOnlyEachOther(MemberAt subject) {
-        ClusterEvent.CurrentClusterState state = core.cluster().state();
-        List<Member> members = new ArrayList<>();
-        state.getMembers().forEach(members::add);
-        boolean othersWait = members.stream().anyMatch(Downing::isChanging);
+        List<Member> members = dependants.members();
+        boolean othersWait = members.stream().anyMatch(Dependants::isChanging);
         if (!patience.isOver(othersWait, core.nowMs())) {
             return;
         }
         Member self = core.cluster().selfMember();
         members.stream()
-                .filter(member -> Wire.member(member.uniqueAddress()).equals(subject))
+                .filter(member -> Dependants.is(member, subject))
                 .findFirst()
                 .ifPresent(other -> {
                     Member younger = self.isOlderThan(other) ? other : self;
@@ -256,14 +277,6 @@ final class Downing {
                                     younger.address());
                     core.cluster().manager().tell(new Down(younger.address()));
                 });
-    }
-
-    private static boolean isChanging(Member member) {
-        MemberStatus status = member.status();
-        return status.equals(MemberStatus.joining())
-                || status.equals(MemberStatus.weaklyUp())
-                || status.equals(MemberStatus.leaving())
-                || status.equals(MemberStatus.exiting());
     }
 
     private Optional<BrokerDirectory.Entry> brokerAt(NodeAddress control) {

@@ -20,6 +20,7 @@ import io.ottla.actors.remote.NodeAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,9 +101,9 @@ public final class Membership {
         return entered;
     }
 
-    /** From now on the node knows the brokers, and whom to tell when one of them is gone. */
-    public void serve(BrokerDirectory directory, LooksGone controller) {
-        actor.tell(new MembershipProtocol.Serve(directory, controller));
+    /** From now on the node knows the brokers, whom to tell when one of them is gone, and how much silence is borne. */
+    public void serve(BrokerDirectory directory, LooksGone controller, LongSupplier silenceMs) {
+        actor.tell(new MembershipProtocol.Serve(directory, controller, silenceMs));
     }
 
     /** Knows this node's cluster once the node is admitted. */

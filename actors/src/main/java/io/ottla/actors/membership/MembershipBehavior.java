@@ -110,7 +110,7 @@ abstract class MembershipBehavior extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onServe(MembershipProtocol.Serve serve) {
-        core.serves(serve.directory(), serve.controller());
+        core.serves(serve);
         return this;
     }
 

@@ -9,6 +9,7 @@ import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.MembershipProtocol.Command;
 import io.ottla.actors.membership.state.Candidate;
+import io.ottla.actors.membership.state.DowningPatience;
 import io.ottla.actors.membership.state.Grants;
 import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.membership.state.Proposal;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,7 @@ final class MembershipCore {
     private Optional<JournalView> journal = Optional.empty();
     private BrokerDirectory directory = BrokerDirectory.EMPTY;
     private LooksGone controller = LooksGone.NOBODY;
+    private LongSupplier silenceMs = () -> DowningPatience.DETECTED_AFTER_MS;
     private Standing standing = Standing.OUTSIDE;
     private CompletableFuture<@Nullable Void> disk = CompletableFuture.completedFuture(null);
 
@@ -194,9 +197,15 @@ final class MembershipCore {
         journal = Optional.of(view);
     }
 
-    void serves(BrokerDirectory brokers, LooksGone told) {
-        directory = brokers;
-        controller = told;
+    void serves(MembershipProtocol.Serve serve) {
+        directory = serve.directory();
+        controller = serve.controller();
+        silenceMs = serve.silenceMs();
+    }
+
+    /** The silence after which a broker is fenced. */
+    long silenceMs() {
+        return silenceMs.getAsLong();
     }
 
     int nodeId() {

@@ -85,17 +85,24 @@ public final class BrokerNode {
         DroppedMessages.log(system);
         voterRules(started).warning().ifPresent(LoggerFactory.getLogger(BrokerNode.class)::warn);
         CompletableFuture<@Nullable Void> serving = new CompletableFuture<>();
+        LiveSettings settings = new LiveSettings(identity.nodeId(), started);
         membership.enter(new JournalOfNode(system.classicSystem(), identity));
         ActorRef<Controller.Command> controller = ControllerOfNode.start(
-                system, vitals, identity.nodeId(), started, membership, new VersionRefusal(serving, system::terminate));
+                system,
+                vitals,
+                identity.nodeId(),
+                settings,
+                membership,
+                new VersionRefusal(serving, system::terminate));
 
         MetadataCache metadata = new MetadataCache();
         membership.serve(
                 new KnownAddresses(metadata),
                 (broker, incarnation) ->
-                        controller.tell(new Controller.BrokerLooksGone(broker, incarnation, identity.nodeId())));
+                        controller.tell(new Controller.BrokerLooksGone(broker, incarnation, identity.nodeId())),
+                settings::silenceMs);
         PartitionRegistry partitions = new PartitionRegistry();
-        LiveSettings settings = new LiveSettings(identity.nodeId(), started);
+
         QuorumJournal.get(system.classicSystem()).keepVotersBy(() -> voterRules(settings.get()));
         ControllerClient client = new ControllerClient(controller, system, metadata);
         GroupCoordinators groups =
@@ -151,7 +158,8 @@ public final class BrokerNode {
                 clock);
         ActorRef<LogCleaner.Command> cleaner = system.systemActorOf(
                 LogCleaner.create(partitions, settings, clock), VitalActor.LOG_CLEANER.path(), Props.empty());
-        StallDetector stallDetector = StallDetector.start(system, stood -> actor.tell(new NodeActor.StoodStill(stood)));
+        StallDetector stallDetector =
+                StallDetector.start(system, settings::silenceMs, stood -> actor.tell(new NodeActor.StoodStill(stood)));
         vitals.over(
                 VitalActor.VOTER,
                 VitalActor.JOURNAL_WRITER,

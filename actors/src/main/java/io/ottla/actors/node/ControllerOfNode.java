@@ -9,8 +9,10 @@ import akka.cluster.typed.SingletonActor;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.ControllerGuardian;
+import io.ottla.actors.controller.ControllerHost;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
+import io.ottla.actors.controller.state.LivenessTiming;
 import io.ottla.actors.controller.state.PartitionRules;
 import io.ottla.actors.controller.state.UpkeepSettings;
 import io.ottla.actors.journal.NewerJournalException;
@@ -28,13 +30,15 @@ final class ControllerOfNode {
             ActorSystem<?> system,
             Vitals vitals,
             int nodeId,
-            BrokerSettings settings,
+            LiveSettings settings,
             Membership membership,
             Consumer<NewerJournalException> endNode) {
+        BrokerSettings started = settings.get();
+        ControllerHost host = new ControllerHost(
+                nodeId, membership.gate(), membership.probe(), () -> LivenessTiming.ofSilence(settings.silenceMs()));
         Behavior<Controller.Command> guardian = Behaviors.setup(context -> {
             vitals.over(VitalActor.CONTROLLER, context.getSelf());
-            return ControllerGuardian.create(
-                    nodeId, membership.gate(), decisions(settings, membership), membership.probe(), endNode);
+            return ControllerGuardian.create(host, decisions(started, membership), endNode);
         });
         return ClusterSingleton.get(system).init(SingletonActor.of(guardian, "controller"));
     }

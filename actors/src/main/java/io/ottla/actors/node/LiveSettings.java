@@ -1,6 +1,7 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.controller.state.LivenessTiming;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import java.util.function.Supplier;
@@ -21,6 +22,11 @@ public final class LiveSettings implements Supplier<BrokerSettings> {
     @Override
     public BrokerSettings get() {
         return current;
+    }
+
+    /** The silence after which a broker is fenced; the other times of liveness follow from it (safety rule M10). */
+    public long silenceMs() {
+        return current.getLong(LivenessTiming.SETTING);
     }
 
     void refresh(MetadataImage image) {

@@ -195,15 +195,13 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
             stoodStill = null;
         }
         registration
-                .answered(answer, nowMs())
+                .answered(answer, nowMs(), parts.settings().silenceMs())
                 .ifPresent(why -> parts.serving().completeExceptionally(new NodeRefusedException(why)));
         return this;
     }
 
     private Behavior<Command> onStoodStill(StoodStill stood) {
-        getContext()
-                .getLog()
-                .warn("this process stalled for more than 1 s; checking with the controller before serving");
+        getContext().getLog().warn("this process has stalled; checking with the controller before serving");
         stoodStill = stood.stallDetector();
         registration.ask(image.sequenceNr());
         return this;

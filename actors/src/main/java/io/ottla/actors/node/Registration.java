@@ -16,7 +16,7 @@ final class Registration {
     private static final Logger log = LoggerFactory.getLogger(Registration.class);
 
     /** A process that has just been killed is fenced sooner; who is still refused then has another node's number. */
-    private static final long GIVE_UP_MS = 15_000;
+    private static final int GIVE_UP_SILENCES = 10;
 
     private final NodeIdentity identity;
     private final NodeAddress control;
@@ -86,7 +86,7 @@ final class Registration {
     }
 
     /** Takes the controller's answer; a reason to give up if this node's number belongs to another that lives. */
-    Optional<String> answered(Controller.BrokerRegistration answer, long nowMs) {
+    Optional<String> answered(Controller.BrokerRegistration answer, long nowMs, long silenceMs) {
         if (answer.error() == Errors.NONE) {
             registered = true;
             refused = false;
@@ -100,7 +100,9 @@ final class Registration {
             refusedSinceMs = nowMs;
             log.warn("the controller has not accepted this node's registration yet: {}", answer.message());
         }
-        return nowMs - refusedSinceMs >= GIVE_UP_MS ? Optional.of(answer.message()) : Optional.empty();
+        return nowMs - refusedSinceMs >= GIVE_UP_SILENCES * silenceMs
+                ? Optional.of(answer.message())
+                : Optional.empty();
     }
 
     private void warnOfLogs() {

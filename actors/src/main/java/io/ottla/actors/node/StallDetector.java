@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Detects that the process was stopped or suspended for more than 1 s. The node may have been fenced meanwhile, so it
+ * Detects that the process was stopped or suspended for two thirds of the silence that is borne, 1 s by default. The node may have been fenced meanwhile, so it
  * waits up to 1 s for the controller before it serves again (safety rule M7).
  *
  * <p>It looks at two clocks: while the machine is asleep the one that measures periods stands still, the clock of the day does not. One that is
@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  */
 public final class StallDetector {
     private static final long NANOS_IN_MS = 1_000_000L;
-    private static final long LONGEST_BEAT_NANOS = 1_000 * NANOS_IN_MS;
+
     private static final long LONGEST_REST_NANOS = 1_000_000_000L;
     private static final Duration EVERY = Duration.ofMillis(300);
 
@@ -29,6 +29,7 @@ public final class StallDetector {
     private final LongSupplier dayClockMs;
     private final Consumer<StallDetector> ask;
     private final List<Runnable> waiting = new ArrayList<>();
+    private volatile long longestBeatMs = 1_000;
     private volatile boolean resting;
     private volatile long lastBeatNanos;
     private volatile long lastBeatDayMs;
@@ -55,9 +56,17 @@ public final class StallDetector {
     }
 
     /** A detector that runs as long as this actor system. */
-    static StallDetector start(ActorSystem<?> system, Consumer<StallDetector> ask) {
+    static StallDetector start(ActorSystem<?> system, LongSupplier silenceMs, Consumer<StallDetector> ask) {
         StallDetector stallDetector = new StallDetector(System::nanoTime, System::currentTimeMillis, ask);
-        system.scheduler().scheduleAtFixedRate(EVERY, EVERY, stallDetector::beat, system.executionContext());
+        system.scheduler()
+                .scheduleAtFixedRate(
+                        EVERY,
+                        EVERY,
+                        () -> {
+                            stallDetector.longestBeatMs = silenceMs.getAsLong() * 2 / 3;
+                            stallDetector.beat();
+                        },
+                        system.executionContext());
         return stallDetector;
     }
 
@@ -112,8 +121,8 @@ public final class StallDetector {
     }
 
     private boolean stoodStill(long now) {
-        return now - lastBeatNanos > LONGEST_BEAT_NANOS
-                || dayClockMs.getAsLong() - lastBeatDayMs > LONGEST_BEAT_NANOS / NANOS_IN_MS;
+        return now - lastBeatNanos > longestBeatMs * NANOS_IN_MS
+                || dayClockMs.getAsLong() - lastBeatDayMs > longestBeatMs;
     }
 
     private void rest(long now) {

@@ -63,6 +63,7 @@ class CatalogueTest {
                         "ottla.cluster.certificates",
                         "ottla.compaction.versions",
                         "ottla.metadata.voters",
+                        "ottla.silence.ms",
                         "ottla.replaced.log.dirs",
                         "ottla.self.heal.after.ms",
                         "ottla.unclaimed.logs.retention.ms");

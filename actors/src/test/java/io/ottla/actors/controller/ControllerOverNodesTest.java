@@ -1,6 +1,7 @@
 package io.ottla.actors.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import akka.actor.PoisonPill;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -10,6 +11,7 @@ import akka.serialization.SerializationExtension;
 import io.ottla.actors.controller.BrokerLink.Content;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
+import io.ottla.actors.controller.state.LivenessTiming;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
@@ -41,6 +44,7 @@ class ControllerOverNodesTest {
     Path folder;
 
     private final ScriptedProbe probe = new ScriptedProbe();
+    private final AtomicReference<LivenessTiming> timing = new AtomicReference<>(LivenessTiming.DEFAULT);
     private ActorTestKit first;
     private ActorTestKit second;
     private ActorRef<Controller.Command> guardian;
@@ -66,10 +70,8 @@ class ControllerOverNodesTest {
         gate.belongTo("cluster");
         return first.spawn(
                 ControllerGuardian.create(
-                        1,
-                        gate,
+                        new ControllerHost(1, gate, probe, timing::get),
                         new ControllerDecisions(new ControllerDefaults(1, 1, 20_000), new Random(1)),
-                        probe,
                         newer -> {}),
                 name);
     }
@@ -117,6 +119,17 @@ class ControllerOverNodesTest {
 
         broker1.awaitImage(image -> image.liveBroker(2).isPresent());
         broker2.awaitImage(image -> image.liveBroker(2).isPresent());
+    }
+
+    @Test
+    void aSilentBrokerIsBorneAsLongAsTheSettingSaysAtThatMoment() {
+        timing.set(LivenessTiming.ofSilence(600_000));
+        broker2.silent(true);
+        await().during(Duration.ofMillis(2_500)).atMost(TIMEOUT).until(() -> !wasFenced(broker1, 2));
+
+        timing.set(LivenessTiming.ofSilence(1_000));
+
+        broker1.awaitImage(image -> image.liveBroker(2).isEmpty());
     }
 
     @Test

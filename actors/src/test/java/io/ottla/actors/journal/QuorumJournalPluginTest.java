@@ -13,10 +13,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.ControllerGuardian;
+import io.ottla.actors.controller.ControllerHost;
 import io.ottla.actors.controller.ListeningBroker;
 import io.ottla.actors.controller.ScriptedProbe;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
+import io.ottla.actors.controller.state.LivenessTiming;
 import io.ottla.actors.journal.state.Payload;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
@@ -135,10 +137,8 @@ class QuorumJournalPluginTest {
             CompletableFuture<NewerJournalException> refusal = new CompletableFuture<>();
 
             kit.spawn(ControllerGuardian.create(
-                    1,
-                    new ClusterGate(),
+                    new ControllerHost(1, new ClusterGate(), new ScriptedProbe(), () -> LivenessTiming.DEFAULT),
                     new ControllerDecisions(DEFAULTS, new Random(1)),
-                    new ScriptedProbe(),
                     refusal::complete));
 
             assertThat(refusal.get(30, TimeUnit.SECONDS)).hasMessageContaining("level 99");

@@ -18,7 +18,7 @@ import java.util.UUID;
 public final class LivenessBook {
     private static final long NEVER = Long.MIN_VALUE;
 
-    private final LivenessTiming timing;
+    private LivenessTiming timing;
     private final Map<Integer, Entry> entries = new HashMap<>();
     private long lastTickMs = NEVER;
 
@@ -43,6 +43,17 @@ public final class LivenessBook {
     /** A book in which nobody stands yet. */
     public LivenessBook(LivenessTiming timing) {
         this.timing = timing;
+    }
+
+    /** The timing that holds now. */
+    public LivenessTiming timing() {
+        return timing;
+    }
+
+    /** Another timing holds from now on, and every broker gets a fresh full interval of it. */
+    public void retime(LivenessTiming next, long nowMs) {
+        timing = next;
+        entries.values().forEach(entry -> entry.heardMs = nowMs);
     }
 
     /** These are the registered brokers now. */

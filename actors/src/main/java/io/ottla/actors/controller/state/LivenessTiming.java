@@ -12,8 +12,17 @@ package io.ottla.actors.controller.state;
  */
 public record LivenessTiming(
         long intervalMs, long pauseMs, long ownPauseMs, long firstDelayMs, long lastDelayMs, long calmMs) {
-    /** The timings of the failure detector between members (safety rule M2). */
-    public static final LivenessTiming DEFAULT = new LivenessTiming(300, 1_200, 300, 1_000, 60_000, 300_000);
+    /** The setting from which all times of liveness follow (safety rule M10). */
+    public static final String SETTING = "ottla.silence.ms";
+
+    /** The timing with the setting's default. */
+    public static final LivenessTiming DEFAULT = ofSilence(1_500);
+
+    /** Five heartbeats fit into the silence. At least one is sent each second, because the answers also drive the metadata. */
+    public static LivenessTiming ofSilence(long silenceMs) {
+        long intervalMs = Math.min(silenceMs / 5, 1_000);
+        return new LivenessTiming(intervalMs, silenceMs - intervalMs, silenceMs / 5, 1_000, 60_000, 300_000);
+    }
 
     /** The longest silence of a broker that lives. */
     public long silenceMs() {
