@@ -11,10 +11,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.slf4j.LoggerFactory;
 
 /**
- * The broker epoch of a node's last clean shutdown, in a file of every log directory (safety rule M8). It is taken away at
- * the start, so that a crash leaves none.
+ * The broker epoch of a node's last clean shutdown, in a file of every log directory (safety rule M8). It is removed once
+ * the next process has registered, so that a crash leaves none. Until then that process has touched no log.
  */
 final class CleanShutdown {
     /** What there is after a crash. */
@@ -24,13 +25,25 @@ final class CleanShutdown {
 
     private CleanShutdown() {}
 
-    /** The epoch if every directory has the same one, else {@link #NOT_CLEAN}; the files are gone afterwards. */
-    static long take(List<Path> logDirs) {
+    /** The epoch if every directory has the same one, else {@link #NOT_CLEAN}. */
+    static long read(List<Path> logDirs) {
         Set<Long> epochs = new HashSet<>();
         for (Path dir : logDirs) {
-            epochs.add(take(dir.resolve(FILE)));
+            epochs.add(read(dir.resolve(FILE)));
         }
         return epochs.size() == 1 ? epochs.iterator().next() : NOT_CLEAN;
+    }
+
+    /** Removes the epoch. One that stays counts for nothing, because the controller has a newer one. */
+    static void remove(List<Path> logDirs) {
+        for (Path dir : logDirs) {
+            try {
+                Files.deleteIfExists(dir.resolve(FILE));
+            } catch (IOException e) {
+                LoggerFactory.getLogger(CleanShutdown.class)
+                        .warn("cannot delete {}: {}", dir.resolve(FILE), e.toString());
+            }
+        }
     }
 
     /** Remembers the epoch in every directory; to be called when all logs are flushed and closed. */
@@ -52,14 +65,12 @@ final class CleanShutdown {
         }
     }
 
-    private static long take(Path file) {
+    private static long read(Path file) {
         try {
             if (!Files.exists(file)) {
                 return NOT_CLEAN;
             }
-            String text = Files.readString(file).strip();
-            Files.delete(file);
-            return Long.parseLong(text);
+            return Long.parseLong(Files.readString(file).strip());
         } catch (NumberFormatException damaged) {
             return NOT_CLEAN;
         } catch (IOException e) {

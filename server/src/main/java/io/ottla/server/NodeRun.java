@@ -134,6 +134,7 @@ final class NodeRun implements AutoCloseable {
             } else {
                 // Its replicas may be following already, and must not write while the disks close.
                 ActorSystems.end(system);
+                opened.closedBeforeServing();
             }
         });
         internal.ifPresent(address ->

@@ -52,7 +52,8 @@ final class OpenDisks implements AutoCloseable {
             opened.forEach(LogDirectory::close);
             throw failure;
         }
-        long cleanEpoch = absent.isEmpty() ? CleanShutdown.take(logDirs) : forgetCleanShutdown(opened);
+        // Nobody knows what is in a directory that is not there, so the shutdown does not count as clean.
+        long cleanEpoch = absent.isEmpty() ? CleanShutdown.read(logDirs) : CleanShutdown.NOT_CLEAN;
         Disks disks = new Disks(
                 opened,
                 absent,
@@ -61,13 +62,9 @@ final class OpenDisks implements AutoCloseable {
                         .map(Integer::valueOf)
                         .orElse(opened.size()),
                 HeldLogs.read(found.journal(), cleanEpoch));
+        List<Path> usable = opened.stream().map(LogDirectory::path).toList();
+        disks.registered().thenRunAsync(() -> CleanShutdown.remove(usable), disks.reads());
         return new OpenDisks(logDirs, disks, cleanEpoch);
-    }
-
-    /** What is in a directory that is not there nobody knows, so the shutdown does not count as clean. */
-    private static long forgetCleanShutdown(List<LogDirectory> opened) {
-        long unused = CleanShutdown.take(opened.stream().map(LogDirectory::path).toList());
-        return CleanShutdown.NOT_CLEAN;
     }
 
     Disks disks() {
@@ -82,6 +79,11 @@ final class OpenDisks implements AutoCloseable {
     /** All logs are closed by the broker that had this epoch. */
     void closedCleanlyAt(long brokerEpoch) {
         closingEpoch = brokerEpoch;
+    }
+
+    /** The start has failed and the actors have ended. Closing flushes whatever they wrote, so the next start is a clean one. */
+    void closedBeforeServing() {
+        closingEpoch = disks.registered().toCompletableFuture().getNow(CleanShutdown.NOT_CLEAN);
     }
 
     @Override

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiConsumer;
@@ -48,6 +50,7 @@ public final class Disks implements AutoCloseable {
     private final List<Path> absent;
     private final HeldLogs held;
     private final boolean hadLogs;
+    private final CompletableFuture<Long> registered = new CompletableFuture<>();
     private final ThreadPoolExecutor moves;
     private final Map<TopicIdPartition, DiskOfNode> places = new HashMap<>();
     private final Map<TopicPartition, DiskOfNode> wishes = new LinkedHashMap<>();
@@ -116,6 +119,12 @@ public final class Disks implements AutoCloseable {
                 Stream.concat(places.keySet().stream(), missing.stream())
                         .map(Disks::placeOf)
                         .collect(Collectors.toSet()));
+        registered.complete(brokerEpoch);
+    }
+
+    /** Completes with this process's broker epoch, before its first log is opened. */
+    public CompletionStage<Long> registered() {
+        return registered;
     }
 
     /** The log of this replica exists. */

@@ -80,7 +80,7 @@ class ChangedAddressesTest {
             nodes.start(1, 2, 3);
             nodes.fill(2, 1, 2, 3);
             NodeOptions owner = nodes.options(3);
-            nodes.kill(3);
+            nodes.stop(3);
 
             Path ownersData = nodes.takeAway(nodes.data(3));
             nodes.move(3);
