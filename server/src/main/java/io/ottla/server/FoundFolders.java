@@ -3,6 +3,7 @@ package io.ottla.server;
 import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.membership.Admission;
+import io.ottla.actors.membership.MembershipSettings;
 import io.ottla.actors.membership.MembershipSettings.Belonging;
 import io.ottla.actors.remote.NodeAddress;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,10 +26,16 @@ import org.slf4j.LoggerFactory;
  * @param logDirs the partitions' logs
  * @param absent folders of partitions' logs that cannot be used: their disks failed or are not mounted
  * @param known the log directories of the last start
- * @param belonging the cluster and node they belong to; empty if they are new
+ * @param owner the cluster and node they belong to; empty if they are new
+ * @param journalIsLost whether the log directories have been used, but the journal is missing
  */
 record FoundFolders(
-        Path journal, List<Path> logDirs, List<Path> absent, KnownLogDirs known, Optional<Belonging> belonging) {
+        Path journal,
+        List<Path> logDirs,
+        List<Path> absent,
+        KnownLogDirs known,
+        Optional<Belonging> owner,
+        boolean journalIsLost) {
     private static final Logger log = LoggerFactory.getLogger(FoundFolders.class);
     private static final String JOURNAL = "quorum";
     private static final KnownVoters NO_VOTERS = new KnownVoters(0, 0, List.of());
@@ -41,11 +49,24 @@ record FoundFolders(
     static FoundFolders look(Path dataDir, NodeSettings settings) {
         Path journal = journal(dataDir);
         KnownLogDirs known = KnownLogDirs.read(dataDir, journal);
-        List<Path> absent = MetaProperties.load(journal).isEmpty() ? List.of() : absent(settings, known);
+        boolean hasJournal = MetaProperties.load(journal).isPresent();
+        List<Path> absent = hasJournal ? absent(settings, known) : List.of();
         List<Path> usable =
                 settings.logDirs().stream().filter(dir -> !absent.contains(dir)).toList();
         usable.forEach(FoundFolders::checkUsable);
-        return new FoundFolders(journal, usable, absent, known, owner(journal, usable, settings.nodeId()));
+        Optional<Belonging> owner = owner(journal, usable, settings.nodeId());
+        return new FoundFolders(journal, usable, absent, known, owner, owner.isPresent() && !hasJournal);
+    }
+
+    /** What the membership needs to know of the folders and of the node's options. */
+    MembershipSettings membership(NodeOptions options, NodeSettings settings) {
+        return new MembershipSettings(
+                journal,
+                options.join().addresses(),
+                journalIsLost ? 0 : options.join().expected(options.reachedAt()),
+                settings.nodeId(),
+                owner.filter(unused -> !journalIsLost),
+                owner.filter(unused -> journalIsLost));
     }
 
     /**
@@ -54,7 +75,8 @@ record FoundFolders(
      * @throws StartFailure if a folder is unusable, or belongs to Apache Kafka, another cluster or another node,
      *     or if every log directory is missing
      */
-    static void check(Path dataDir, NodeSettings settings) {
+    static void check(NodeOptions options, NodeSettings settings) {
+        Path dataDir = options.dataDir();
         List<Path> logDirs = settings.logDirs();
         Path journal = dataDir.resolve(JOURNAL);
         logDirs.forEach(KafkaFolders::refuse);
@@ -64,9 +86,18 @@ record FoundFolders(
             folders.add(dataDir);
             folders.forEach(FoundFolders::checkCreatable);
         }
-        var unused = owner(journal, folders.stream().filter(Files::isWritable).toList(), settings.nodeId());
+        Optional<Belonging> owner =
+                owner(journal, folders.stream().filter(Files::isWritable).toList(), settings.nodeId());
         if (MetaProperties.load(journal).isPresent()) {
-            var unusedToo = missing(settings, KnownLogDirs.read(dataDir, journal));
+            var unused = missing(settings, KnownLogDirs.read(dataDir, journal));
+        } else if (owner.isPresent()
+                && options.join().addresses().stream()
+                        .allMatch(options.reachedAt().nodeAddress()::equals)) {
+            throw StartFailure.failed(
+                    "the log directories have been used before, but the metadata journal " + journal + " is missing."
+                            + " In a cluster with other voters, start with --join and their addresses to copy it. On the only voter, mount its"
+                            + " volume or restore it from a backup. If the folders belong to Apache Kafka, "
+                            + KafkaFolders.MIGRATION);
         }
     }
 
@@ -97,11 +128,6 @@ record FoundFolders(
         List<Formatted> formatted = new ArrayList<>();
         all.forEach(
                 folder -> MetaProperties.load(folder).ifPresent(meta -> formatted.add(new Formatted(folder, meta))));
-        if (!formatted.isEmpty() && !formatted.get(0).folder().equals(journal)) {
-            throw StartFailure.failed(formatted.get(0).folder() + " has been used before, but the metadata journal "
-                    + journal + " is missing. If the folder is Ottla's, restore the journal from a backup."
-                    + " If it belongs to Apache Kafka, " + KafkaFolders.MIGRATION);
-        }
         checkAgreement(formatted, wantedNodeId);
         return formatted.stream()
                 .findFirst()
@@ -122,7 +148,13 @@ record FoundFolders(
      * @param reachedAt where other nodes reach this one
      */
     DataFolders format(Admission admission, NodeAddress reachedAt) {
-        if (QuorumFolder.read(journal).isEmpty() && belonging.isEmpty()) {
+        if (QuorumFolder.read(journal).isEmpty() && journalIsLost) {
+            log.warn(
+                    "the metadata journal {} was missing; this node copies it from the other voters and keeps its logs",
+                    journal);
+            // Never an id that it may have voted under (safety rule Q5).
+            QuorumFolder.format(journal, NO_VOTERS, UUID.randomUUID());
+        } else if (QuorumFolder.read(journal).isEmpty() && owner.isEmpty()) {
             known.begin();
             QuorumFolder.format(journal, admission.firstVoters().orElse(NO_VOTERS), admission.directoryId());
         }

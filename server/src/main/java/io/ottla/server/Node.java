@@ -44,7 +44,7 @@ public final class Node implements AutoCloseable {
             PortClaims.check(options, settings, Roles.select(settings.broker()));
             NodeParts.checkClients(settings.broker());
             Roles.check(settings.broker());
-            FoundFolders.check(options.dataDir(), settings);
+            FoundFolders.check(options, settings);
             // The listeners and the HTTP port may use the fetched certificate too.
             NodeCertificate.fetchIfInvited(settings.broker());
             checkSecurity(settings.broker());

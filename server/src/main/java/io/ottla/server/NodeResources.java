@@ -11,8 +11,10 @@ final class NodeResources implements AutoCloseable {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    synchronized void add(AutoCloseable resource) {
+    /** Returns the resource. */
+    synchronized <T extends AutoCloseable> T add(T resource) {
         open.push(resource);
+        return resource;
     }
 
     /** Closes everything once; the first failure is thrown when all is closed. */

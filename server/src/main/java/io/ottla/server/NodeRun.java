@@ -4,7 +4,6 @@ import akka.actor.typed.ActorSystem;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.membership.Membership;
-import io.ottla.actors.membership.MembershipSettings;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.node.NodeIdentity;
 import io.ottla.actors.node.VitalActor;
@@ -99,16 +98,18 @@ final class NodeRun implements AutoCloseable {
         RequestMetrics metrics = new RequestMetrics();
         KafkaPort port = KafkaPorts.bind(settings.broker(), InternalListener.of(options, settings.broker()), metrics);
         resources.add(port);
-        OpenDisks opened = OpenDisks.open(found, settings.broker());
-        resources.add(opened);
-
+        // Folders without a journal may be of Apache Kafka: they are not touched until a cluster has admitted them.
+        Optional<OpenDisks> early = found.journalIsLost()
+                ? Optional.empty()
+                : Optional.of(resources.add(OpenDisks.open(found, settings.broker())));
         ActorSystem<Void> system = starting.join();
         Vitals vitals = Vitals.start(system);
-        Membership membership = Membership.start(system, membership(options, settings, found));
+        Membership membership = Membership.start(system, found.membership(options, settings));
         vitals.over(VitalActor.MEMBERSHIP);
         DataFolders folders = found.format(
                 WaitingFront.during(membership.admitted(), system, options.http(), settings, security),
                 membership.address());
+        OpenDisks opened = early.orElseGet(() -> resources.add(OpenDisks.open(found, settings.broker())));
         NodeOptions bound = options.withPorts(
                         port.addresses().get(0).getPort(),
                         options.http().port(),
@@ -169,15 +170,6 @@ final class NodeRun implements AutoCloseable {
                 settings.broker(),
                 resources,
                 new Abandoned(port, http, system, opened));
-    }
-
-    private static MembershipSettings membership(NodeOptions options, NodeSettings settings, FoundFolders found) {
-        return new MembershipSettings(
-                found.journal(),
-                options.join().addresses(),
-                options.join().expected(options.reachedAt()),
-                settings.nodeId(),
-                found.belonging());
     }
 
     private static NodeIdentity identity(

@@ -90,7 +90,7 @@ final class MembershipCore {
     private Optional<MembershipSettings.Belonging> founded() {
         return bootstrapped
                 .proposal()
-                .filter(proposal -> bootstrapped.valid())
+                .filter(proposal -> bootstrapped.valid() && settings.formerly().isEmpty())
                 .flatMap(proposal -> proposal.members().stream()
                         .filter(member -> member.directoryId().equals(bootstrapped.directoryId()))
                         .map(member -> new MembershipSettings.Belonging(proposal.clusterId(), member.nodeId()))
@@ -217,7 +217,7 @@ final class MembershipCore {
     }
 
     Optional<Integer> wantedNodeId() {
-        return settings.wantedNodeId();
+        return settings.formerly().map(MembershipSettings.Belonging::nodeId).or(settings::wantedNodeId);
     }
 
     Candidate candidate() {

@@ -12,16 +12,28 @@ import java.util.Optional;
  * @param join where other nodes are asked for the cluster; it may hold this node's own address
  * @param expected how many nodes begin a cluster together; 1 begins one alone, 0 only joins one
  * @param wantedNodeId the number given by the operator, if any
- * @param belonging the cluster the folders belong to; empty if they are new
+ * @param belonging the cluster the folders belong to; empty if they are new, or have lost the journal
+ * @param formerly the cluster and id that the log directories name, if the journal is lost. The node then only joins that cluster
  */
 public record MembershipSettings(
         Path folder,
         List<NodeAddress> join,
         int expected,
         Optional<Integer> wantedNodeId,
-        Optional<Belonging> belonging) {
+        Optional<Belonging> belonging,
+        Optional<Belonging> formerly) {
     public MembershipSettings {
         join = List.copyOf(join);
+    }
+
+    /** The settings of a node that has not lost its journal. */
+    public MembershipSettings(
+            Path folder,
+            List<NodeAddress> join,
+            int expected,
+            Optional<Integer> wantedNodeId,
+            Optional<Belonging> belonging) {
+        this(folder, join, expected, wantedNodeId, belonging, Optional.empty());
     }
 
     /** The cluster and the number that a node's folders belong to. */

@@ -73,11 +73,35 @@ final class NotYetMember extends MembershipBehavior {
         }
         long now = core.nowMs();
         heard.values().removeIf(one -> now - one.atMs() > FRESH_MS);
+        Optional<MembershipSettings.Belonging> formerly = core.settings().formerly();
+        if (formerly.isPresent()) {
+            return rejoin(formerly.get().clusterId());
+        }
         List<BootstrapView> views =
                 heard.values().stream().map(one -> one.status().view()).toList();
         BootstrapView own =
                 new BootstrapView(core.candidate(), core.bootstrapped().proposal(), Optional.empty());
         return act(Bootstrap.decide(own, views, () -> Uuid.randomUuid().toString()));
+    }
+
+    /** A node that lost its journal copies it from a running cluster, under a new folder id (safety rule Q5). It begins none. */
+    private Behavior<Command> rejoin(String clusterId) {
+        List<String> named = heard.values().stream()
+                .flatMap(one -> one.status().clusterId().stream())
+                .toList();
+        if (!named.isEmpty() && !named.contains(clusterId) && heard.keySet().containsAll(core.othersToJoin())) {
+            core.outcome()
+                    .refuse("the log directories belong to cluster " + clusterId
+                            + ", but --join names nodes of cluster " + named.get(0)
+                            + ": name nodes of the first, or choose empty folders with --data and log.dirs");
+        } else {
+            askAdmission(
+                    clusterId,
+                    "the metadata journal " + core.settings().folder() + " is missing, and no member of cluster "
+                            + clusterId + " runs to copy it from" + silent()
+                            + "; if this node was the only voter, restore that folder from a backup");
+        }
+        return this;
     }
 
     private Behavior<Command> act(BootstrapStep step) {
@@ -91,7 +115,7 @@ final class NotYetMember extends MembershipBehavior {
         } else if (step instanceof BootstrapStep.Found found) {
             save(core.bootstrapped().founding(found.proposal()));
         } else if (step instanceof BootstrapStep.Adopt adopt) {
-            askAdmission(adopt.clusterId());
+            askAdmission(adopt.clusterId(), "cluster " + adopt.clusterId() + " has no member yet");
         } else if (step instanceof BootstrapStep.SameNodeId clash) {
             return sameNodeId(clash);
         } else if (step instanceof BootstrapStep.Await await) {
@@ -143,14 +167,13 @@ final class NotYetMember extends MembershipBehavior {
         all.forEach(address -> core.wire().send(address, news));
     }
 
-    private void askAdmission(String clusterId) {
+    private void askAdmission(String clusterId, String withoutMember) {
         Collection<HeardStatus> all = heard.values();
         all.stream()
                 .map(HeardStatus::status)
                 .filter(status -> status.clusterId().equals(Optional.of(clusterId)) && status.standing() == Standing.UP)
                 .findAny()
-                .ifPresentOrElse(
-                        this::askAdmissionAt, () -> core.waitsFor("cluster " + clusterId + " has no member yet"));
+                .ifPresentOrElse(this::askAdmissionAt, () -> core.waitsFor(withoutMember));
     }
 
     private void askAdmissionAt(NodeStatus member) {

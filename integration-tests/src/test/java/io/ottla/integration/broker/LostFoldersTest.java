@@ -3,6 +3,7 @@ package io.ottla.integration.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.server.JoinOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -114,6 +115,26 @@ class LostFoldersTest {
             Files.move(unmounted, first, StandardCopyOption.REPLACE_EXISTING);
             nodes.start(1);
             nodes.awaitWhole(1, 100);
+        }
+    }
+
+    @Test
+    void aVoterThatLostItsJournalCopiesItAndKeepsItsLogs() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 3)) {
+            nodes.start(1, 2, 3);
+            nodes.fill(1, 3);
+            nodes.stop(3);
+            nodes.takeAway(nodes.data(3).resolve("quorum"));
+
+            JoinOptions join = nodes.options(3).join();
+            nodes.change(3, own -> own.withJoin(JoinOptions.ALONE));
+            assertThatThrownBy(() -> nodes.start(3)).hasMessageContaining("start with --join");
+            assertThat(nodes.data(3).resolve("quorum")).doesNotExist();
+
+            nodes.change(3, own -> own.withJoin(join));
+            nodes.start(3);
+            nodes.awaitWhole(1, 100);
+            nodes.awaitVoters(1, 2, 3);
         }
     }
 
