@@ -76,6 +76,19 @@ final class Awaits {
         }
     }
 
+    /**
+     * Runs work that an interrupt must not cut short, on a thread of its own. An interrupt of the caller, before or meanwhile, is
+     * still set afterwards.
+     */
+    static void uninterruptibly(Runnable work) {
+        try {
+            CompletableFuture.runAsync(work, task -> new Thread(task, "ottla-closer").start())
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
     /** What a stage needs has ended before the stage was done. */
     static final class EndedFirst extends RuntimeException {
         private static final long serialVersionUID = 1L;

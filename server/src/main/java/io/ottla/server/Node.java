@@ -25,6 +25,7 @@ public final class Node implements AutoCloseable {
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private volatile NodeRun run;
     private @Nullable Thread again;
+    private CompletableFuture<@Nullable Void> startedAgain = CompletableFuture.completedFuture(null);
     private boolean closing;
 
     private Node(FolderLock lock, NodeRun run) {
@@ -56,7 +57,7 @@ public final class Node implements AutoCloseable {
                 Node node = new Node(lock, NodeRun.start(options, settings));
                 node.watch();
                 return node;
-            } catch (RuntimeException failure) {
+            } catch (RuntimeException | Error failure) {
                 lock.close();
                 throw failure;
             }
@@ -136,21 +137,20 @@ public final class Node implements AutoCloseable {
     /** Whether this is the first call. */
     private boolean stopStartingAgain() {
         Thread starting;
+        CompletableFuture<?> started;
         synchronized (this) {
             if (closing) {
                 return false;
             }
             closing = true;
             starting = again;
+            started = startedAgain;
         }
         if (starting != null) {
             starting.interrupt();
-            try {
-                starting.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
         }
+        // Unlike Thread.join, this is not cut short on an interrupted thread.
+        started.join();
         return true;
     }
 
@@ -163,8 +163,11 @@ public final class Node implements AutoCloseable {
 
     private synchronized void startAgain() {
         if (!closing) {
-            again = new Thread(this::begin, "ottla-node");
-            again.start();
+            startedAgain = CompletableFuture.runAsync(this::begin, task -> {
+                Thread thread = new Thread(task, "ottla-node");
+                again = thread;
+                thread.start();
+            });
         }
     }
 

@@ -73,21 +73,31 @@ public final class NodeProcess {
         try {
             setUp.accept(node);
         } catch (RuntimeException e) {
+            if (ending) {
+                return 0; // A signal closed the node under the set-up.
+            }
             exitCode = 1;
             throw e;
         }
-        out.println(ReadyLine.of(
-                node.kafka(),
-                node.http(),
-                HttpAccess.scheme(node.settings()),
-                ProcessAge.seconds(Instant.now()),
-                launcher));
-        out.flush();
-        Systemd.notifyReady();
+        announce(node);
         if (options.mode() == NodeOptions.Mode.START) {
             Codecs.tryAll();
         }
         return untilTerminated(node);
+    }
+
+    /** A supervisor must not take a node for ready that a signal is already stopping. */
+    private synchronized void announce(Node node) {
+        if (!ending) {
+            out.println(ReadyLine.of(
+                    node.kafka(),
+                    node.http(),
+                    HttpAccess.scheme(node.settings()),
+                    ProcessAge.seconds(Instant.now()),
+                    launcher));
+            out.flush();
+            Systemd.notifyReady();
+        }
     }
 
     private static void endWithInput() {
@@ -152,7 +162,9 @@ public final class NodeProcess {
         if (started.isDone() && started.join().isEmpty()) {
             return; // The process exits with the code of its failed start.
         }
-        ending = true;
+        synchronized (this) {
+            ending = true;
+        }
         if (!started.isDone()) {
             starter.interrupt();
         }

@@ -24,7 +24,7 @@ final class NodeResources implements AutoCloseable {
         while (!open.isEmpty()) {
             try {
                 open.pop().close();
-            } catch (Exception e) {
+            } catch (Exception | Error e) {
                 log.error("a part of the node could not be closed", e);
                 first = first == null ? new IllegalStateException("the node was not closed cleanly", e) : first;
             }

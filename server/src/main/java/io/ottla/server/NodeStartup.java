@@ -1,0 +1,211 @@
+package io.ottla.server;
+
+import akka.actor.typed.ActorSystem;
+import io.ottla.actors.journal.QuorumFolder;
+import io.ottla.actors.membership.Membership;
+import io.ottla.actors.metadata.Endpoints;
+import io.ottla.actors.node.BrokerNode;
+import io.ottla.actors.node.NodeIdentity;
+import io.ottla.actors.node.VitalActor;
+import io.ottla.actors.node.Vitals;
+import io.ottla.protocol.link.ClusterTls;
+import io.ottla.protocol.link.TcpLinks;
+import io.ottla.protocol.metrics.RequestMetrics;
+import io.ottla.protocol.net.KafkaPort;
+import io.ottla.protocol.net.PortSecurity;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** One attempt to start a node. It opens the parts in dependency order, and closes them all if it fails in any way. */
+final class NodeStartup {
+    private static final long START_TIMEOUT_SECONDS = 120;
+    private static final long STOP_TIMEOUT_SECONDS = 60;
+
+    private final NodeOptions options;
+    private final NodeSettings settings;
+    private final NodeResources resources = new NodeResources();
+    private final RequestMetrics metrics = new RequestMetrics();
+
+    /** Set by a stop when no other broker stays of whom leave could be taken. */
+    private final AtomicBoolean last = new AtomicBoolean();
+
+    /** Set once the broker has closed its logs; until then the actors must end before the disks close. */
+    private final AtomicBoolean brokerHasStopped = new AtomicBoolean();
+
+    private NodeStartup(NodeOptions options, NodeSettings settings) {
+        this.options = options;
+        this.settings = settings;
+    }
+
+    /** What a node has before its broker starts. */
+    private record Admitted(
+            Optional<ClusterTls> tls,
+            PortSecurity security,
+            KafkaPort port,
+            ActorSystem<Void> system,
+            Vitals vitals,
+            Membership membership,
+            DataFolders folders,
+            OpenDisks disks) {}
+
+    /**
+     * Starts a node; it serves when this returns.
+     *
+     * @throws Awaits.EndedFirst if its actor system ended meanwhile
+     */
+    static NodeRun attempt(NodeOptions options, NodeSettings settings) {
+        NodeStartup startup = new NodeStartup(options, settings);
+        try {
+            return Awaits.unchecked(() -> startup.serve(startup.admit()));
+        } catch (RuntimeException | Error failure) {
+            try {
+                Awaits.uninterruptibly(startup.resources::close);
+            } catch (RuntimeException alsoFailed) {
+                failure.addSuppressed(alsoFailed);
+            }
+            throw failure;
+        }
+    }
+
+    /** Binds the ports, finds the node's cluster and opens its folders. */
+    private Admitted admit() {
+        HttpFronts.requireFree(options.http());
+        settings.conventionalHttp(options).forEach(HttpFronts::requireFree);
+        FoundFolders found = FoundFolders.look(options.dataDir(), settings);
+        QuorumFolder.requireKnownVersion(found.journal());
+        Optional<ClusterTls> tls = NodeCertificate.load(settings.broker());
+        PortSecurity security = resources.add(PortSecurity.load(settings.broker()));
+        // The actor system and the folders are the two slow parts, and need nothing of each other.
+        CompletableFuture<ActorSystem<Void>> starting = ActorSystems.start(options, found, tls);
+        resources.add(() -> ActorSystems.stop(starting, last.get()));
+        KafkaPort port = resources.add(
+                KafkaPorts.bind(settings.broker(), InternalListener.of(options, settings.broker()), metrics));
+        // Folders without a journal may be of Apache Kafka: they are not touched until a cluster has admitted them.
+        Optional<OpenDisks> early = found.journalIsLost() ? Optional.empty() : Optional.of(open(found));
+        ActorSystem<Void> system = starting.join();
+        Vitals vitals = Vitals.start(system);
+        Membership membership = Membership.start(system, found.membership(options, settings));
+        vitals.over(VitalActor.MEMBERSHIP);
+        DataFolders folders = found.format(
+                WaitingFront.during(membership.admitted(), system, options.http(), settings, security),
+                membership.address());
+        return new Admitted(
+                tls, security, port, system, vitals, membership, folders, early.orElseGet(() -> open(found)));
+    }
+
+    private OpenDisks open(FoundFolders found) {
+        return resources.add(OpenDisks.open(found, settings.broker()));
+    }
+
+    /** Starts the broker and the parts, and opens the ports to clients. */
+    private NodeRun serve(Admitted node) {
+        ActorSystem<Void> system = node.system();
+        PortSecurity security = node.security();
+        AdvertisedAddresses advertised = AdvertisedAddresses.of(
+                settings.broker(), options.join().advertise(), node.port().addresses());
+        Optional<HostAndPort> internal =
+                InternalListener.address(options, settings.broker(), node.port().addresses());
+        BrokerNode broker = startBroker(node, identity(node, advertised.first(), advertised.endpoints(internal)));
+        internal.ifPresent(address ->
+                InternalListener.secure(security, node.tls(), broker.broker().metadata()));
+        InternalClients clients = new InternalClients(broker.broker(), advertised, internal);
+        CompletionStage<Boolean> serving = node.membership()
+                .entered()
+                .thenCompose(entered -> broker.serving().thenApply(done -> true));
+        if (clients.needsTickets()) {
+            WaitingFront.during(serving, system, options.http(), settings, security);
+            clients.requireRegistered();
+            // The HTTP port must not open with users or authorities that dynamic settings have removed.
+            security.start(broker.broker());
+        }
+        BrokerHealth health = new BrokerHealth(broker.broker());
+        SecurityWarnings warnings = new SecurityWarnings(broker.broker(), security, clients, node.tls());
+        NodeResources http = resources.add(new NodeResources());
+        CompletionStage<HostAndPort> front = new NodeHttp(options, settings, advertised, clients)
+                .start(system, broker, security, List.of(health, warnings), metrics, http);
+        Awaits.doneUnlessEnded(serving, system.getWhenTerminated());
+        if (!clients.needsTickets()) {
+            security.start(broker.broker());
+        }
+        KafkaPorts.serve(node.port(), broker, security, metrics);
+        int httpPort = Awaits.done(front, START_TIMEOUT_SECONDS).port();
+        warnings.check();
+        health.serving();
+        resources.add(health::drain);
+        return new NodeRun(
+                bound(node, httpPort), settings.broker(), system.getWhenTerminated(), resources, crash(node, http));
+    }
+
+    private BrokerNode startBroker(Admitted node, NodeIdentity identity) {
+        resources.add(() -> {
+            // Replicas may be following already, and must not write while the disks close.
+            if (!brokerHasStopped.get()) {
+                ActorSystems.end(node.system());
+            }
+        });
+        BrokerNode broker = BrokerNode.start(
+                node.system(),
+                node.vitals(),
+                identity,
+                settings.broker(),
+                node.disks().disks(),
+                node.membership(),
+                TcpLinks::create,
+                Clock.systemUTC());
+        resources.add(() -> stop(broker, node));
+        return broker;
+    }
+
+    private void stop(BrokerNode broker, Admitted node) {
+        CompletableFuture<?> serving = broker.serving().toCompletableFuture();
+        if (serving.isDone() && !serving.isCompletedExceptionally()) {
+            node.disks().closedCleanlyAt(Awaits.done(broker.stop(), STOP_TIMEOUT_SECONDS));
+            last.set(broker.isLast());
+        } else {
+            // A node that never served has nothing to hand over.
+            ActorSystems.end(node.system());
+            node.disks().closedBeforeServing();
+        }
+        brokerHasStopped.set(true);
+    }
+
+    /** What a crash closes: the sockets first, then the actor system, then the disks. */
+    private static NodeResources crash(Admitted node, NodeResources http) {
+        NodeResources crash = new NodeResources();
+        crash.add(node.security());
+        crash.add(node.disks());
+        crash.add(() -> ActorSystems.end(node.system()));
+        crash.add(http);
+        crash.add(node.port());
+        return crash;
+    }
+
+    /** The options with the ports that the node got. */
+    private NodeOptions bound(Admitted node, int httpPort) {
+        return options.withPorts(
+                        node.port().addresses().get(0).getPort(),
+                        httpPort,
+                        node.membership().address().port())
+                .withSettings(KafkaPorts.withBoundPorts(options.settings(), settings.broker(), node.port()));
+    }
+
+    private NodeIdentity identity(Admitted node, HostAndPort advertised, Optional<Endpoints> endpoints) {
+        return new NodeIdentity(
+                node.folders().nodeId(),
+                node.folders().clusterId(),
+                UUID.randomUUID(),
+                advertised.host(),
+                advertised.port(),
+                settings.broker().findString("broker.rack"),
+                node.folders().journalId(),
+                node.folders().logDirIds(),
+                node.disks().cleanShutdownEpoch(),
+                endpoints,
+                options.firstUser());
+    }
+}
