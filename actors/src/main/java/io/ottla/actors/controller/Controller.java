@@ -208,8 +208,7 @@ public final class Controller {
      * @param has the last event of the metadata it has, 0 for nothing: it is sent what follows
      * @param level the highest level of {@code ottla.version} it reads; 0 from a node of the first release, which reads 1
      * @param logs the replicas whose logs it has found, all of them; empty if it does not say, as the first release
-     * @param lostLogs the logs that it had and has not found; empty if it does not know, or there are too many. Any other log that it
-     *     lacks is new
+     * @param logChanges how its logs differ from those of its last process; empty if it does not know, or that is too much to list
      * @param endpoints all its advertised addresses, if it has several
      * @param firstUser the user that its {@code --first-user} names
      * @param clusterId the cluster of its folders; empty from an older version
@@ -227,7 +226,7 @@ public final class Controller {
             long has,
             int level,
             Optional<List<LogsOfTopic>> logs,
-            Optional<List<LogsOfTopic>> lostLogs,
+            Optional<LogChanges> logChanges,
             Optional<Endpoints> endpoints,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FirstUser> firstUser,
             Optional<String> clusterId,
@@ -272,6 +271,14 @@ public final class Controller {
             replyTo.tell(new BrokerRegistration(error, why, -1, true, 0));
         }
     }
+
+    /**
+     * How a broker's logs differ from those of its last process (safety rule R9). Any other log that it lacks is new.
+     *
+     * @param lost those that it had and has not found
+     * @param returned those that it has found although the last process lacked them
+     */
+    public record LogChanges(List<LogsOfTopic> lost, List<LogsOfTopic> returned) {}
 
     /** The partitions of a topic whose logs a broker has found in one of its log directories. */
     public record LogsOfTopic(Uuid directoryId, Uuid topicId, List<Integer> partitions) {}

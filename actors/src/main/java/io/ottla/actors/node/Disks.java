@@ -112,13 +112,20 @@ public final class Disks implements AutoCloseable {
         });
     }
 
+    /** The logs that were found although the last process lacked them. */
+    Set<TopicPlace> returned() {
+        return readable().keySet().stream()
+                .map(Disks::placeOf)
+                .filter(held::isMissing)
+                .collect(Collectors.toSet());
+    }
+
     /** The process with this broker epoch holds the logs that were found, and still answers for these missing ones. */
     void hold(long brokerEpoch, Set<TopicIdPartition> missing) {
         held.begin(
                 brokerEpoch,
-                Stream.concat(places.keySet().stream(), missing.stream())
-                        .map(Disks::placeOf)
-                        .collect(Collectors.toSet()));
+                places.keySet().stream().map(Disks::placeOf).toList(),
+                missing.stream().map(Disks::placeOf).toList());
         registered.complete(brokerEpoch);
     }
 

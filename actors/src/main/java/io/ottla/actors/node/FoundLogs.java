@@ -1,5 +1,6 @@
 package io.ottla.actors.node;
 
+import io.ottla.actors.controller.Controller.LogChanges;
 import io.ottla.actors.controller.Controller.LogsOfTopic;
 import io.ottla.actors.controller.state.TopicPlace;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -19,7 +21,7 @@ final class FoundLogs {
     /** A message between nodes holds 256 KiB. A node with more logs says nothing of them. */
     private static final int MAX_BYTES = 150 * 1024;
 
-    private static final int MAX_LOST_BYTES = 60 * 1024;
+    private static final int MAX_CHANGED_BYTES = 40 * 1024;
     private static final int BYTES_OF_TOPIC = 100;
     private static final int BYTES_OF_PARTITION = 5;
 
@@ -50,16 +52,19 @@ final class FoundLogs {
         return list(partitions, directories, MAX_BYTES);
     }
 
-    /** The logs that a node has lost; empty if it does not know them, or that would be too large for a message. */
-    static Optional<List<LogsOfTopic>> lost(Disks disks) {
+    /** The logs that a node has lost and regained; empty if it does not know them, or that would be too large for a message. */
+    static Optional<LogChanges> changes(Disks disks) {
         return disks.lost()
-                .flatMap(places -> list(
-                        places.stream()
-                                .collect(Collectors.groupingBy(
-                                        place -> new Folder(0, place.topicId()),
-                                        Collectors.mapping(TopicPlace::partition, Collectors.toList()))),
-                        List.of(),
-                        MAX_LOST_BYTES));
+                .flatMap(FoundLogs::list)
+                .map(lost -> new LogChanges(lost, list(disks.returned()).orElse(List.of())));
+    }
+
+    private static Optional<List<LogsOfTopic>> list(Set<TopicPlace> places) {
+        Map<Folder, List<Integer>> partitions = places.stream()
+                .collect(Collectors.groupingBy(
+                        place -> new Folder(0, place.topicId()),
+                        Collectors.mapping(TopicPlace::partition, Collectors.toList())));
+        return list(partitions, List.of(), MAX_CHANGED_BYTES);
     }
 
     private static Optional<List<LogsOfTopic>> list(

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -26,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * epoch 17                     the broker epoch of the process that wrote the file
  * 5L6g3nShT-eMCtK--X86sw 0     topic id and partition, one line for each log
+ * 5L6g3nShT-eMCtK--X86sw 1 missing     a log that was not found, and has not been created anew
  * </pre>
  *
  * A line is appended once its log exists, without an fsync: a power failure that takes the line takes a log of a few seconds.
@@ -35,6 +38,7 @@ public final class HeldLogs implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HeldLogs.class);
     private static final String FILE = "held-logs";
     private static final String EPOCH = "epoch ";
+    private static final String MISSING = " missing";
 
     /** How many lines of removed logs the file may hold beyond as many as there are logs. */
     private static final int SPARE_LINES = 1_000;
@@ -42,11 +46,14 @@ public final class HeldLogs implements AutoCloseable {
     private final Optional<Path> file;
     private final ExecutorService writer = DiskOfNode.pool(
             "ottla-held-logs", 1, (thread, failure) -> log.error("cannot list the node's logs", failure));
-    private Optional<Set<TopicPlace>> held;
+
+    /** Whether each log exists; empty while nothing is known. */
+    private Optional<Map<TopicPlace, Boolean>> held;
+
     private long brokerEpoch;
     private int lines;
 
-    private HeldLogs(Optional<Path> file, Optional<Set<TopicPlace>> held) {
+    private HeldLogs(Optional<Path> file, Optional<Map<TopicPlace, Boolean>> held) {
         this.file = file;
         this.held = held;
     }
@@ -73,7 +80,7 @@ public final class HeldLogs implements AutoCloseable {
         }
     }
 
-    private static Optional<Set<TopicPlace>> parse(String text, long cleanShutdownEpoch) {
+    private static Optional<Map<TopicPlace, Boolean>> parse(String text, long cleanShutdownEpoch) {
         // What follows the last line break is a torn line.
         List<String> lines =
                 text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
@@ -83,34 +90,44 @@ public final class HeldLogs implements AutoCloseable {
         if (cleanShutdownEpoch >= 0 && !lines.get(0).equals(EPOCH + cleanShutdownEpoch)) {
             return Optional.empty();
         }
-        Set<TopicPlace> places = new HashSet<>();
+        Map<TopicPlace, Boolean> places = new HashMap<>();
         for (String line : lines.subList(1, lines.size())) {
-            int space = Math.max(0, line.indexOf(' '));
-            places.add(new TopicPlace(
-                    Uuid.fromString(line.substring(0, space)), Integer.parseInt(line.substring(space + 1))));
+            String[] words = line.split(" ");
+            if (words.length < 2) {
+                throw new IllegalArgumentException("a line names no partition");
+            }
+            places.put(new TopicPlace(Uuid.fromString(words[0]), Integer.parseInt(words[1])), !line.endsWith(MISSING));
         }
         return Optional.of(places);
     }
 
     /** The logs that the node has had and should still have; empty if that is not known. */
     Optional<Set<TopicPlace>> all() {
-        return held.map(Collections::unmodifiableSet);
+        return held.map(logs -> Collections.unmodifiableSet(logs.keySet()));
+    }
+
+    /** Whether this log was listed as missing and has not been created anew. If it is found, it is the original. */
+    boolean isMissing(TopicPlace place) {
+        return held.filter(logs -> !logs.getOrDefault(place, true)).isPresent();
     }
 
     /** This process has applied its first metadata, and these are its logs. */
-    void begin(long epoch, Set<TopicPlace> logs) {
+    void begin(long epoch, Collection<TopicPlace> found, Collection<TopicPlace> missing) {
+        Map<TopicPlace, Boolean> logs = new HashMap<>();
+        found.forEach(place -> logs.put(place, true));
+        missing.forEach(place -> logs.put(place, false));
         brokerEpoch = epoch;
-        held = Optional.of(new HashSet<>(logs));
+        held = Optional.of(logs);
         rewrite(logs);
     }
 
     /** This log exists. */
     void add(TopicPlace place) {
-        held.filter(logs -> logs.add(place)).ifPresent(logs -> {
+        held.filter(logs -> !Boolean.TRUE.equals(logs.put(place, true))).ifPresent(logs -> {
             if (++lines > 2 * logs.size() + SPARE_LINES) {
                 rewrite(logs);
             } else {
-                write(path -> Files.writeString(path, line(place), StandardOpenOption.APPEND));
+                write(path -> Files.writeString(path, line(place, true), StandardOpenOption.APPEND));
             }
         });
     }
@@ -120,14 +137,16 @@ public final class HeldLogs implements AutoCloseable {
         held.ifPresent(logs -> logs.remove(place));
     }
 
-    private void rewrite(Set<TopicPlace> logs) {
+    private void rewrite(Map<TopicPlace, Boolean> logs) {
         lines = logs.size();
-        String text = logs.stream().map(HeldLogs::line).collect(Collectors.joining("", EPOCH + brokerEpoch + "\n", ""));
+        String text = logs.entrySet().stream()
+                .map(one -> line(one.getKey(), one.getValue()))
+                .collect(Collectors.joining("", EPOCH + brokerEpoch + "\n", ""));
         write(path -> DurableFile.replace(path, StandardCharsets.UTF_8.encode(text)));
     }
 
-    private static String line(TopicPlace place) {
-        return place.topicId() + " " + place.partition() + "\n";
+    private static String line(TopicPlace place, boolean exists) {
+        return place.topicId() + " " + place.partition() + (exists ? "" : MISSING) + "\n";
     }
 
     private interface Write {

@@ -140,8 +140,8 @@ final class LocalReplicas {
             context.getLog()
                     .warn(
                             "the logs of {} replicas are missing, such as {}. Those that another node leads are copied from it, unless a log"
-                                    + " directory is absent. The others stay offline: put their folders back and restart, or accept the loss"
-                                    + " with an unclean election",
+                                    + " directory is absent. The others stay offline: put their folders back and restart if you can;"
+                                    + " a partition that then has no leader needs an unclean election",
                             lost.size(),
                             lost.subList(0, Math.min(lost.size(), NAMED_LOGS)));
         }

@@ -56,8 +56,8 @@ final class Registration {
     /** Asks, registered or not: the answer tells how the controller sees this process. */
     void ask(long has) {
         Optional<List<LogsOfTopic>> found = FoundLogs.of(disks, identity.logDirIds());
-        Optional<List<LogsOfTopic>> lost = FoundLogs.lost(disks);
-        if (found.isEmpty() && lost.isEmpty()) {
+        Optional<Controller.LogChanges> changes = FoundLogs.changes(disks);
+        if (found.isEmpty() && changes.isEmpty()) {
             warnOfLogs();
         }
         controller.tell(new Controller.RegisterBroker(
@@ -73,7 +73,7 @@ final class Registration {
                 has,
                 Feature.OTTLA_VERSION.max(),
                 found,
-                lost,
+                changes,
                 identity.endpoints(),
                 identity.firstUser(),
                 Optional.of(identity.clusterId()),

@@ -80,7 +80,8 @@ class ControllerMessagesTest {
                         8,
                         2,
                         Optional.of(List.of(new Controller.LogsOfTopic(Uuid.randomUuid(), TOPIC, List.of(0, 3)))),
-                        Optional.of(List.of(new Controller.LogsOfTopic(Uuid.ZERO_UUID, TOPIC, List.of(1)))),
+                        Optional.of(new Controller.LogChanges(
+                                List.of(new Controller.LogsOfTopic(Uuid.ZERO_UUID, TOPIC, List.of(1))), List.of())),
                         Optional.of(new Endpoints(Map.of("EXTERNAL", NODE), NODE)),
                         Optional.of(FirstUser.of("admin", "secret")),
                         Optional.of("cluster"),

@@ -25,7 +25,7 @@ class HeldLogsTest {
     void holdTwoLogs() {
         try (HeldLogs held = HeldLogs.read(folder, -1)) {
             assertThat(held.all()).isEmpty();
-            held.begin(7, Set.of(FIRST));
+            held.begin(7, Set.of(FIRST), Set.of());
             held.add(SECOND);
         }
     }
@@ -34,6 +34,21 @@ class HeldLogsTest {
     void theNextProcessKnowsTheLogsAfterACrashAndAfterACleanShutdown() {
         assertThat(read(-1)).contains(Set.of(FIRST, SECOND));
         assertThat(read(7)).contains(Set.of(FIRST, SECOND));
+    }
+
+    @Test
+    void aLogCountsAsMissingUntilItIsCreatedAnew() {
+        try (HeldLogs held = HeldLogs.read(folder, -1)) {
+            held.begin(8, Set.of(), Set.of(FIRST, SECOND));
+            held.add(SECOND);
+        }
+
+        try (HeldLogs held = HeldLogs.read(folder, 8)) {
+            assertThat(held.all().orElseThrow())
+                    .hasSize(2)
+                    .filteredOn(held::isMissing)
+                    .containsExactly(FIRST);
+        }
     }
 
     @Test
@@ -55,7 +70,7 @@ class HeldLogsTest {
         Files.createDirectory(folder.resolve("held-logs.next"));
 
         try (HeldLogs held = HeldLogs.read(folder, -1)) {
-            held.begin(8, Set.of(FIRST));
+            held.begin(8, Set.of(FIRST), Set.of());
             held.add(SECOND);
         }
 
@@ -65,7 +80,7 @@ class HeldLogsTest {
     @Test
     void theFileDoesNotGrowWithLogsThatComeAndGo() throws IOException {
         try (HeldLogs held = HeldLogs.read(folder, -1)) {
-            held.begin(8, Set.of(FIRST));
+            held.begin(8, Set.of(FIRST), Set.of());
             for (int partition = 0; partition < 3_000; partition++) {
                 TopicPlace passing = new TopicPlace(SECOND.topicId(), partition);
                 held.add(passing);

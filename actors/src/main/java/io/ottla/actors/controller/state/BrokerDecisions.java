@@ -64,10 +64,10 @@ public final class BrokerDecisions {
         if (logs.hasKept(draft.place())) {
             draft.keep(id);
         }
-        if (clean) {
-            return draft;
+        if (logs.hasAgain(draft.place())) {
+            return draft.regain(id);
         }
-        return logs.hasAgain(draft.place()) ? draft.regain(id) : draft.forget(id);
+        return clean ? draft : draft.forget(id);
     }
 
     /** Unfences the registered process of a broker, which may lead what nobody leads; anything else changes nothing. */

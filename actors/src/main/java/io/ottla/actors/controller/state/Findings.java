@@ -1,8 +1,10 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.Controller.LogsOfTopic;
 import io.ottla.actors.controller.Controller.RegisterBroker;
 import io.ottla.actors.metadata.BrokerImage;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,12 +29,14 @@ final class Findings {
         // The node's list of its logs lies in its quorum folder. Another folder's list may lack what the last process
         // created.
         boolean sameFolder = before != null && before.quorumDirectoryId().equals(process.quorumDirectoryId());
-        lost = process.lostLogs().filter(logs -> sameFolder).map(Findings::places);
+        Optional<Controller.LogChanges> changes = process.logChanges().filter(known -> sameFolder);
+        lost = changes.map(known -> places(known.lost()));
         regained = places(process.logs().orElse(List.of()).stream()
                 .filter(logs -> before != null
                         && process.logDirs().contains(logs.directoryId())
                         && !before.logDirs().contains(logs.directoryId()))
                 .toList());
+        changes.ifPresent(known -> regained.addAll(places(known.returned())));
     }
 
     /** Whether it lacks a log directory of the process before it, or nobody knows which that one had. */
@@ -52,7 +56,7 @@ final class Findings {
         return (lost.isPresent() || found.isPresent()) && !hasLost(place);
     }
 
-    /** Whether it has a log that the process before it lacked: its directory was missing then, so the log is older than that. */
+    /** Whether it has a log that the process before it lacked: its folder was missing then, so the log is older than that. */
     boolean hasAgain(TopicPlace place) {
         return regained.contains(place);
     }
@@ -60,6 +64,6 @@ final class Findings {
     private static Set<TopicPlace> places(List<LogsOfTopic> logs) {
         return logs.stream()
                 .flatMap(topic -> topic.partitions().stream().map(number -> new TopicPlace(topic.topicId(), number)))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
     }
 }

@@ -122,8 +122,8 @@ final class PartitionDraft {
     }
 
     /**
-     * A broker comes back with a disk that was missing when it was started before: its copy is there again. Where the last leader is
-     * not known because it came without its disk, that was this one: it stands first for whoever asks for an unclean election.
+     * A broker comes back with a log that was missing when it was started before: its copy is there again. Where the last leader is
+     * not known because it came without its log, that was this one: it stands first for whoever asks for an unclean election.
      */
     PartitionDraft regain(int id) {
         emptied.remove(id);

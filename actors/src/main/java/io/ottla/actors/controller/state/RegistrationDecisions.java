@@ -69,7 +69,7 @@ final class RegistrationDecisions {
 
     /** A node that has served before has a list of its logs. If it shares no folder with the registered one, that replaced it (M9). */
     private static boolean wasReplaced(BrokerImage before, RegisterBroker wanted) {
-        return wanted.lostLogs().isPresent()
+        return wanted.logChanges().isPresent()
                 && !before.quorumDirectoryId().equals(wanted.quorumDirectoryId())
                 && Collections.disjoint(before.logDirs(), wanted.logDirs());
     }

@@ -1,5 +1,6 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.Controller.AlterPartitions;
 import io.ottla.actors.controller.Controller.BrokerReady;
 import io.ottla.actors.controller.Controller.ConfigChange;
@@ -101,7 +102,7 @@ final class Clusters {
             List<Uuid> directories,
             long cleanShutdownEpoch,
             Optional<List<LogsOfTopic>> logs,
-            Optional<List<LogsOfTopic>> lostLogs) {
+            Optional<Controller.LogChanges> changes) {
         RegisterBroker plain = registration(id, UUID.randomUUID(), -1);
         RegisterBroker wanted = new RegisterBroker(
                 id,
@@ -116,7 +117,7 @@ final class Clusters {
                 0,
                 Feature.OTTLA_VERSION.max(),
                 logs,
-                lostLogs,
+                changes,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -2,6 +2,7 @@ package io.ottla.actors.controller.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.Controller.LogsOfTopic;
 import io.ottla.actors.controller.Controller.PartitionName;
 import io.ottla.actors.controller.Controller.Reassignment;
@@ -185,6 +186,27 @@ class LostCopiesTest {
         }
     }
 
+    @ParameterizedTest(name = "level {0}")
+    @ValueSource(ints = {1, 2, 3})
+    void theLastLeaderIsTakenFirstWhenItsFolderIsPutBack(int level) {
+        MetadataImage dark = Clusters.fenced(three(level), 3, 2, 1);
+        MetadataImage without = Clusters.unfenced(cleanly(dark, Optional.of(List.of()), ordersIn(11, dark)), 2);
+        Controller.LogChanges returned =
+                new Controller.LogChanges(List.of(), ordersIn(11, dark).orElseThrow());
+
+        MetadataImage back = Clusters.restarted(
+                without,
+                1,
+                List.of(new Uuid(0, 11)),
+                without.brokers().get(1).epoch(),
+                ordersIn(11, dark),
+                Optional.of(returned));
+
+        assertThat(orders(Clusters.electedUncleanly(Clusters.unfenced(back, 1), "orders"))
+                        .leader())
+                .isEqualTo(1);
+    }
+
     @Test
     void anotherEligibleReplicaLeadsInPlaceOfTheOneThatLostItsFolder() {
         MetadataImage dark =
@@ -223,7 +245,15 @@ class LostCopiesTest {
     private static MetadataImage cleanly(
             MetadataImage image, Optional<List<LogsOfTopic>> found, Optional<List<LogsOfTopic>> lost) {
         long epoch = image.brokers().get(1).epoch();
-        return Clusters.unfenced(Clusters.restarted(image, 1, List.of(new Uuid(0, 11)), epoch, found, lost), 1);
+        return Clusters.unfenced(
+                Clusters.restarted(
+                        image,
+                        1,
+                        List.of(new Uuid(0, 11)),
+                        epoch,
+                        found,
+                        lost.map(logs -> new Controller.LogChanges(logs, List.of()))),
+                1);
     }
 
     /** One log, in this directory. */

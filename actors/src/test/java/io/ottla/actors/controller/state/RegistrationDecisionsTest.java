@@ -3,6 +3,7 @@ package io.ottla.actors.controller.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.Controller.BrokerReady;
 import io.ottla.actors.controller.Controller.BrokerRegistration;
 import io.ottla.actors.controller.Controller.Command;
@@ -141,7 +142,7 @@ class RegistrationDecisionsTest {
                 0,
                 3,
                 Optional.of(List.of()),
-                Optional.of(List.of()),
+                Optional.of(new Controller.LogChanges(List.of(), List.of())),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -123,7 +123,7 @@ final class ClusterTraffic {
                 0,
                 2,
                 logs,
-                Optional.of(List.of()),
+                Optional.of(new Controller.LogChanges(List.of(), List.of())),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
