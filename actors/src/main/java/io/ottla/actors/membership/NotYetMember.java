@@ -61,10 +61,21 @@ final class NotYetMember extends MembershipBehavior {
 
     @Override
     Behavior<Command> onStatus(NodeStatus from) {
-        if (heard.size() < HEARD_MAX && !from.address().equals(core.self().address())) {
+        if (heard.size() < HEARD_MAX && !from.address().equals(core.self().address()) && !isStranger(from)) {
             heard.put(from.address(), new HeardStatus(from, core.nowMs()));
         }
         return decide();
+    }
+
+    /** Members greet the addresses of their dead nodes. A new node there must not take that for the cluster it is to join (M9). */
+    private boolean isStranger(NodeStatus from) {
+        Optional<String> expected = core.settings()
+                .formerly()
+                .map(MembershipSettings.Belonging::clusterId)
+                .or(() -> core.bootstrapped().proposal().map(Proposal::clusterId));
+        return from.clusterId().isPresent()
+                && !from.clusterId().equals(expected)
+                && !core.othersToJoin().contains(from.address());
     }
 
     private Behavior<Command> decide() {

@@ -83,6 +83,25 @@ class StrangersTest {
         get(member.getWhenTerminated());
     }
 
+    @Test
+    void aNewNodeDoesNotJoinAClusterThatGreetsItUnasked() throws IOException {
+        NodeAddress address = freeAddress();
+        ActorSystem<Void> stranger = stranger(address);
+        MembershipSettings waitsForAnother =
+                new MembershipSettings(root, List.of(freeAddress()), 2, Optional.of(3), Optional.empty());
+        NodeAddress newNode = Membership.start(system(0, root), waitsForAnother).address();
+        MembershipProtocol.Hello hello =
+                new MembershipProtocol.Hello(upWithoutAnybodyElse(address, Optional.of("other")));
+
+        // A request for admission would be sent before the answer to the same greeting.
+        Awaitility.await().atMost(PATIENCE).until(() -> {
+            new Wire(stranger.classicSystem()).send(newNode, hello);
+            return heard.stream().anyMatch(MembershipProtocol.Told.class::isInstance);
+        });
+
+        assertThat(heard).noneMatch(MembershipProtocol.AskAdmission.class::isInstance);
+    }
+
     /** The stranger is the only voter of a later set, and up in a cluster of its own. */
     private static NodeStatus upWithoutAnybodyElse(NodeAddress address, Optional<String> clusterId) {
         UUID folder = new UUID(0, STRANGERS_NUMBER);
