@@ -14,8 +14,6 @@ import scala.concurrent.duration.FiniteDuration;
 /** Akka HTTP's settings as this server wants them, on top of those that the actor system's configuration holds. */
 final class FrontSettings {
     private static final String PRODUCT = "Ottla";
-    /** One chunk may hold the largest record. */
-    private static final int MAX_CHUNK_BYTES = 17 << 20;
 
     private FrontSettings() {}
 
@@ -29,7 +27,6 @@ final class FrontSettings {
                 .withParsingErrorHandler(UnreadableRequests.class.getName())
                 .withParserSettings(settings.getParserSettings()
                         .withMaxContentLength(limits.entityBytes())
-                        .withMaxChunkSize(MAX_CHUNK_BYTES)
                         .withMaxUriLength(Admission.MAX_POSITION_CHARS)
                         .withMaxHeaderValueLength(Admission.MAX_POSITION_CHARS)
                         .withIllegalHeaderWarnings(false)

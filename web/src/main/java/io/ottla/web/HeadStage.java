@@ -21,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stands between TLS and the parser of each connection. It holds a request head back until it is complete, within the
- * {@link HeadBudget}, and passes bodies and WebSocket frames on without a copy. After a refusal it discards the connection's input.
+ * {@link HeadBudget}, and passes bodies and WebSocket frames on without a copy. The parser keeps a chunk until it is complete,
+ * so each piece of one that arrives is passed on as a chunk of its own. After a refusal it discards the connection's input.
  */
 final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>> {
     private static final byte[] NOTHING = {};
+    private static final ByteString LINE_END = ByteString.fromString("\r\n");
 
     private final Inlet<SslTlsInbound> in = Inlet.create("Head.in");
     private final Outlet<SslTlsInbound> out = Outlet.create("Head.out");
@@ -45,6 +47,10 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
     @Override
     public GraphStageLogic createLogic(Attributes attributes) {
         return new Logic(attributes);
+    }
+
+    private static ByteString sizeLine(int bytes) {
+        return ByteString.fromString(Integer.toHexString(bytes)).concat(LINE_END);
     }
 
     private final class Logic extends GraphStageLogic {
@@ -137,6 +143,11 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
         private void divert(RequestFraming.Part part, ByteString data, int from) {
             switch (part) {
                 case UNFINISHED_HEAD -> hold(data.drop(from));
+                case CHUNK_DATA ->
+                    passed = passed.concat(sizeLine(framing.position() - from))
+                            .concat(data.slice(from, framing.position()))
+                            .concat(LINE_END);
+                case LAST_CHUNK -> passed = passed.concat(sizeLine(0));
                 case HEAD_TOO_LONG -> refuse(HeadRefusal.TOO_LONG);
                 case UNCLEAR_LENGTH -> refuse(HeadRefusal.UNCLEAR_LENGTH);
                 case TRAILER_TOO_LONG -> {
@@ -150,7 +161,7 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
                     passed = passed.concat(data.slice(from, framing.position()));
                     endInput();
                 }
-                case GAP, BODY, END_OF_HEAD -> {}
+                case GAP, CHUNK_FRAME, BODY, END_OF_HEAD -> {}
             }
         }
 

@@ -27,7 +27,14 @@ final class RequestFraming {
         GAP,
         UNFINISHED_HEAD,
         END_OF_HEAD,
+        /** Content of a known length, or trailers. */
         BODY,
+        /** Some or all of a chunk's data. */
+        CHUNK_DATA,
+        /** The size line or the line end around a chunk's data. */
+        CHUNK_FRAME,
+        /** The size line of the last chunk, which is empty. */
+        LAST_CHUNK,
         /** Not HTTP, or a broken chunk. */
         MALFORMED,
         HEAD_TOO_LONG,
@@ -69,7 +76,8 @@ final class RequestFraming {
             int taken = (int) Math.min(remaining, data.size() - from);
             position += taken;
             remaining -= taken;
-            return remaining > 0 ? Part.BODY : enter(state == State.CHUNK ? State.CHUNK_END : State.METHOD, Part.BODY);
+            Part part = state == State.CHUNK ? Part.CHUNK_DATA : Part.BODY;
+            return remaining > 0 ? part : enter(state == State.CHUNK ? State.CHUNK_END : State.METHOD, part);
         }
         if (state == State.METHOD && size == 0 && isLineEnd(data.apply(from))) {
             while (position < data.size() && isLineEnd(data.apply(position))) {
@@ -146,12 +154,12 @@ final class RequestFraming {
             }
             keep(next);
         }
-        return Part.BODY;
+        return state == State.TRAILERS ? Part.BODY : Part.CHUNK_FRAME;
     }
 
     private Part endChunkLine() {
         if (state == State.CHUNK_END) {
-            return isBlankLine() ? enter(State.CHUNK_SIZE, Part.BODY) : Part.MALFORMED;
+            return isBlankLine() ? enter(State.CHUNK_SIZE, Part.CHUNK_FRAME) : Part.MALFORMED;
         }
         if (state == State.TRAILERS) {
             boolean last = isBlankLine();
@@ -164,7 +172,7 @@ final class RequestFraming {
             return Part.MALFORMED;
         }
         remaining = Long.parseLong(chunk.group(1), 16);
-        return enter(remaining > 0 ? State.CHUNK : State.TRAILERS, Part.BODY);
+        return remaining > 0 ? enter(State.CHUNK, Part.CHUNK_FRAME) : enter(State.TRAILERS, Part.LAST_CHUNK);
     }
 
     private Part enter(State next, Part read) {

@@ -2,10 +2,14 @@ package io.ottla.web;
 
 import static akka.http.javadsl.server.Directives.complete;
 import static akka.http.javadsl.server.Directives.entity;
+import static akka.http.javadsl.server.Directives.extractDataBytes;
+import static akka.http.javadsl.server.Directives.extractMaterializer;
+import static akka.http.javadsl.server.Directives.onSuccess;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.http.javadsl.unmarshalling.Unmarshaller;
+import akka.stream.javadsl.Sink;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -79,6 +83,27 @@ public class LargeHeadsTest {
             assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII).split("\r\n\r\n", -1))
                     .extracting(part -> part.replaceFirst("(?s)HTTP/1.1 200.*", ""))
                     .containsExactly("", "1048576;", "1048577;", "0;", "0;", "0;", "0;");
+        }
+    }
+
+    /** The parser would keep a whole chunk, of up to 17 MiB on each connection, before any login is checked. */
+    @Test
+    void passesAChunkOnAsItArrives() throws IOException {
+        try (RunningFront streaming = RunningFront.serving(() ->
+                        extractMaterializer(materializer -> extractDataBytes(body -> onSuccess(
+                                body.runWith(Sink.head(), materializer), first -> complete(first.utf8String())))));
+                Socket socket =
+                        sending(streaming, SocketFactory.getDefault(), CHUNKED + "1000000\r\nthe start of 16 MiB")) {
+            assertThat(status(socket)).contains(" 200 ");
+        }
+    }
+
+    @Test
+    void refusesABrokenChunk() throws IOException {
+        for (String chunks : List.of("zz\r\n", "1\r\nx0\r\n\r\n", "1\r\nxy\r\n0\r\n\r\n")) {
+            try (Socket socket = sending(front, SocketFactory.getDefault(), CHUNKED + chunks)) {
+                assertThat(status(socket)).as(chunks).contains(" 400 ");
+            }
         }
     }
 
