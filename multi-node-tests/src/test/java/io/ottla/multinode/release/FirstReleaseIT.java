@@ -2,13 +2,10 @@ package io.ottla.multinode.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.multinode.harness.Build;
-import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Version;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,15 +42,7 @@ class FirstReleaseIT {
 
     private static String script(Version version, Path folder) {
         try (OttlaProcess node = OttlaProcess.start(NODE.running(version))) {
-            String printed = ClientProcess.command(
-                            Build.clientScripts().resolve("first-release.sh").toString(),
-                            version.launcher().toString(),
-                            node.bootstrap(),
-                            "http://" + node.addresses().http(),
-                            folder.toString())
-                    .environment("OTTLA_BUILD", "off")
-                    .within(Duration.ofMinutes(3))
-                    .output();
+            String printed = Scripts.run("first-release.sh", node, folder);
             node.closeAndForget();
             return printed;
         }

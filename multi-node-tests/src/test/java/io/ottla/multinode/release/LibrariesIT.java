@@ -9,7 +9,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,10 +19,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** testkit and serdes as other projects use them. */
+/** testkit, serdes and streams as other projects use them. */
 class LibrariesIT {
+    /** The engine of Streams and testkit's bridge to its node. Their types are public only for Ottla's other packages. */
+    private static final Pattern NOT_API = Pattern.compile("io\\.ottla\\.(streams|testkit\\.node)\\.");
+
     @TempDir
     static Path folder;
 
@@ -38,16 +44,17 @@ class LibrariesIT {
                 .doesNotContain("akka-", "io/ottla/server");
     }
 
-    @Test
-    void programCompiledAgainstTheFirstReleaseRuns() {
-        String classes = folder.resolve("compiled").toString();
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST_RELEASE", "SECOND_RELEASE"})
+    void programCompiledAgainstAReleaseRuns(Version release) {
+        String classes = folder.resolve("compiled-" + release).toString();
         assertThat(ToolProvider.findFirst("javac")
                         .orElseThrow()
                         .run(
                                 System.out,
                                 System.err,
                                 "-cp",
-                                firstRelease(),
+                                classPath(release),
                                 "-d",
                                 classes,
                                 Build.peerSources().resolve("LibraryUser.java").toString()))
@@ -69,28 +76,39 @@ class LibrariesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"testkit", "serdes"})
-    void noPublicClassOrMemberOfTheFirstReleaseIsGone(String module) throws Exception {
-        List<String> classes = PublicApi.classNames(Version.FIRST_RELEASE.home().resolve(module + "/target/classes"));
-        List<String> promised = PublicApi.of(classes, firstRelease());
+    @CsvSource({"FIRST_RELEASE, testkit", "FIRST_RELEASE, serdes", "SECOND_RELEASE, testkit", "SECOND_RELEASE, serdes"})
+    void noPublicClassOrMemberOfAReleaseIsGone(Version release, String module) throws Exception {
+        assertNothingIsGone(release, module, classPath(release), today);
+    }
+
+    @Test
+    void noPublicClassOrMemberOfStreamsIsGone() throws Exception {
+        Version release = Version.SECOND_RELEASE;
+        assertNothingIsGone(release, "streams", StreamsData.classPath(release), StreamsData.classPath(Version.TODAY));
+    }
+
+    private static void assertNothingIsGone(Version release, String module, String before, String now)
+            throws Exception {
+        List<String> classes = PublicApi.classNames(release.home().resolve(module + "/target/classes")).stream()
+                .filter(NOT_API.asPredicate().negate())
+                .toList();
+        List<String> promised = PublicApi.of(classes, before);
+        promised.removeIf(NOT_API.asPredicate());
         assertThat(promised).isNotEmpty();
 
-        promised.removeAll(PublicApi.of(classes, today));
+        promised.removeAll(new HashSet<>(PublicApi.of(classes, now)));
 
         assertThat(promised).isEmpty();
     }
 
-    /** The first release's classes, and the project's other libraries. */
-    private static String firstRelease() {
-        return Stream.concat(
-                                Stream.of("testkit/target/classes", "serdes/target/classes")
-                                        .map(path -> Version.FIRST_RELEASE
-                                                .home()
-                                                .resolve(path)
-                                                .toString()),
-                                Stream.of(today.split(File.pathSeparator)).filter(jar -> !jar.contains("/io/ottla/")))
-                        .collect(Collectors.joining(File.pathSeparator))
-                + File.pathSeparator
-                + Version.FIRST_RELEASE.home().resolve("server/target/ottla.jar");
+    /** A release's classes, and the project's other libraries. */
+    private static String classPath(Version release) {
+        Path home = release.home();
+        return Stream.of(
+                        Stream.of(home + "/testkit/target/classes", home + "/serdes/target/classes"),
+                        Stream.of(today.split(File.pathSeparator)).filter(jar -> !jar.contains("/io/ottla/")),
+                        Stream.of(home + "/server/target/ottla.jar"))
+                .flatMap(part -> part)
+                .collect(Collectors.joining(File.pathSeparator));
     }
 }

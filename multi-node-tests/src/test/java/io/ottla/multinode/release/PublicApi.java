@@ -11,11 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /** Lists the public classes of a library with their public members and supertypes, including inherited ones. */
 final class PublicApi {
+    private static final Pattern PUBLIC_TYPE = Pattern.compile("(?m)^public [a-z ]*(?:class|interface) ([\\w.$]+)");
+
     private PublicApi() {}
 
     /** The names of the classes in a folder of class files. */
@@ -37,26 +40,26 @@ final class PublicApi {
         List<String> lines = new ArrayList<>();
         try (URLClassLoader loader =
                 new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-            for (String name : classNames) {
-                if (isPublic(loader, name)) {
-                    members(loader.loadClass(name)).forEach(member -> lines.add(name + " " + member));
-                }
+            for (String name : publicOnes(loader, classNames)) {
+                members(loader.loadClass(name)).forEach(member -> lines.add(name + " " + member));
             }
         }
         return lines;
     }
 
-    /** Reads the class file, because a class that is not public may need a library that is gone. */
-    private static boolean isPublic(URLClassLoader loader, String name) {
-        URL file = loader.findResource(name.replace('.', '/') + ".class");
-        if (file == null) {
-            return false;
-        }
+    /** Reads the class files, because a class that is not public may need a library that is gone. */
+    private static List<String> publicOnes(URLClassLoader loader, List<String> names) {
+        String[] files = names.stream()
+                .flatMap(name -> Stream.ofNullable(loader.findResource(name.replace('.', '/') + ".class")))
+                .map(URL::toString)
+                .toArray(String[]::new);
         StringWriter text = new StringWriter();
-        ToolProvider.findFirst("javap")
-                .orElseThrow()
-                .run(new PrintWriter(text), new PrintWriter(text), file.toString());
-        return text.toString().lines().anyMatch(line -> line.startsWith("public "));
+        ToolProvider.findFirst("javap").orElseThrow().run(new PrintWriter(text), new PrintWriter(text), files);
+        return PUBLIC_TYPE
+                .matcher(text.toString())
+                .results()
+                .map(type -> type.group(1))
+                .toList();
     }
 
     private static List<String> members(Class<?> type) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,6 +41,14 @@ final class ReleaseData {
     private final Map<String, JsonNode> versions = new HashMap<>();
 
     private ReleaseData() {}
+
+    /** Settings with which compaction starts soon, and the internal topics are small. */
+    static NodeSettings enable(NodeSettings settings) {
+        return settings.with("offsets.topic.num.partitions", "3")
+                .with("transaction.state.log.num.partitions", "3")
+                .with("log.initial.task.delay.ms", "0")
+                .with("log.cleaner.backoff.ms", "200");
+    }
 
     /** Writes through one node. The last transaction stays open. */
     static ReleaseData write(OttlaProcess node, int replicas) {

@@ -4,96 +4,180 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.multinode.harness.ClusterExtension;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.NodeSettings;
+import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Version;
 import io.ottla.multinode.workload.Workload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three nodes of the first release are upgraded one by one under load, rolled back, and upgraded for good. */
+/** Three nodes of an earlier release are upgraded one by one under load, rolled back, and upgraded for good. */
 class UpgradeIT {
     private static final String LEVEL = "ottla.version";
     private static final String TOPIC = "upgrade";
     private static final long RECORDS = 300;
 
-    @RegisterExtension
-    static final ClusterExtension EXTENSION = ClusterExtension.with(
-            3,
-            settings -> settings.running(Version.FIRST_RELEASE)
-                    .with("offsets.topic.num.partitions", "3")
-                    .with("transaction.state.log.num.partitions", "3")
-                    .with("log.initial.task.delay.ms", "0")
-                    .with("log.cleaner.backoff.ms", "200"));
-
-    private final ClusterOfProcesses cluster = EXTENSION.cluster();
+    /**
+     * The second release learns the level only from the cluster. By then it has written its own log, taken the mark of the clean
+     * shutdown and joined the journal's quorum.
+     */
+    private static final Pattern WRITTEN_BEFORE_THE_REFUSAL = Pattern.compile(
+            "logs/.*|data/broker-epoch|quorum/(members\\.json|journal\\.log|promise|known-voters|snapshot-.*)");
 
     @Test
-    void upgradesRollsBackAndRaisesTheLevelWithoutLoss() {
-        ReleaseData data = ReleaseData.write(cluster.node(1), 3);
-        try (Workload workload = Workload.replicated(cluster, TOPIC, 3)) {
-            workload.awaitProgress(RECORDS);
-            roll(workload, Version.TODAY, 1, 2, 3);
-            assertThat(level()).isEqualTo(1);
-
-            roll(workload, Version.FIRST_RELEASE, 1);
-            assertThatThrownBy(() -> setLevel(2, FeatureUpdate.UpgradeType.UPGRADE))
-                    .hasStackTraceContaining(LEVEL);
-            int[] alsoRolledBack = Form.of(new int[0], new int[] {2, 3});
-            roll(workload, Version.FIRST_RELEASE, alsoRolledBack);
-
-            roll(workload, Version.TODAY, 1);
-            roll(workload, Version.TODAY, alsoRolledBack);
-            assertThat(level()).isEqualTo(1);
-            // The controller learns the restarted node's version from its first heartbeat.
-            await().atMost(ClusterOfProcesses.WITHIN)
-                    .ignoreExceptionsInstanceOf(InvalidUpdateVersionException.class)
-                    .untilAsserted(() -> setLevel(2, FeatureUpdate.UpgradeType.UPGRADE));
-            await().atMost(ClusterOfProcesses.WITHIN).until(() -> level() == 2);
-            assertThatThrownBy(() -> setLevel(1, FeatureUpdate.UpgradeType.UNSAFE_DOWNGRADE))
-                    .hasStackTraceContaining(LEVEL);
-            workload.awaitProgress(RECORDS);
-            workload.finish();
+    void fromTheFirstRelease() {
+        try (ClusterOfProcesses cluster = ClusterOfProcesses.start(3, settings(Version.FIRST_RELEASE))) {
+            ReleaseData data = ReleaseData.write(cluster.node(1), 3);
+            try (Workload workload = Workload.replicated(cluster, TOPIC, 3)) {
+                Upgrade upgrade = new Upgrade(cluster, workload, Version.FIRST_RELEASE, 1);
+                upgrade.rollForthBackAndForth(Form.of(List.of(1), List.of(1, 2, 3)));
+                upgrade.raiseTo(2);
+                upgrade.raiseTo(3);
+                workload.finish();
+            }
+            data.assertWhole(cluster.node(2));
+            cluster.closeAndForget();
         }
-        data.assertWhole(cluster.node(2));
     }
 
-    private void roll(Workload workload, Version version, int... nodes) {
-        for (int number : nodes) {
+    @Test
+    void fromTheSecondRelease() throws IOException {
+        NodeSettings old = settings(Version.SECOND_RELEASE);
+        try (OttlaProcess source = OttlaProcess.start(old.renamed("upgrade-source"));
+                ClusterOfProcesses cluster = ClusterOfProcesses.start(3, SecurityData.enable(old))) {
+            ReleaseData data = ReleaseData.write(cluster.node(1), 3);
+            SecurityData.write(cluster.node(1));
+            LinkData link = LinkData.write(cluster.node(1), source.bootstrap());
+            try (Workload workload = Workload.replicated(cluster, TOPIC, 3)) {
+                Upgrade upgrade = new Upgrade(cluster, workload, Version.SECOND_RELEASE, 2);
+                upgrade.rollForthBackAndForth(List.of(1, 2, 3));
+                upgrade.raiseTo(3);
+                upgrade.assertTheReleaseIsRefused(3);
+                workload.finish();
+            }
+            assertThat(Ottla.at(cluster.bootstrap(), "cluster", "level").output())
+                    .startsWith(LEVEL + " 3");
+            data.assertWhole(cluster.node(2));
+            link.assertWhole(cluster.node(2));
+            SecurityData.assertWhole(cluster.node(3));
+            cluster.closeAndForget();
+            source.closeAndForget();
+        }
+    }
+
+    private static NodeSettings settings(Version release) {
+        return ReleaseData.enable(NodeSettings.named("UpgradeIT").running(release));
+    }
+
+    /** The steps of an operator, on a cluster that {@code release} began at {@code firstLevel}. */
+    private record Upgrade(ClusterOfProcesses cluster, Workload workload, Version release, int firstLevel) {
+        void rollForthBackAndForth(List<Integer> rolledBack) {
+            workload.awaitProgress(RECORDS);
+            roll(Version.TODAY, List.of(1, 2, 3));
+            assertThat(level()).isEqualTo(firstLevel);
+
+            roll(release, rolledBack.subList(0, 1));
+            assertThatThrownBy(() -> setLevel(firstLevel + 1, FeatureUpdate.UpgradeType.UPGRADE))
+                    .hasStackTraceContaining(LEVEL);
+            roll(release, rolledBack.subList(1, rolledBack.size()));
+
+            roll(Version.TODAY, rolledBack);
+            assertThat(level()).isEqualTo(firstLevel);
+        }
+
+        void raiseTo(int level) {
+            // The controller learns a restarted node's version from its first heartbeat.
+            await().atMost(ClusterOfProcesses.WITHIN)
+                    .ignoreExceptionsInstanceOf(InvalidUpdateVersionException.class)
+                    .untilAsserted(() -> setLevel(level, FeatureUpdate.UpgradeType.UPGRADE));
+            await().atMost(ClusterOfProcesses.WITHIN).until(() -> level() == level);
+            assertThatThrownBy(() -> setLevel(level - 1, FeatureUpdate.UpgradeType.UNSAFE_DOWNGRADE))
+                    .hasStackTraceContaining(LEVEL);
+            workload.awaitProgress(RECORDS);
+        }
+
+        /** The node ends with a clear message and unchanged partitions, and today's build goes on with its folder. */
+        void assertTheReleaseIsRefused(int number) throws IOException {
+            OttlaProcess node = stop(number);
+            Map<Path, Integer> before = contents(node.data());
+            node.switchTo(release);
+            node.relaunch();
+            await().atMost(ClusterOfProcesses.WITHIN).until(() -> !node.isAlive());
+
+            assertThat(node.terminate()).as("exit code").isNotZero();
+            assertThat(node.log().lines())
+                    .last()
+                    .asString()
+                    .contains("level 3", "newer version", "start this node with");
+            assertThat(contents(node.data())).containsExactlyInAnyOrderEntriesOf(before);
+            start(node, Version.TODAY);
+        }
+
+        private void roll(Version version, List<Integer> nodes) {
+            nodes.forEach(number -> start(stop(number), version));
+        }
+
+        private OttlaProcess stop(int number) {
             List.of(TOPIC, "__consumer_offsets", "__transaction_state").forEach(cluster::awaitAllInSync);
             OttlaProcess node = cluster.node(number);
             assertThat(node.terminate()).isZero();
             assertThat(node.log()).doesNotContain("knows no message", "cannot be read");
+            return node;
+        }
+
+        private void start(OttlaProcess node, Version version) {
             node.switchTo(version);
             node.restart();
             cluster.awaitAgreement(1, 2, 3);
             workload.awaitProgress(RECORDS);
         }
-    }
 
-    private int level() {
-        try (Admin admin = JavaClients.admin(cluster.bootstrap())) {
-            return JavaClients.get(admin.describeFeatures().featureMetadata())
-                    .finalizedFeatures()
-                    .get(LEVEL)
-                    .maxVersionLevel();
+        private int level() {
+            try (Admin admin = JavaClients.admin(cluster.bootstrap())) {
+                return JavaClients.get(admin.describeFeatures().featureMetadata())
+                        .finalizedFeatures()
+                        .get(LEVEL)
+                        .maxVersionLevel();
+            }
+        }
+
+        private void setLevel(int level, FeatureUpdate.UpgradeType type) {
+            try (Admin admin = JavaClients.admin(cluster.bootstrap())) {
+                JavaClients.get(admin.updateFeatures(
+                                Map.of(LEVEL, new FeatureUpdate((short) level, type)), new UpdateFeaturesOptions())
+                        .all());
+            }
         }
     }
 
-    private void setLevel(int level, FeatureUpdate.UpgradeType type) {
-        try (Admin admin = JavaClients.admin(cluster.bootstrap())) {
-            JavaClients.get(admin.updateFeatures(
-                            Map.of(LEVEL, new FeatureUpdate((short) level, type)), new UpdateFeaturesOptions())
-                    .all());
+    /** A hash of each file in a data folder that a refused node must leave alone. */
+    private static Map<Path, Integer> contents(Path data) throws IOException {
+        Map<Path, Integer> contents = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(data)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                if (!WRITTEN_BEFORE_THE_REFUSAL
+                        .matcher(data.relativize(file).toString())
+                        .matches()) {
+                    contents.put(data.relativize(file), Arrays.hashCode(Files.readAllBytes(file)));
+                }
+            }
         }
+        return contents;
     }
 }

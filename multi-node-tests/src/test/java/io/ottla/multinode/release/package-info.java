@@ -1,2 +1,2 @@
-/** Today's build against the first release: its programs keep working, and its data keeps opening. */
+/** Today's build against the earlier releases: their programs keep working, and their data keeps opening. */
 package io.ottla.multinode.release;
