@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures a link and a flow beside MirrorMaker 2, between two Ottla nodes. See docs/performance/mirror.md.
+# Measures a link and a flow beside MirrorMaker 2, between two Ottla nodes. See results/mirror.md.
 #   mirror.sh [--smoke] [--publish] [--only link,flow,mm2] [--label NAME] [--report-only]
 set -euo pipefail
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)

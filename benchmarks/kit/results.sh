@@ -2,8 +2,8 @@
 # Records how and on what machine a part was measured, and publishes its tables. The caller sets RESULTS and COMMAND.
 PUBLISH_NOISE_MAX=10
 
-# page_of PART: the page that has the part's markers.
-page_of() { grep -lx "<!-- begin $1 -->" "$CHECKOUT"/docs/performance/*.md || echo "$CHECKOUT/docs/performance.md"; }
+# page_of PART: the file that has the part's markers. The manual holds the parts that `make bench` checks.
+page_of() { grep -lx "<!-- begin $1 -->" "$CHECKOUT"/benchmarks/results/*.md || echo "$CHECKOUT/docs/performance.md"; }
 
 # idle_noise SECONDS: percent of the machine that is busy or taken by the hypervisor while the benchmark does nothing.
 idle_noise() {
@@ -105,10 +105,10 @@ check_ratios() {
 
 # publish PART...: replaces the text between each part's markers. Fails if a part was refused.
 publish() {
-  local part reason status=0 page plots
+  local part reason status=0 page plots aims
   for part in "$@"; do
-    page=$(page_of "$part") plots=performance/
-    [[ $page != */docs/performance/* ]] || plots=
+    page=$(page_of "$part") plots='' aims=''
+    [[ $page != */docs/performance.md ]] || plots=performance/ aims='/^| aim |/,/^$/d' # The manual shows no aims.
     reason=$(objection "$part")
     if [ -n "$reason" ]; then
       echo "${0##*/}: '$part' is not published: $reason" >&2
@@ -117,7 +117,7 @@ publish() {
     fi
     {
       sed "/^<!-- begin $part -->/q" "$page"
-      section "$part" | sed "s,($part.svg),($plots$part.svg),"
+      section "$part" | sed "s,($part.svg),($plots$part.svg),;$aims"
       sed -n "/^<!-- end $part -->/,\$p" "$page"
     } >"$page.new"
     mv "$page.new" "$page"
