@@ -56,6 +56,7 @@
     <tests.seeded>*Simulation, SequencesProperties, OracleTest</tests.seeded>
     <!-- These break nodes of a cluster inside the JVM. `make test-system` runs them one at a time. -->
     <tests.faults>
+      broker/ChangedAddressesTest, broker/LostFoldersTest, broker/VotersTest,
       broker/ControlledShutdownTest, broker/ControllerFailoverTest, broker/FailedDiskTest, broker/MovingToAndFroTest,
       broker/QuorumTest, broker/RacksTest, broker/ReadinessTest, broker/ReplicaAdministrationTest, broker/ReplicationTest,
       broker/VitalActorsTest, metrics/ClusterMetricsTest, testkit/FailedStartTest, testkit/SecuredClusterTest,

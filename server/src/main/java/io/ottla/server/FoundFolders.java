@@ -98,6 +98,16 @@ record FoundFolders(
                             + " In a cluster with other voters, start with --join and their addresses to copy it. On the only voter, mount its"
                             + " volume or restore it from a backup. If the folders belong to Apache Kafka, "
                             + KafkaFolders.MIGRATION);
+        } else if (owner.isPresent()) {
+            // The list of the log directories is gone with the journal, perhaps because their common volume is not
+            // mounted.
+            logDirs.stream()
+                    .filter(dir -> MetaProperties.load(dir).isEmpty()
+                            && !settings.replacedLogDirs().contains(dir))
+                    .findFirst()
+                    .ifPresent(dir -> {
+                        throw StartFailure.failed(KnownLogDirs.whyMissing(dir));
+                    });
         }
     }
 

@@ -62,6 +62,9 @@ final class OpenDisks implements AutoCloseable {
                         .map(Integer::valueOf)
                         .orElse(opened.size()),
                 HeldLogs.read(found.journal(), cleanEpoch));
+        disks.areNew(logDirs.stream()
+                .filter(dir -> MetaProperties.load(dir).isEmpty())
+                .toList());
         List<Path> usable = opened.stream().map(LogDirectory::path).toList();
         disks.registered().thenRunAsync(() -> CleanShutdown.remove(usable), disks.reads());
         return new OpenDisks(logDirs, disks, cleanEpoch);

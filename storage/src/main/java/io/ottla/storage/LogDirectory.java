@@ -46,6 +46,8 @@ public final class LogDirectory implements AutoCloseable {
     private final StrayLogs strays;
     // What nobody has checked since a crash: the next start must not believe it, however orderly this one ends.
     private final Set<TopicPartition> unchecked = ConcurrentHashMap.newKeySet();
+    private final Set<TopicPartition> shortened = ConcurrentHashMap.newKeySet();
+    private final Set<TopicPartition> neverFlushed = ConcurrentHashMap.newKeySet();
     private final Object checking = new Object();
     private volatile boolean othersMissing;
 
@@ -97,6 +99,16 @@ public final class LogDirectory implements AutoCloseable {
     /** The partitions found when it was opened, except those deleted since. */
     public List<FoundLog> found() {
         return List.copyOf(found.values());
+    }
+
+    /** The partitions whose folders a power failure emptied before their first flush. They were removed when this was opened. */
+    public Set<TopicPartition> neverFlushed() {
+        return Set.copyOf(neverFlushed);
+    }
+
+    /** Whether this log ended below its recovery point when it was opened, so that flushed records are gone. Told once. */
+    public boolean takeShortened(TopicPartition partition) {
+        return shortened.remove(partition);
     }
 
     /** The copies on their way here from other log directories. */
@@ -171,6 +183,14 @@ public final class LogDirectory implements AutoCloseable {
                 clean && existing != null);
         unchecked.add(partition);
         PartitionLog log = PartitionLog.open(context, opening, config, nowMs);
+        if (log.view().logEndOffset() < opening.recoveryPoint()) {
+            LOG.error(
+                    "{}: the log ends at offset {}, but was on disk up to {}",
+                    folder,
+                    log.view().logEndOffset(),
+                    opening.recoveryPoint());
+            shortened.add(partition);
+        }
         opened(log);
         return log;
     }
@@ -347,6 +367,9 @@ public final class LogDirectory implements AutoCloseable {
         }
         Optional<Uuid> topicId = PartitionMetadataFile.read(context.disk(), folder);
         if (topicId.isEmpty()) {
+            if (!cleanBefore && checkpoints.recoveryPoint(partition.get()) == 0 && hasEmptyMetadataFile(folder)) {
+                neverFlushed.add(partition.get());
+            }
             LOG.warn("{}: no intact {}, so its topic is unknown", folder, PartitionMetadataFile.NAME);
         } else if (lacksSegments(partition.get(), folder)) {
             LOG.warn("{}: no segment is left, so the folder does not count as a log", folder);
@@ -356,6 +379,11 @@ public final class LogDirectory implements AutoCloseable {
         }
         checkpoints.forget(partition.get());
         strays.keep(partition.get(), folder);
+    }
+
+    private boolean hasEmptyMetadataFile(Path folder) throws IOException {
+        return context.disk().list(folder).stream()
+                .anyMatch(entry -> entry.name().equals(PartitionMetadataFile.NAME) && entry.bytes() == 0);
     }
 
     /** A log has at least one segment. Only one that was being restarted at a later offset may lack it for a moment. */

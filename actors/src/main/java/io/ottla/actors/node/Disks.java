@@ -1,7 +1,6 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.LogDirs;
-import io.ottla.actors.controller.state.TopicPlace;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.ReplicaLocation;
 import io.ottla.storage.Deletion;
@@ -25,7 +24,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -50,6 +48,7 @@ public final class Disks implements AutoCloseable {
     private final List<Path> absent;
     private final HeldLogs held;
     private final boolean hadLogs;
+    private final Set<Integer> newDirectories = new HashSet<>();
     private final CompletableFuture<Long> registered = new CompletableFuture<>();
     private final ThreadPoolExecutor moves;
     private final Map<TopicIdPartition, DiskOfNode> places = new HashMap<>();
@@ -96,36 +95,37 @@ public final class Disks implements AutoCloseable {
             }
         }
         hadLogs = !places.isEmpty() || !absent.isEmpty();
+        directories.forEach(directory -> held.neverFlushed(directory.neverFlushed()));
+    }
+
+    /** The logs that the node has had. */
+    HeldLogs held() {
+        return held;
     }
 
     /** Whether the node has had a log of this replica. Without a list of its logs, any node that is not empty may have. */
     boolean hasHad(TopicIdPartition id) {
-        return held.all().map(logs -> logs.contains(placeOf(id))).orElse(hadLogs);
+        return held.all().map(logs -> logs.containsKey(id)).orElse(hadLogs);
     }
 
-    /** The logs that the node has had and cannot read; empty if it has no list of its logs. */
-    Optional<Set<TopicPlace>> lost() {
-        return held.all().map(logs -> {
-            Set<TopicPlace> lost = new HashSet<>(logs);
-            readable().keySet().forEach(id -> lost.remove(placeOf(id)));
-            return lost;
-        });
+    /** These directories are formatted at this start. Logs in them were put there by hand, and are not old ones that return. */
+    public void areNew(List<Path> paths) {
+        paths.forEach(path -> find(path).ifPresent(disk -> newDirectories.add(disk.number())));
     }
 
-    /** The logs that were found although the last process lacked them. */
-    Set<TopicPlace> returned() {
-        return readable().keySet().stream()
-                .map(Disks::placeOf)
-                .filter(held::isMissing)
-                .collect(Collectors.toSet());
+    /** Whether the directory with this number is formatted at this start. */
+    boolean isNew(int number) {
+        return newDirectories.contains(number);
+    }
+
+    /** Logs are lost. They may come back later, so those that are created from now on are marked as newer. */
+    void logsAreLost() {
+        disks.forEach(disk -> disk.directory().othersAreMissing());
     }
 
     /** The process with this broker epoch holds the logs that were found, and still answers for these missing ones. */
     void hold(long brokerEpoch, Set<TopicIdPartition> missing) {
-        held.begin(
-                brokerEpoch,
-                places.keySet().stream().map(Disks::placeOf).toList(),
-                missing.stream().map(Disks::placeOf).toList());
+        held.begin(brokerEpoch, places.keySet(), missing);
         registered.complete(brokerEpoch);
     }
 
@@ -134,19 +134,16 @@ public final class Disks implements AutoCloseable {
         return registered;
     }
 
-    /** The log of this replica exists. */
-    void opened(TopicIdPartition id) {
-        held.add(placeOf(id));
+    /** Whether this replica's log lacked flushed records when it was opened. Each opening is told once. */
+    boolean takeShortened(TopicIdPartition id) {
+        DiskOfNode disk = places.get(id);
+        return disk != null && disk.directory().takeShortened(id.topicPartition());
     }
 
     /** The replica has left the node. */
     void removed(TopicIdPartition id) {
         forget(id);
-        held.remove(placeOf(id));
-    }
-
-    private static TopicPlace placeOf(TopicIdPartition id) {
-        return new TopicPlace(id.topicId(), id.partition());
+        held.remove(id);
     }
 
     /** Has it told of disks that fail while nobody waits for them. */

@@ -2,7 +2,6 @@ package io.ottla.actors.node;
 
 import io.ottla.actors.controller.Controller.LogChanges;
 import io.ottla.actors.controller.Controller.LogsOfTopic;
-import io.ottla.actors.controller.state.TopicPlace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -35,7 +36,10 @@ final class FoundLogs {
      * @param directories the ids of its log directories
      */
     static Optional<List<LogsOfTopic>> of(Disks disks, List<Uuid> directories) {
-        return of(disks.readable(), disks.count() == directories.size() ? directories : List.of());
+        List<Uuid> ids = IntStream.range(0, disks.count() == directories.size() ? disks.count() : 0)
+                .mapToObj(number -> disks.isNew(number) ? Uuid.ZERO_UUID : directories.get(number))
+                .toList();
+        return of(disks.readable(), ids);
     }
 
     /**
@@ -54,16 +58,20 @@ final class FoundLogs {
 
     /** The logs that a node has lost and regained; empty if it does not know them, or that would be too large for a message. */
     static Optional<LogChanges> changes(Disks disks) {
-        return disks.lost()
-                .flatMap(FoundLogs::list)
-                .map(lost -> new LogChanges(lost, list(disks.returned()).orElse(List.of())));
+        Set<TopicIdPartition> readable = disks.readable().keySet();
+        return disks.held().all().flatMap(held -> {
+            Stream<TopicIdPartition> lost = held.keySet().stream()
+                    .filter(id -> !readable.contains(id) || held.get(id) == HeldLogs.State.SHORTENED);
+            Stream<TopicIdPartition> returned = readable.stream().filter(id -> held.get(id) == HeldLogs.State.MISSING);
+            return list(lost)
+                    .map(listed -> new LogChanges(listed, list(returned).orElse(List.of())));
+        });
     }
 
-    private static Optional<List<LogsOfTopic>> list(Set<TopicPlace> places) {
-        Map<Folder, List<Integer>> partitions = places.stream()
-                .collect(Collectors.groupingBy(
-                        place -> new Folder(0, place.topicId()),
-                        Collectors.mapping(TopicPlace::partition, Collectors.toList())));
+    private static Optional<List<LogsOfTopic>> list(Stream<TopicIdPartition> logs) {
+        Map<Folder, List<Integer>> partitions = logs.collect(Collectors.groupingBy(
+                id -> new Folder(0, id.topicId()),
+                Collectors.mapping(TopicIdPartition::partition, Collectors.toList())));
         return list(partitions, List.of(), MAX_CHANGED_BYTES);
     }
 

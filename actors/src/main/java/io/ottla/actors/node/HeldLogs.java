@@ -1,11 +1,9 @@
 package io.ottla.actors.node;
 
-import io.ottla.actors.controller.state.TopicPlace;
 import io.ottla.actors.journal.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
@@ -17,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,9 +26,8 @@ import org.slf4j.LoggerFactory;
  * created (safety rule R9).
  *
  * <pre>
- * epoch 17                     the broker epoch of the process that wrote the file
- * 5L6g3nShT-eMCtK--X86sw 0     topic id and partition, one line for each log
- * 5L6g3nShT-eMCtK--X86sw 1 missing     a log that was not found, and has not been created anew
+ * epoch 17                                  the broker epoch of the process that wrote the file
+ * 5L6g3nShT-eMCtK--X86sw orders 0 WHOLE     topic id, topic, partition and state; a later line overrules an earlier one
  * </pre>
  *
  * A line is appended once its log exists, without an fsync: a power failure that takes the line takes a log of a few seconds.
@@ -38,7 +37,7 @@ public final class HeldLogs implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HeldLogs.class);
     private static final String FILE = "held-logs";
     private static final String EPOCH = "epoch ";
-    private static final String MISSING = " missing";
+    private static final int WORDS = 4;
 
     /** How many lines of removed logs the file may hold beyond as many as there are logs. */
     private static final int SPARE_LINES = 1_000;
@@ -47,20 +46,29 @@ public final class HeldLogs implements AutoCloseable {
     private final ExecutorService writer = DiskOfNode.pool(
             "ottla-held-logs", 1, (thread, failure) -> log.error("cannot list the node's logs", failure));
 
-    /** Whether each log exists; empty while nothing is known. */
-    private Optional<Map<TopicPlace, Boolean>> held;
+    /** Empty while nothing is known. */
+    private Optional<Map<TopicIdPartition, State>> held = Optional.empty();
 
     private long brokerEpoch;
     private int lines;
 
-    private HeldLogs(Optional<Path> file, Optional<Map<TopicPlace, Boolean>> held) {
+    /** What the node knows of a log. The names are stored. */
+    enum State {
+        /** It exists. */
+        WHOLE,
+        /** It was not found, and has not been created anew. If it is found later, it is the original. */
+        MISSING,
+        /** It exists but lacks records that were on disk, and the controller has not been told. */
+        SHORTENED
+    }
+
+    private HeldLogs(Optional<Path> file) {
         this.file = file;
-        this.held = held;
     }
 
     /** For a node that keeps no file. */
     static HeldLogs unknown() {
-        return new HeldLogs(Optional.empty(), Optional.empty());
+        return new HeldLogs(Optional.empty());
     }
 
     /**
@@ -70,74 +78,75 @@ public final class HeldLogs implements AutoCloseable {
      */
     public static HeldLogs read(Path folder, long cleanShutdownEpoch) {
         Path file = folder.resolve(FILE);
+        HeldLogs logs = new HeldLogs(Optional.of(file));
         try {
-            return new HeldLogs(Optional.of(file), parse(Files.readString(file), cleanShutdownEpoch));
-        } catch (NoSuchFileException firstStart) {
-            return new HeldLogs(Optional.of(file), Optional.empty());
+            if (Files.exists(file)) {
+                logs.parse(Files.readString(file), cleanShutdownEpoch);
+            }
         } catch (IOException | IllegalArgumentException damaged) {
             log.warn("cannot read {}; every log that is missing counts as lost", file, damaged);
-            return new HeldLogs(Optional.of(file), Optional.empty());
         }
+        return logs;
     }
 
-    private static Optional<Map<TopicPlace, Boolean>> parse(String text, long cleanShutdownEpoch) {
+    private void parse(String text, long cleanShutdownEpoch) {
         // What follows the last line break is a torn line.
-        List<String> lines =
-                text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
-        if (lines.isEmpty() || !lines.get(0).startsWith(EPOCH)) {
+        List<String> all = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+        if (all.isEmpty() || !all.get(0).startsWith(EPOCH)) {
             throw new IllegalArgumentException("the first line names no epoch");
         }
-        if (cleanShutdownEpoch >= 0 && !lines.get(0).equals(EPOCH + cleanShutdownEpoch)) {
-            return Optional.empty();
-        }
-        Map<TopicPlace, Boolean> places = new HashMap<>();
-        for (String line : lines.subList(1, lines.size())) {
+        brokerEpoch = Long.parseLong(all.get(0).substring(EPOCH.length()));
+        Map<TopicIdPartition, State> logs = new HashMap<>();
+        for (String line : all.subList(1, all.size())) {
             String[] words = line.split(" ");
-            if (words.length < 2) {
-                throw new IllegalArgumentException("a line names no partition");
+            if (words.length != WORDS) {
+                throw new IllegalArgumentException("a line has " + words.length + " words");
             }
-            places.put(new TopicPlace(Uuid.fromString(words[0]), Integer.parseInt(words[1])), !line.endsWith(MISSING));
+            logs.put(
+                    new TopicIdPartition(Uuid.fromString(words[0]), Integer.parseInt(words[2]), words[1]),
+                    State.valueOf(words[3]));
         }
-        return Optional.of(places);
+        held = Optional.of(logs).filter(unused -> cleanShutdownEpoch < 0 || cleanShutdownEpoch == brokerEpoch);
     }
 
     /** The logs that the node has had and should still have; empty if that is not known. */
-    Optional<Set<TopicPlace>> all() {
-        return held.map(logs -> Collections.unmodifiableSet(logs.keySet()));
+    Optional<Map<TopicIdPartition, State>> all() {
+        return held.map(Collections::unmodifiableMap);
     }
 
-    /** Whether this log was listed as missing and has not been created anew. If it is found, it is the original. */
-    boolean isMissing(TopicPlace place) {
-        return held.filter(logs -> !logs.getOrDefault(place, true)).isPresent();
+    /** A power failure took these logs before their first flush, so they count as never created. */
+    void neverFlushed(Set<TopicPartition> partitions) {
+        held.filter(logs -> logs.keySet().removeIf(id -> partitions.contains(id.topicPartition())))
+                .ifPresent(this::rewrite);
     }
 
     /** This process has applied its first metadata, and these are its logs. */
-    void begin(long epoch, Collection<TopicPlace> found, Collection<TopicPlace> missing) {
-        Map<TopicPlace, Boolean> logs = new HashMap<>();
-        found.forEach(place -> logs.put(place, true));
-        missing.forEach(place -> logs.put(place, false));
+    void begin(long epoch, Collection<TopicIdPartition> found, Collection<TopicIdPartition> missing) {
+        Map<TopicIdPartition, State> logs = new HashMap<>();
+        found.forEach(id -> logs.put(id, State.WHOLE));
+        missing.forEach(id -> logs.put(id, State.MISSING));
         brokerEpoch = epoch;
         held = Optional.of(logs);
         rewrite(logs);
     }
 
-    /** This log exists. */
-    void add(TopicPlace place) {
-        held.filter(logs -> !Boolean.TRUE.equals(logs.put(place, true))).ifPresent(logs -> {
+    /** This log has this state now. */
+    void put(TopicIdPartition id, State state) {
+        held.filter(logs -> logs.put(id, state) != state).ifPresent(logs -> {
             if (++lines > 2 * logs.size() + SPARE_LINES) {
                 rewrite(logs);
             } else {
-                write(path -> Files.writeString(path, line(place, true), StandardOpenOption.APPEND));
+                write(path -> Files.writeString(path, line(id, state), StandardOpenOption.APPEND));
             }
         });
     }
 
     /** This log is deleted. Its line may stay: it matters only while the metadata counts on the replica. */
-    void remove(TopicPlace place) {
-        held.ifPresent(logs -> logs.remove(place));
+    void remove(TopicIdPartition id) {
+        held.ifPresent(logs -> logs.remove(id));
     }
 
-    private void rewrite(Map<TopicPlace, Boolean> logs) {
+    private void rewrite(Map<TopicIdPartition, State> logs) {
         lines = logs.size();
         String text = logs.entrySet().stream()
                 .map(one -> line(one.getKey(), one.getValue()))
@@ -145,8 +154,8 @@ public final class HeldLogs implements AutoCloseable {
         write(path -> DurableFile.replace(path, StandardCharsets.UTF_8.encode(text)));
     }
 
-    private static String line(TopicPlace place, boolean exists) {
-        return place.topicId() + " " + place.partition() + (exists ? "" : MISSING) + "\n";
+    private static String line(TopicIdPartition id, State state) {
+        return id.topicId() + " " + id.topic() + " " + id.partition() + " " + state + "\n";
     }
 
     private interface Write {

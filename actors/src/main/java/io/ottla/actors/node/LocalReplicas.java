@@ -55,6 +55,7 @@ final class LocalReplicas {
      */
     private boolean began;
 
+    private boolean hasUntoldLoss;
     private Map<Integer, BrokerImage> brokers = Map.of();
 
     /** New logs are created after the image is published, so that the disk threads do not delay the client's answer. */
@@ -137,6 +138,7 @@ final class LocalReplicas {
         }
         disks.hold(Objects.requireNonNull(image.brokers().get(nodeId)).epoch(), missing.all());
         if (!lost.isEmpty()) {
+            disks.logsAreLost();
             context.getLog()
                     .warn(
                             "the logs of {} replicas are missing, such as {}. Those that another node leads are copied from it, unless a log"
@@ -220,11 +222,25 @@ final class LocalReplicas {
     }
 
     /** The log of this replica is open. */
-    void opened(PartitionHandle handle) {
-        if (parts.partitions().find(handle.id().topicPartition()) == handle) {
-            parts.disks().opened(handle.id());
+    void opened(PartitionHandle handle, MetadataImage image) {
+        TopicIdPartition id = handle.id();
+        if (parts.partitions().find(id.topicPartition()) == handle) {
+            // Elected with a shortened log, the replica would cut the others. A sole replica goes on with what is left.
+            boolean untold = parts.disks().takeShortened(id)
+                    && image.topics()
+                            .topic(id.topicId())
+                            .flatMap(topic -> topic.partition(id.partition()))
+                            .filter(partition -> partition.replicas().size() > 1 && missing.isCountedOn(partition))
+                            .isPresent();
+            parts.disks().held().put(id, untold ? HeldLogs.State.SHORTENED : HeldLogs.State.WHOLE);
+            hasUntoldLoss |= untold;
         }
         openingEnded(handle);
+    }
+
+    /** Whether a log has turned out shorter than the controller believes. Only a registration tells it that. */
+    boolean hasUntoldLoss() {
+        return hasUntoldLoss;
     }
 
     /** The log of this replica is open, or has failed. */

@@ -63,7 +63,8 @@ final class MissingLogs {
         return Set.copyOf(withheld.keySet());
     }
 
-    private boolean isCountedOn(PartitionImage partition) {
+    /** Whether the controller may elect this node without an operator. */
+    boolean isCountedOn(PartitionImage partition) {
         return BrokerDecisions.counts(partition, nodeId) || partition.lastKnownLeader() == nodeId;
     }
 }

@@ -281,8 +281,10 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     }
 
     private Behavior<Command> onReplicaOpened(ReplicaOpened opened) {
-        replicas.opened(opened.partition());
-        failedReplicas.opened(opened.partition(), image);
+        replicas.opened(opened.partition(), image);
+        if (!replicas.hasUntoldLoss()) {
+            failedReplicas.opened(opened.partition(), image);
+        }
         askToServe();
         return this;
     }
@@ -326,7 +328,12 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
 
     /** The first time it asks by itself, to lose no time; later the controller finds it ready by its heartbeats. */
     private void askToServe() {
-        boolean ready = leaving == null && registered().isPresent() && replicas.allOpen();
+        if (replicas.hasUntoldLoss() && replicas.allOpen() && !ending) {
+            ending = true;
+            getContext().getLog().error("logs lack records that were on disk; restarting to register them as lost");
+            getContext().getSystem().terminate();
+        }
+        boolean ready = leaving == null && registered().isPresent() && replicas.allOpen() && !ending;
         contact.ready(ready);
         if (ready && !parts.serving().isDone()) {
             controller.tell(new Controller.BrokerReady(identity.nodeId(), identity.incarnation()));

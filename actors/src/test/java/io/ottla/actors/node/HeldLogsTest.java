@@ -2,21 +2,22 @@ package io.ottla.actors.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.controller.state.TopicPlace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HeldLogsTest {
-    private static final TopicPlace FIRST = new TopicPlace(Uuid.randomUuid(), 0);
-    private static final TopicPlace SECOND = new TopicPlace(Uuid.randomUuid(), 12);
+    private static final TopicIdPartition FIRST = new TopicIdPartition(Uuid.randomUuid(), 0, "first");
+    private static final TopicIdPartition SECOND = new TopicIdPartition(Uuid.randomUuid(), 12, "second");
 
     @TempDir
     Path folder;
@@ -26,7 +27,7 @@ class HeldLogsTest {
         try (HeldLogs held = HeldLogs.read(folder, -1)) {
             assertThat(held.all()).isEmpty();
             held.begin(7, Set.of(FIRST), Set.of());
-            held.add(SECOND);
+            held.put(SECOND, HeldLogs.State.WHOLE);
         }
     }
 
@@ -40,15 +41,21 @@ class HeldLogsTest {
     void aLogCountsAsMissingUntilItIsCreatedAnew() {
         try (HeldLogs held = HeldLogs.read(folder, -1)) {
             held.begin(8, Set.of(), Set.of(FIRST, SECOND));
-            held.add(SECOND);
+            held.put(SECOND, HeldLogs.State.WHOLE);
         }
 
         try (HeldLogs held = HeldLogs.read(folder, 8)) {
-            assertThat(held.all().orElseThrow())
-                    .hasSize(2)
-                    .filteredOn(held::isMissing)
-                    .containsExactly(FIRST);
+            assertThat(held.all()).contains(Map.of(FIRST, HeldLogs.State.MISSING, SECOND, HeldLogs.State.WHOLE));
         }
+    }
+
+    @Test
+    void aLogThatWasNeverFlushedStaysForgottenWhenTheStartIsCutShort() {
+        try (HeldLogs held = HeldLogs.read(folder, -1)) {
+            held.neverFlushed(Set.of(SECOND.topicPartition()));
+        }
+
+        assertThat(read(7)).contains(Set.of(FIRST));
     }
 
     @Test
@@ -71,7 +78,7 @@ class HeldLogsTest {
 
         try (HeldLogs held = HeldLogs.read(folder, -1)) {
             held.begin(8, Set.of(FIRST), Set.of());
-            held.add(SECOND);
+            held.put(SECOND, HeldLogs.State.WHOLE);
         }
 
         assertThat(file()).doesNotExist();
@@ -82,8 +89,8 @@ class HeldLogsTest {
         try (HeldLogs held = HeldLogs.read(folder, -1)) {
             held.begin(8, Set.of(FIRST), Set.of());
             for (int partition = 0; partition < 3_000; partition++) {
-                TopicPlace passing = new TopicPlace(SECOND.topicId(), partition);
-                held.add(passing);
+                TopicIdPartition passing = new TopicIdPartition(SECOND.topicId(), partition, "second");
+                held.put(passing, HeldLogs.State.WHOLE);
                 held.remove(passing);
             }
         }
@@ -92,9 +99,9 @@ class HeldLogsTest {
         assertThat(read(-1).orElseThrow()).contains(FIRST);
     }
 
-    private Optional<Set<TopicPlace>> read(long cleanShutdownEpoch) {
+    private Optional<Set<TopicIdPartition>> read(long cleanShutdownEpoch) {
         try (HeldLogs held = HeldLogs.read(folder, cleanShutdownEpoch)) {
-            return held.all();
+            return held.all().map(Map::keySet);
         }
     }
 

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.server.JoinOptions;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
@@ -14,28 +17,37 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Absent is not empty (safety rule R9). */
 class LostFoldersTest {
     private static final TopicPartition ORDERS = new TopicPartition(OperatedNodes.TOPIC, 0);
 
+    private static final String FIRST_SEGMENT = "00000000000000000000.log";
+
     @TempDir
     Path root;
 
-    @Test
-    void theLastLeaderWithoutItsFolderDoesNotCutTheOtherCopies() throws Exception {
+    @ParameterizedTest(name = "the whole folder: {0}")
+    @ValueSource(booleans = {true, false})
+    void theLastLeaderThatLostRecordsDoesNotCutTheOtherCopies(boolean wholeFolder) throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(root, 3)) {
             nodes.start(1, 2, 3);
             nodes.fill(1, 1, 2, 3);
             nodes.awaitWhole(3, 100);
             nodes.stop(3, 2, 1);
 
-            nodes.takeAway(folder(nodes, 1));
+            if (wholeFolder) {
+                nodes.takeAway(folder(nodes, 1));
+            } else {
+                cut(folder(nodes, 1).resolve(FIRST_SEGMENT), 50_000);
+            }
             nodes.start(1, 2, 3);
 
             // Whether the second node is still eligible depends on whether a controller saw it stop.
             if (nodes.partition().leader() == null) {
-                assertThat(folder(nodes, 1)).doesNotExist();
+
                 electUncleanly(nodes);
             }
             nodes.awaitWhole(3, 100);
@@ -59,7 +71,7 @@ class LostFoldersTest {
             nodes.awaitWhole(1, 100);
 
             nodes.stop(1);
-            Files.delete(folder(nodes, 1).resolve("00000000000000000000.log"));
+            Files.delete(folder(nodes, 1).resolve(FIRST_SEGMENT));
             nodes.start(1);
             assertThat(nodes.partition().leader()).isNull();
             electUncleanly(nodes);
@@ -129,12 +141,59 @@ class LostFoldersTest {
             JoinOptions join = nodes.options(3).join();
             nodes.change(3, own -> own.withJoin(JoinOptions.ALONE));
             assertThatThrownBy(() -> nodes.start(3)).hasMessageContaining("start with --join");
+            nodes.change(3, own -> own.withJoin(join));
+            String logDir = nodes.data(3).resolve("data").toString();
+            nodes.set(3, "log.dirs", logDir + "," + root.resolve("unmounted"));
+            assertThatThrownBy(() -> nodes.start(3)).hasMessageContaining("--replaced-log-dir");
             assertThat(nodes.data(3).resolve("quorum")).doesNotExist();
 
-            nodes.change(3, own -> own.withJoin(join));
+            nodes.set(3, "log.dirs", logDir);
             nodes.start(3);
             nodes.awaitWhole(1, 100);
             nodes.awaitVoters(1, 2, 3);
+        }
+    }
+
+    @Test
+    void aTopicWhoseFilesAPowerFailureEmptiedBeforeTheirFirstFlushBeginsAnew() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 1)) {
+            nodes.start(1);
+            nodes.fill(1, 1);
+            nodes.kill(1);
+
+            cut(folder(nodes, 1).resolve("partition.metadata"), 0);
+            cut(folder(nodes, 1).resolve(FIRST_SEGMENT), 0);
+            Files.delete(folder(nodes, 1).resolveSibling(".kafka_cleanshutdown"));
+            Files.delete(folder(nodes, 1).resolveSibling("recovery-point-offset-checkpoint"));
+            nodes.start(1);
+
+            nodes.awaitWhole(1, 0);
+        }
+    }
+
+    @Test
+    void aDirectoryThatWasGivenUpDoesNotBringItsOlderLogBack() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 1)) {
+            nodes.set(1, "log.dirs", root.resolve("first").toString());
+            nodes.start(1);
+            nodes.fill(1, 1);
+            nodes.stop(1);
+            nodes.set(1, "log.dirs", root.resolve("second").toString());
+            nodes.start(1);
+            electUncleanly(nodes);
+            nodes.awaitWhole(1, 0);
+            nodes.stop(1);
+
+            nodes.set(1, "log.dirs", root.resolve("first") + "," + root.resolve("second"));
+            nodes.start(1);
+
+            nodes.awaitWhole(1, 0);
+        }
+    }
+
+    private static void cut(Path file, long bytes) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(bytes);
         }
     }
 

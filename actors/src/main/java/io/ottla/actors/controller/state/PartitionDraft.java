@@ -126,6 +126,10 @@ final class PartitionDraft {
      * not known because it came without its log, that was this one: it stands first for whoever asks for an unclean election.
      */
     PartitionDraft regain(int id) {
+        if (lastKnownLeader == id && replicas.size() > 1) {
+            // It led last with another log, so this one is older than what the others copied.
+            return lose(id);
+        }
         emptied.remove(id);
         if (lastKnownLeader == PartitionImage.NO_LEADER) {
             List<Integer> order = new ArrayList<>(replicas);

@@ -3,4 +3,4 @@ package io.ottla.actors.controller.state;
 import org.apache.kafka.common.Uuid;
 
 /** A partition by the id of its topic. */
-public record TopicPlace(Uuid topicId, int partition) {}
+record TopicPlace(Uuid topicId, int partition) {}

@@ -207,6 +207,20 @@ class LostCopiesTest {
                 .isEqualTo(1);
     }
 
+    @ParameterizedTest(name = "level {0}")
+    @ValueSource(ints = {1, 2, 3})
+    void aLastLeaderThatComesBackWithItsFormerDiskIsNotElected(int level) {
+        MetadataImage dark = Clusters.fenced(three(level), 3, 2, 1);
+
+        MetadataImage back =
+                Clusters.unfenced(Clusters.restarted(dark, 1, List.of(new Uuid(0, 10)), ordersIn(10, dark)), 1);
+
+        assertThat(orders(back).leader()).isEqualTo(PartitionImage.NO_LEADER);
+        assertThat(orders(Clusters.electedUncleanly(Clusters.unfenced(back, 2), "orders"))
+                        .leader())
+                .isEqualTo(2);
+    }
+
     @Test
     void anotherEligibleReplicaLeadsInPlaceOfTheOneThatLostItsFolder() {
         MetadataImage dark =
