@@ -40,8 +40,7 @@ final class AppendErrors {
     /** What clients are told, who cannot know of the partition behind it. */
     static Errors forClients(Errors error) {
         return switch (error) {
-            case NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND, UNKNOWN_TOPIC_OR_PARTITION, REQUEST_TIMED_OUT ->
-                Errors.COORDINATOR_NOT_AVAILABLE;
+            case NOT_ENOUGH_REPLICAS, UNKNOWN_TOPIC_OR_PARTITION, REQUEST_TIMED_OUT -> Errors.COORDINATOR_NOT_AVAILABLE;
             case NOT_LEADER_OR_FOLLOWER, KAFKA_STORAGE_ERROR -> Errors.NOT_COORDINATOR;
             case INVALID_PRODUCER_EPOCH, INVALID_TXN_STATE, TRANSACTION_COORDINATOR_FENCED -> error;
             default -> Errors.UNKNOWN_SERVER_ERROR;

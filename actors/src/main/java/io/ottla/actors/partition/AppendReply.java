@@ -27,7 +27,7 @@ public sealed interface AppendReply {
     record Repeated(long logStartOffset) implements AppendReply {}
 
     /**
-     * The batch was refused, or its safety is not known (NOT_ENOUGH_REPLICAS_AFTER_APPEND, NOT_LEADER_OR_FOLLOWER).
+     * The batch was refused, or its safety is not known (REQUEST_TIMED_OUT, NOT_LEADER_OR_FOLLOWER).
      *
      * @param error the code for the client
      * @param message what was wrong with it, in words; empty when the code says it all

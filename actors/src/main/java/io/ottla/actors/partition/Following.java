@@ -208,7 +208,11 @@ final class Following extends OnlineReplica {
     }
 
     private Behavior<Partition.Command> onDataCommand(Partition.Command command) {
-        ErrorReplies.notLeader(command);
+        if (command instanceof Partition.Append append) {
+            log.refuseForNow(append, AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
+        } else {
+            ErrorReplies.notLeader(command);
+        }
         return this;
     }
 

@@ -87,10 +87,12 @@ final class Leadership {
 
     private void inSyncChanged() {
         progressed();
-        if (!state.enoughInSync()) {
-            pending.refuseClients(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
-        }
         propose();
+    }
+
+    /** While too few replicas are in sync, answers the appends that have timed out. Returns whether others may yet time out. */
+    boolean expireIfBlocked() {
+        return !state.enoughInSync() && pending.expire(Uptime.ms());
     }
 
     /** How many appends are or were answered from here: one that fails after that must not be answered twice. */
@@ -118,7 +120,8 @@ final class Leadership {
     }
 
     private void answerOnceSafe(Partition.Append append, long lastOffset, AppendReply answer) {
-        PendingReplies.Pending reply = new PendingReplies.Pending(lastOffset, append.origin(), append.reply(), answer);
+        PendingReplies.Pending reply =
+                new PendingReplies.Pending(lastOffset, append.deadlineMs(), append.reply(), answer);
         if (append.requiredAcks() == ACKS_ALL) {
             pending.awaitWatermark(reply);
         } else {
@@ -171,6 +174,7 @@ final class Leadership {
 
     /** Time has gone by, or brokers have come or gone. */
     void check() {
+        pending.expire(Uptime.ms());
         if (state.hasFollowers()) {
             if (state.elapsed(Uptime.ms())) {
                 progressed();

@@ -7,10 +7,13 @@ import akka.actor.typed.javadsl.ReceiveBuilder;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.mirror.state.Freeze;
 import io.ottla.actors.partition.state.FirstSequences;
+import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.TransactionGate;
 import io.ottla.storage.AppendOrigin;
 import io.ottla.storage.AppendResult;
+import io.ottla.storage.Rejection;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -22,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Leading extends LeaderRole {
     private static final short ACKS_ALL = -1;
+    private static final AppendReply.Refused BEHIND_REFUSED = new AppendReply.Refused(
+            Errors.NOT_ENOUGH_REPLICAS, "the batch before this one was refused; send both again", List.of(), -1L);
 
     private final TransactionGate gate;
     private final FirstSequences firstSequences = new FirstSequences();
@@ -106,7 +111,13 @@ final class Leading extends LeaderRole {
             return this;
         }
         if (append.requiredAcks() == ACKS_ALL && !leadership.enoughInSync()) {
-            append.reply().complete(AppendReply.Refused.of(Errors.NOT_ENOUGH_REPLICAS));
+            log.refuseForNow(append, AppendReply.Refused.of(Errors.NOT_ENOUGH_REPLICAS));
+            return this;
+        }
+        Optional<RefusedBatches.Batch> behindRefused = log.behindRefused(append);
+        if (behindRefused.isPresent() && !log.knowsProducer(behindRefused.get().producerId())) {
+            // The log takes any first sequence number, and the refused batch would then be out of order for ever.
+            log.refuseForNow(append, BEHIND_REFUSED);
             return this;
         }
         Optional<RecordBatch> transactional = transactionalBatch(append);
@@ -114,6 +125,11 @@ final class Leading extends LeaderRole {
             append.reply().complete(AppendReply.Refused.of(Errors.INVALID_TXN_STATE));
             return this;
         }
+        return write(append, transactional, behindRefused.isPresent());
+    }
+
+    private Behavior<Partition.Command> write(
+            Partition.Append append, Optional<RecordBatch> transactional, boolean behindRefused) {
         long takenBefore = leadership.taken();
         Behavior<Partition.Command> after = Offline.ifDiskFails(getContext(), replica, log, () -> {
             AppendResult result = log.append(append, leadership.leaderEpoch());
@@ -124,7 +140,7 @@ final class Leading extends LeaderRole {
             } else if (result instanceof AppendResult.Repeated repeated) {
                 leadership.repeated(append, repeated);
             } else if (result instanceof AppendResult.Rejected rejected) {
-                append.reply().complete(refused(rejected));
+                refuse(append, rejected, behindRefused);
             }
             return this;
         });
@@ -146,6 +162,16 @@ final class Leading extends LeaderRole {
 
     private boolean isOutsideOfTransaction(RecordBatch batch) {
         return !batch.isControlBatch() && !gate.admits(batch.producerId(), batch.producerEpoch(), log::inTransaction);
+    }
+
+    private void refuse(Partition.Append append, AppendResult.Rejected rejected, boolean behindRefused) {
+        if (rejected.reason() == Rejection.NO_SPACE) {
+            log.refuseForNow(append, refused(rejected));
+        } else if (rejected.reason() == Rejection.OUT_OF_ORDER_SEQUENCE && behindRefused) {
+            log.refuseForNow(append, BEHIND_REFUSED);
+        } else {
+            append.reply().complete(refused(rejected));
+        }
     }
 
     private AppendReply.Refused refused(AppendResult.Rejected rejected) {
@@ -194,6 +220,9 @@ final class Leading extends LeaderRole {
 
     @Override
     void advance() {
+        if (leadership.expireIfBlocked()) {
+            advanceLater();
+        }
         if (current.mirror().isPresent() && Freeze.awaitsReport(current.mirror().get(), current.partition())) {
             Freeze.report(replica.handle().id().topicId(), current.partition(), log.view())
                     .ifPresent(replica.replication().reports());

@@ -78,6 +78,7 @@ public final class Partition {
      * @param origin who wrote it
      * @param leaderEpoch the epoch the writer believes in, or -1 for any (safety rule G1)
      * @param check how to find out whether the transaction of a client's batch is open; null for no transaction, or to believe it
+     * @param deadlineMs the {@link Uptime} at which the writer's request times out; {@link #NO_DEADLINE} for a writer that waits
      * @param reply takes the answer, always given, also for acks=0
      */
     public record Append(
@@ -86,8 +87,23 @@ public final class Partition {
             AppendOrigin origin,
             int leaderEpoch,
             @Nullable TransactionCheck check,
+            long deadlineMs,
             Reply<AppendReply> reply)
             implements Command {
+        /** Waits for as long as the replica leads. A coordinator must learn what becomes of a batch that is in the log. */
+        public static final long NO_DEADLINE = Long.MAX_VALUE;
+
+        /** Batches without a deadline. */
+        public Append(
+                MemoryRecords records,
+                short requiredAcks,
+                AppendOrigin origin,
+                int leaderEpoch,
+                @Nullable TransactionCheck check,
+                Reply<AppendReply> reply) {
+            this(records, requiredAcks, origin, leaderEpoch, check, NO_DEADLINE, reply);
+        }
+
         /** Batches that need no check of their transaction: of none, or of one that was {@link VerifyTransaction verified}. */
         public Append(
                 MemoryRecords records,

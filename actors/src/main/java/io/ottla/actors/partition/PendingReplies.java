@@ -1,7 +1,6 @@
 package io.ottla.actors.partition;
 
 import io.ottla.actors.Reply;
-import io.ottla.storage.AppendOrigin;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -9,7 +8,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Appends that are in the log but not yet as safe as asked for, oldest first: those that wait for the high watermark, and those that
- * wait for this replica's own disk.
+ * wait for this replica's own disk. They go on waiting while the ISR is below the minimum: a refusal would make the producer send
+ * records again that are committed when the ISR recovers (safety rule R10).
  *
  * <p>Bounded by the requests that connections may have in flight.
  */
@@ -21,9 +21,9 @@ final class PendingReplies {
      * One append.
      *
      * @param lastOffset its last record, or one behind it where it is not remembered which that is
-     * @param origin who wrote it
+     * @param deadlineMs when its request times out
      */
-    record Pending(long lastOffset, AppendOrigin origin, Reply<AppendReply> reply, AppendReply answer) {}
+    record Pending(long lastOffset, long deadlineMs, Reply<AppendReply> reply, AppendReply answer) {}
 
     /** Waits for all replicas in sync. */
     void awaitWatermark(Pending append) {
@@ -65,16 +65,21 @@ final class PendingReplies {
     }
 
     /**
-     * Tells clients that too few replicas are in sync for the watermark to move: they may try again. Coordinators go on waiting, as what
-     * they have appended is in the log whether it is safe or not.
+     * Answers REQUEST_TIMED_OUT where the deadline has passed before the watermark did. That releases the request's memory.
+     *
+     * @return whether an append with a deadline still waits for the watermark
      */
-    void refuseClients(Errors error) {
+    boolean expire(long nowMs) {
+        boolean anyLeft = false;
         for (Iterator<Pending> each = forWatermark.iterator(); each.hasNext(); ) {
             Pending append = each.next();
-            if (append.origin() == AppendOrigin.CLIENT) {
+            if (append.deadlineMs() <= nowMs) {
                 each.remove();
-                append.reply().complete(AppendReply.Refused.of(error));
+                append.reply().complete(AppendReply.Refused.of(Errors.REQUEST_TIMED_OUT));
+            } else {
+                anyLeft |= append.deadlineMs() != Partition.Append.NO_DEADLINE;
             }
         }
+        return anyLeft;
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.actors.partition;
 
 import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.mirror.state.MirrorLog;
+import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.storage.AppendContext;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicaLog implements MirrorLog {
     private final Replica replica;
+    private final RefusedBatches refused = new RefusedBatches();
     private PartitionLog log;
     private PartitionActor.Settings settings;
     private boolean forcing;
@@ -79,6 +81,23 @@ final class ReplicaLog implements MirrorLog {
         boolean version2 = check != null && check.addsPartition();
         AppendOrigin origin = version2 ? AppendOrigin.TRANSACTION_2_CLIENT : append.origin();
         return log.appendAsLeader(append.records(), AppendContext.of(origin, leaderEpoch, now));
+    }
+
+    /** Refuses an append with a retriable error, and remembers that for the batch behind it. */
+    void refuseForNow(Partition.Append append, AppendReply.Refused refusal) {
+        sequenced(append).ifPresent(batch -> refused.refused(batch, Uptime.ms()));
+        append.reply().complete(refusal);
+    }
+
+    /** The append's batch, if it directly follows one that was {@link #refuseForNow refused}. Must be asked once per append. */
+    Optional<RefusedBatches.Batch> behindRefused(Partition.Append append) {
+        return refused.isEmpty() ? Optional.empty() : sequenced(append).filter(refused::arrived);
+    }
+
+    private static Optional<RefusedBatches.Batch> sequenced(Partition.Append append) {
+        return append.origin() == AppendOrigin.CLIENT
+                ? RefusedBatches.Batch.of(append.records().buffer())
+                : Optional.empty();
     }
 
     /** Appends what the leader of this epoch sent. */
@@ -197,6 +216,7 @@ final class ReplicaLog implements MirrorLog {
 
     void expireProducers(Partition.ExpireProducers expire) {
         log.expireProducers(expire.nowMs(), expire.silenceMs());
+        refused.expire(Uptime.ms());
     }
 
     /** Does one step of a compaction, and answers. One that began before a move of the log is void. */

@@ -2,7 +2,6 @@ package io.ottla.actors.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.AppendOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
@@ -48,19 +47,21 @@ class PendingRepliesTest {
     }
 
     @Test
-    void sendsClientsAwayWhenTooFewAreInSyncAndLetsCoordinatorsWait() {
-        add(4, true);
-        pending.awaitWatermark(pending(9, AppendOrigin.COORDINATOR));
+    void onlyAppendsWithADeadlineTimeOut() {
+        pending.awaitWatermark(pending(2, Partition.Append.NO_DEADLINE));
+        pending.awaitWatermark(pending(4, 30_000));
 
-        pending.refuseClients(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+        assertThat(pending.expire(29_999)).isTrue();
+        assertThat(answers).isEmpty();
+        assertThat(pending.expire(30_000)).isFalse();
 
-        assertThat(answers).containsExactly(AppendReply.Refused.of(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
+        assertThat(answers).containsExactly(AppendReply.Refused.of(Errors.REQUEST_TIMED_OUT));
         pending.complete(10, 10);
-        assertThat(answers).hasSize(2);
+        assertThat(answers).hasSize(2).last().isEqualTo(new AppendReply.Accepted(2, 2, -1, 0));
     }
 
     private void add(long lastOffset, boolean committed) {
-        PendingReplies.Pending append = pending(lastOffset, AppendOrigin.CLIENT);
+        PendingReplies.Pending append = pending(lastOffset, Partition.Append.NO_DEADLINE);
         if (committed) {
             pending.awaitWatermark(append);
         } else {
@@ -68,9 +69,9 @@ class PendingRepliesTest {
         }
     }
 
-    private PendingReplies.Pending pending(long lastOffset, AppendOrigin origin) {
+    private PendingReplies.Pending pending(long lastOffset, long deadlineMs) {
         return new PendingReplies.Pending(
-                lastOffset, origin, answers::add, new AppendReply.Accepted(lastOffset, lastOffset, -1, 0));
+                lastOffset, deadlineMs, answers::add, new AppendReply.Accepted(lastOffset, lastOffset, -1, 0));
     }
 
     private List<Long> offsets() {

@@ -230,20 +230,6 @@ class ReplicatedPartitionTest {
     }
 
     @Test
-    void sendsThoseAwayWhoWaitWhenTooFewAreLeftInSync() throws Exception {
-        start(LogConfig.DEFAULT, 2);
-        lead(0, REPLICAS);
-        append("a", ACKS_ALL);
-
-        lead(0, 1, List.of(NODE));
-
-        assertThat(answers.poll(20, TimeUnit.SECONDS))
-                .isEqualTo(AppendReply.Refused.of(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
-        append("b", ACKS_ALL);
-        assertThat(answers.poll(20, TimeUnit.SECONDS)).isEqualTo(AppendReply.Refused.of(Errors.NOT_ENOUGH_REPLICAS));
-    }
-
-    @Test
     void stopsLeadingWhenTold() throws Exception {
         start(LogConfig.DEFAULT, 1);
         lead(4, REPLICAS);

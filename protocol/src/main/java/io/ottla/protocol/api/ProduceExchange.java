@@ -4,6 +4,7 @@ import io.ottla.actors.Broker;
 import io.ottla.actors.Reply;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.partition.AppendReply;
+import io.ottla.actors.partition.Uptime;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.protocol.metrics.TrafficMetrics;
 import io.ottla.protocol.partition.LeaderHints;
@@ -47,6 +48,7 @@ final class ProduceExchange {
     private final List<TopicPart> topics = new ArrayList<>();
     private final AtomicBoolean replied = new AtomicBoolean();
     private final Countdown missing;
+    private final long deadlineMs;
     private volatile ClientConnection.@Nullable Cancellable timeout;
 
     ProduceExchange(
@@ -60,6 +62,7 @@ final class ProduceExchange {
         this.context = context;
         this.request = request;
         this.reply = reply;
+        this.deadlineMs = Uptime.ms() + Math.max(LEAST_TIMEOUT_MS, request.timeoutMs());
         int partitions = 0;
         for (TopicProduceData topic : request.topicData()) {
             partitions += topic.partitionData().size();
@@ -121,6 +124,11 @@ final class ProduceExchange {
 
         int partition() {
             return partition;
+        }
+
+        /** The {@link Uptime} at which the request times out. */
+        long deadlineMs() {
+            return deadlineMs;
         }
 
         @Override

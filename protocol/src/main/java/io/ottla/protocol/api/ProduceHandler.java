@@ -159,7 +159,13 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                     startsTransactional(batches) ? check(context.version(), request, target, batches) : null;
             handle.get()
                     .tell(new Partition.Append(
-                            batches, request.acks(), AppendOrigin.CLIENT, ANY_LEADER_EPOCH, check, target));
+                            batches,
+                            request.acks(),
+                            AppendOrigin.CLIENT,
+                            ANY_LEADER_EPOCH,
+                            check,
+                            target.deadlineMs(),
+                            target));
         }
     }
 
