@@ -108,7 +108,13 @@ public final class BrokerNode {
         GroupCoordinators groups =
                 GroupCoordinators.create(system, identity.nodeId(), settings, metadata, disks.reads(), clock);
         NodeLinks ways = links.create(new LinkContext(
-                system, identity.nodeId(), metadata, settings, membership.peers()::connectionLost, Uptime::ms));
+                system,
+                identity.clusterId(),
+                identity.nodeId(),
+                metadata,
+                settings,
+                membership.peers()::connectionLost,
+                Uptime::ms));
         TransactionCoordinators transactions = TransactionCoordinators.create(
                 system,
                 identity.nodeId(),

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
  * The dependencies of a node's streams to other nodes.
  *
  * @param system runs them
+ * @param clusterId the cluster that every node they reach must belong to
  * @param nodeId the node they belong to
  * @param metadata tells where the other nodes are
  * @param settings its settings with the dynamic ones applied; ask anew each time
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
  */
 public record LinkContext(
         ActorSystem<?> system,
+        String clusterId,
         int nodeId,
         MetadataCache metadata,
         Supplier<BrokerSettings> settings,

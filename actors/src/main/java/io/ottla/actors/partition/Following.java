@@ -10,7 +10,9 @@ import io.ottla.actors.partition.state.FollowerState.Remedy;
 import io.ottla.storage.AppendResult;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogView;
+import java.util.Objects;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A follower replica. It copies the leader's log byte for byte.
@@ -24,8 +26,8 @@ final class Following extends OnlineReplica {
     /** Whether the leader waits for this replica to say where to go on, and that waits for the disk. */
     private boolean owesFetch;
 
-    /** Whether the last that the leader sent could not be appended; that is told once. */
-    private boolean refusing;
+    /** Why the last that the leader sent could not be appended, or null; that is logged once. */
+    private @Nullable String rejection;
 
     Following(ActorContext<Partition.Command> context, Replica replica, ReplicaLog log, int leaderEpoch) {
         super(context, replica, log);
@@ -65,6 +67,7 @@ final class Following extends OnlineReplica {
         publish();
         if (partition.hasLeader()) {
             link = replica.replication().links().open(partition.leader(), leaderEpoch, replica.handle());
+            replica.handle().setFollowerStatus(new FollowerStatus(partition.leader(), link, null));
             return guarded(this::fetchOnceSafe);
         }
         return this;
@@ -72,6 +75,7 @@ final class Following extends OnlineReplica {
 
     private void unlink() {
         replica.handle().setFollowerLag(0);
+        replica.handle().setFollowerStatus(null);
         link.close();
         link = LeaderLink.NONE;
         owesFetch = false;
@@ -112,9 +116,21 @@ final class Following extends OnlineReplica {
                         endBefore,
                         log.view().logEndOffset());
         if (remedy instanceof Remedy.Nothing) {
+            noteTrouble("cannot align the log with the leader's");
             link.fetchLater(position());
         } else {
+            noteTrouble(null);
             fetchOnceSafe();
+        }
+    }
+
+    /** Publishes why the leader's answer was of no use; null if it was of use. */
+    private void noteTrouble(@Nullable String reason) {
+        FollowerStatus before = replica.handle().followerStatus();
+        if (before != null && (reason != null || before.trouble() != null)) {
+            FetchTrouble trouble =
+                    reason == null ? null : FetchTrouble.continuing(before.trouble(), Uptime.ms(), reason);
+            replica.handle().setFollowerStatus(new FollowerStatus(before.leader(), link, trouble));
         }
     }
 
@@ -128,6 +144,7 @@ final class Following extends OnlineReplica {
         replica.handle().countFetched(answer.records().sizeInBytes());
         replica.handle()
                 .setFollowerLag(Math.max(0, answer.highWatermark() - log.view().logEndOffset()));
+        noteTrouble(usable ? null : "cannot append: " + Objects.requireNonNullElse(rejection, "no usable batch"));
         if (!usable) {
             link.fetchLater(position());
         } else if (hasRecords || log.view().logStartOffset() != startBefore) {
@@ -139,7 +156,7 @@ final class Following extends OnlineReplica {
     private boolean append(Partition.FromLeader answer) {
         long endBefore = log.view().logEndOffset();
         AppendResult result = log.appendFromLeader(answer.records(), leaderEpoch);
-        if (result instanceof AppendResult.Rejected rejected && !refusing) {
+        if (result instanceof AppendResult.Rejected rejected && rejection == null) {
             getContext()
                     .getLog()
                     .warn(
@@ -148,7 +165,7 @@ final class Following extends OnlineReplica {
                             leaderEpoch,
                             rejected.message());
         }
-        refusing = result instanceof AppendResult.Rejected;
+        rejection = result instanceof AppendResult.Rejected rejected ? rejected.message() : null;
         return log.view().logEndOffset() > endBefore;
     }
 

@@ -1,5 +1,7 @@
 package io.ottla.actors.partition;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A follower's handle on the fetch stream to its leader's node. Responses arrive as {@link Partition.FromLeader}. After
  * records or an error, nothing more arrives until the follower requests its next offset.
@@ -44,6 +46,11 @@ public interface LeaderLink {
 
     /** What came before is appended, but this replica's disk takes its time: the other followers of the node need not wait. */
     void waitForDisk();
+
+    /** Why fetches by this link do not succeed; null while they do. Takes no lock. */
+    default @Nullable FetchTrouble trouble() {
+        return null;
+    }
 
     /** Fetches no more. What was fetched before may still arrive; its records must not be looked at any more. */
     void close();

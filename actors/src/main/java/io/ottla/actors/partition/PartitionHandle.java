@@ -29,6 +29,7 @@ public final class PartitionHandle {
     private volatile ViewListener[] listeners = new ViewListener[0];
     private volatile @Nullable LongAdder replicationBytesIn;
     private volatile long followerLag;
+    private volatile @Nullable FollowerStatus followerStatus;
     private volatile @Nullable MirrorProgress mirrorProgress;
     private volatile boolean everFailed;
 
@@ -162,6 +163,16 @@ public final class PartitionHandle {
 
     void setFollowerLag(long offsets) {
         followerLag = offsets;
+    }
+
+    /** Null unless the replica follows a leader. */
+    @Nullable
+    FollowerStatus followerStatus() {
+        return followerStatus;
+    }
+
+    void setFollowerStatus(@Nullable FollowerStatus status) {
+        followerStatus = status;
     }
 
     void countReplicationIn(LongAdder nodeTotal) {

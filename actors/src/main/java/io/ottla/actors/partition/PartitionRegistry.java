@@ -1,6 +1,9 @@
 package io.ottla.actors.partition;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -25,6 +28,20 @@ public final class PartitionRegistry {
     /** Bytes of records that this node's replicas have fetched from leaders, removed replicas included. */
     public long replicationBytesIn() {
         return replicationBytesIn.sum();
+    }
+
+    /** The followers that get nowhere, the longest stalled first. Takes no lock and sends no message. */
+    public List<StalledFollower> stalledFollowers() {
+        long nowMs = Uptime.ms();
+        List<StalledFollower> stalled = new ArrayList<>();
+        handles.forEach((partition, handle) -> {
+            FollowerStatus status = handle.followerStatus();
+            if (status != null) {
+                status.stalled(partition, nowMs).ifPresent(stalled::add);
+            }
+        });
+        stalled.sort(Comparator.comparing(StalledFollower::duration).reversed());
+        return stalled;
     }
 
     /** Adds a replica; one with another topic id is replaced. */

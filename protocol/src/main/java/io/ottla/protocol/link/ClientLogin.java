@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The login requests of one connection: ApiVersions, SaslHandshake, then SaslAuthenticate until the mechanism is done.
- * Without a mechanism only ApiVersions is sent, which proves that the TLS handshake is complete. Not thread-safe.
+ * Without a mechanism only ApiVersions is sent, which proves that the TLS handshake is complete. Between nodes it also
+ * checks who has answered, before a ticket is sent. Not thread-safe.
  */
 final class ClientLogin {
     private static final WireCodec VERSIONS = new WireCodec(ApiKeys.API_VERSIONS, (short) 0);
     private static final WireCodec HANDSHAKE = new WireCodec(ApiKeys.SASL_HANDSHAKE, (short) 1);
 
     private final @Nullable SaslMechanism mechanism;
+    private final @Nullable Destination destination;
     private WireCodec awaited = VERSIONS;
     private int correlationId;
 
@@ -33,13 +35,16 @@ final class ClientLogin {
     private SaslMechanism.@Nullable Responder responder;
     private long sessionMs;
 
-    ClientLogin(@Nullable SaslMechanism mechanism) {
+    ClientLogin(@Nullable SaslMechanism mechanism, @Nullable Destination destination) {
         this.mechanism = mechanism;
+        this.destination = destination;
     }
 
     /** The first request of the connection. */
     ByteString start() {
-        return request(VERSIONS, new ApiVersionsRequestData());
+        return destination == null
+                ? request(VERSIONS, new ApiVersionsRequestData())
+                : request(Destination.VERSIONS, destination.request());
     }
 
     /** The first request of an authentication or re-authentication. */
@@ -50,6 +55,9 @@ final class ClientLogin {
 
     /** The request that follows a response, or empty when the login is complete. May block; throws if it is refused. */
     Optional<ByteString> next(ByteBuffer frame) {
+        if (destination != null && awaited.api() == ApiKeys.API_VERSIONS) {
+            destination.check(frame);
+        }
         WireCodec.Response response = awaited.decode(frame);
         if (response.correlationId() != correlationId) {
             throw new IllegalStateException(

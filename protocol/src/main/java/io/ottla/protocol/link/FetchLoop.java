@@ -8,6 +8,7 @@ import akka.util.ByteString;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -70,7 +71,9 @@ final class FetchLoop extends NodeLoop {
         private final FrameAssembler frames =
                 new FrameAssembler(stream.buffers(), this::answersOldest, this::onResponse);
         private final Deque<Outstanding> outstanding = new ArrayDeque<>();
+        private final ErrorStreak errors = new ErrorStreak();
         private int lastCorrelationId;
+        private boolean loggedIn;
         private boolean inSession;
         private boolean patient;
         private long patientUntilNanos;
@@ -86,6 +89,7 @@ final class FetchLoop extends NodeLoop {
 
         @Override
         void onWritable() {
+            loggedIn = true;
             fetchIfDue();
         }
 
@@ -156,6 +160,13 @@ final class FetchLoop extends NodeLoop {
             plan.answered(request.number(), body, frame, stream.nowMs(), limits.pauseMs());
             inSession = plan.isInSession();
             retryWhenDue();
+            Optional<String> refusal = plan.refusalOfAll();
+            if (refusal.isPresent()) {
+                errors.failed(refusal.get(), stream.nowMs());
+            } else {
+                errors.succeeded();
+                stream.served();
+            }
         }
 
         private void fetchIfDue() {
@@ -245,7 +256,15 @@ final class FetchLoop extends NodeLoop {
 
         private void failIfSilent() {
             Outstanding oldest = outstanding.peek();
-            if (oldest != null && stream.nowMs() - Math.max(oldest.sentMs(), heardMs) > limits.timeoutMs()) {
+            if (oldest == null && loggedIn) {
+                return;
+            }
+            long sinceMs = oldest == null ? heardMs : Math.max(oldest.sentMs(), heardMs);
+            long silenceMs = stream.nowMs() - sinceMs;
+            if (silenceMs > limits.maxWaitMs()) {
+                stream.silent(sinceMs + limits.maxWaitMs());
+            }
+            if (silenceMs > limits.timeoutMs()) {
                 fail(new TimeoutException("no answer for " + limits.timeoutMs() + " ms"));
             }
         }

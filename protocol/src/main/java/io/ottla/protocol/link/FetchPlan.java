@@ -9,10 +9,13 @@ import io.ottla.protocol.link.FollowedPartition.Wish;
 import io.ottla.storage.EpochEndOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -35,6 +38,10 @@ final class FetchPlan {
     private final Map<Name, FollowedPartition> changed = new LinkedHashMap<>();
     private final Map<Name, FollowedPartition> paused = new LinkedHashMap<>();
     private final List<Name> forgotten = new ArrayList<>();
+    /** Those whose last fetch the leader refused. */
+    private final Set<FollowedPartition> refused = new HashSet<>();
+
+    private String lastRefusal = "";
     private final Brake brake;
     private int sessionId;
     private final IntUnaryOperator nextEpoch;
@@ -94,6 +101,11 @@ final class FetchPlan {
         return !changed.isEmpty() || !forgotten.isEmpty();
     }
 
+    /** The last error, if the leader's node has refused the last fetch of every partition. */
+    Optional<String> refusalOfAll() {
+        return !refused.isEmpty() && refused.size() == places.size() ? Optional.of(lastRefusal) : Optional.empty();
+    }
+
     /** Whether followers are appending, and will say in a moment where to go on. */
     boolean isAppending() {
         return appending > 0;
@@ -105,6 +117,7 @@ final class FetchPlan {
         if (wish.kind() == FollowedPartition.Kind.CLOSE) {
             doneAppending(place);
             place.closed();
+            refused.remove(place);
             if (places.remove(name, place)) {
                 changed.remove(name);
                 paused.remove(name);
@@ -119,6 +132,7 @@ final class FetchPlan {
         if (before != null && before != place) {
             doneAppending(before);
             before.closed();
+            refused.remove(before);
         }
         doneAppending(place);
         paused.remove(name);
@@ -245,8 +259,18 @@ final class FetchPlan {
                 }
             }
         }
+        if (!refused.isEmpty()) {
+            // A leader with nothing new for a partition leaves it out of the response.
+            refused.stream().filter(place -> place.awaits(request)).toList().forEach(this::served);
+        }
         if (!isInSession()) {
             startSession();
+        }
+    }
+
+    private void served(FollowedPartition place) {
+        if (refused.remove(place)) {
+            place.served();
         }
     }
 
@@ -259,9 +283,13 @@ final class FetchPlan {
             long longestPauseMs) {
         Errors error = Errors.forCode(data.errorCode());
         if (error != Errors.NONE && error != Errors.OFFSET_OUT_OF_RANGE) {
+            lastRefusal = "the leader answers " + error;
+            refused.add(place);
+            place.refused(lastRefusal, nowMs);
             pause(name, place, nowMs, longestPauseMs);
             return;
         }
+        served(place);
         MemoryRecords records = records(data.records());
         EpochEndOffset diverging = data.divergingEpoch().epoch() < 0
                 ? null
@@ -274,7 +302,7 @@ final class FetchPlan {
         } else {
             appending++;
             brake.moved(place, records.sizeInBytes());
-            place.answer(answer, frame);
+            place.answer(answer, frame, nowMs);
         }
     }
 

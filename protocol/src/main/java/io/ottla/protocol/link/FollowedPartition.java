@@ -2,6 +2,7 @@ package io.ottla.protocol.link;
 
 import io.ottla.actors.Backoff;
 import io.ottla.actors.partition.FetchFrom;
+import io.ottla.actors.partition.FetchTrouble;
 import io.ottla.actors.partition.LeaderLink;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
@@ -9,21 +10,28 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One follower's place in the stream to its leader's node.
  *
- * <p>The follower leaves its wishes from its own thread, of which only the newest counts; everything else belongs to the stream.
+ * <p>The follower leaves its wishes from its own thread, of which only the newest counts. Any thread may read its trouble.
+ * Everything else belongs to the stream.
  */
 final class FollowedPartition implements LeaderLink {
+    private static final long NOT_HANDED_OVER = Long.MAX_VALUE;
+
     private final Consumer<FollowedPartition> wished;
+    private final Supplier<Optional<FetchTrouble>> connectionTrouble;
     private final PartitionHandle follower;
     private final int leaderEpoch;
     private final AtomicReference<@Nullable Wish> wish = new AtomicReference<>();
     private final AtomicLong answersReceived = new AtomicLong();
 
+    private volatile @Nullable FetchTrouble refusal;
+    private volatile long handedOverMs = NOT_HANDED_OVER;
     private State state = State.SILENT;
     private @Nullable FetchFrom from;
     private long answersSent;
@@ -60,8 +68,13 @@ final class FollowedPartition implements LeaderLink {
     record Wish(Kind kind, @Nullable FetchFrom from, long answersReceived) {}
 
     /** A place whose follower has said nothing yet; {@code wished} is told, on its thread, when it has. */
-    FollowedPartition(Consumer<FollowedPartition> wished, PartitionHandle follower, int leaderEpoch) {
+    FollowedPartition(
+            Consumer<FollowedPartition> wished,
+            Supplier<Optional<FetchTrouble>> connectionTrouble,
+            PartitionHandle follower,
+            int leaderEpoch) {
         this.wished = wished;
+        this.connectionTrouble = connectionTrouble;
         this.follower = follower;
         this.leaderEpoch = leaderEpoch;
     }
@@ -89,6 +102,25 @@ final class FollowedPartition implements LeaderLink {
     @Override
     public void close() {
         leave(Kind.CLOSE, null);
+    }
+
+    @Override
+    public @Nullable FetchTrouble trouble() {
+        long sinceMs = handedOverMs;
+        FetchTrouble disk = sinceMs == NOT_HANDED_OVER
+                ? null
+                : new FetchTrouble(sinceMs, "this node's disk has not taken the last records yet");
+        return FetchTrouble.older(FetchTrouble.older(refusal, disk), connectionTrouble.get().orElse(null));
+    }
+
+    /** The leader has answered with an error. */
+    void refused(String reason, long nowMs) {
+        refusal = FetchTrouble.continuing(refusal, nowMs, reason);
+    }
+
+    /** The leader has taken a fetch without an error. */
+    void served() {
+        refusal = null;
     }
 
     private void leave(Kind kind, @Nullable FetchFrom next) {
@@ -129,6 +161,7 @@ final class FollowedPartition implements LeaderLink {
 
     void changedTo(FetchFrom next) {
         from = next;
+        handedOverMs = NOT_HANDED_OVER;
         state = State.CHANGED;
         releaseFrame();
     }
@@ -156,8 +189,9 @@ final class FollowedPartition implements LeaderLink {
     }
 
     /** Hands records, or an error, to the follower, who has to say where to go on. */
-    void answer(Partition.FromLeader answer, Frame memory) {
+    void answer(Partition.FromLeader answer, Frame memory, long nowMs) {
         state = State.APPENDING;
+        handedOverMs = nowMs;
         pauseMs = 0;
         memory.retain();
         frame = memory;

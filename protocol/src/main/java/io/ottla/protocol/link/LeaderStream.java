@@ -4,14 +4,17 @@ import akka.actor.CoordinatedShutdown;
 import io.ottla.actors.Backoff;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.partition.FetchTrouble;
 import io.ottla.actors.partition.LeaderLink;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.protocol.fetch.Follower;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,24 +29,39 @@ final class LeaderStream extends NodeStream {
     private static final long MEMORY_WARNING_MS = 30_000;
     private static final Backoff BACKOFF = new Backoff(50, 1_000);
 
-    private final int leader;
     private final FetchPlan plan;
     private final FrameBuffers buffers;
     private final Queue<FollowedPartition> wishes = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean called = new AtomicBoolean();
+    private volatile @Nullable FetchTrouble trouble;
     private long pauseMs;
     private long warnOfMemoryAtMs = Long.MAX_VALUE;
 
     LeaderStream(LinkContext context, int leader, Brake brake, FrameBuffers buffers) {
-        super(context);
+        super(context, leader);
         this.plan = new FetchPlan(brake);
         this.buffers = buffers;
-        this.leader = leader;
     }
 
     /** A place in this stream for a follower. */
     LeaderLink open(int leaderEpoch, PartitionHandle follower) {
-        return new FollowedPartition(this::wished, follower, leaderEpoch);
+        long openedMs = nowMs();
+        return new FollowedPartition(this::wished, () -> troubleSince(openedMs), follower, leaderEpoch);
+    }
+
+    private Optional<FetchTrouble> troubleSince(long openedMs) {
+        return Optional.ofNullable(trouble)
+                .map(found -> new FetchTrouble(Math.max(openedMs, found.sinceMs()), found.reason()));
+    }
+
+    /** Notes what keeps all followers of this node from fetching, until its next answer. */
+    private void noteTrouble(long sinceMs, String reason) {
+        trouble = FetchTrouble.continuing(trouble, sinceMs, reason);
+    }
+
+    /** The leader's node has owed an answer since then. Of the connection's thread. */
+    void silent(long sinceMs) {
+        noteTrouble(sinceMs, "no answer from the leader's node");
     }
 
     /** A follower has left a wish. Any thread. */
@@ -60,8 +78,9 @@ final class LeaderStream extends NodeStream {
             // The actor system ends, and what was set for later with it.
             return;
         }
-        if (!NodeConnections.open(context, leader, new FetchLoop(this))) {
+        if (!NodeConnections.open(context, node, new FetchLoop(this))) {
             // Its registration is on the way, or it is gone for good: what followers leave must not wait for it.
+            noteTrouble(nowMs(), "the leader's node is not registered");
             takeWishes(limits().pauseMs());
             if (keepRunning()) {
                 again();
@@ -80,8 +99,16 @@ final class LeaderStream extends NodeStream {
 
     /** The leader's node has answered. Of the connection's thread. */
     void answered() {
+        if (trouble != null) {
+            trouble = null;
+        }
+    }
+
+    @Override
+    void served() {
+        super.served();
         if (pauseMs > 0) {
-            LOG.info("node {} is reachable again", leader);
+            LOG.info("node {} is reachable again", node);
             pauseMs = 0;
         }
     }
@@ -92,11 +119,12 @@ final class LeaderStream extends NodeStream {
             warnOfMemoryAtMs = Long.MAX_VALUE;
         } else if (warnOfMemoryAtMs == Long.MAX_VALUE) {
             warnOfMemoryAtMs = nowMs() + MEMORY_WARNING_MS;
+            noteTrouble(nowMs(), "earlier fetch responses wait to be appended");
         } else if (nowMs() >= warnOfMemoryAtMs) {
             warnOfMemoryAtMs = nowMs() + MEMORY_WARNING_MS;
             LOG.warn(
                     "replication from node {} is stalled: {} bytes of fetch responses wait to be appended; check this node's disks",
-                    leader,
+                    node,
                     buffers.usedBytes());
         }
     }
@@ -119,9 +147,11 @@ final class LeaderStream extends NodeStream {
     }
 
     private void lost(Throwable cause) {
-        context.connectionLost().accept(leader);
-        if (pauseMs == 0) {
-            LOG.info("lost the connection to node {}, retrying: {}", leader, cause.toString());
+        broke(cause);
+        String message = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+        noteTrouble(nowMs(), "the connection failed: " + message);
+        if (pauseMs == 0 && !(cause instanceof MisdirectedException)) {
+            LOG.info("lost the connection to node {}, retrying: {}", node, cause.toString());
         }
     }
 
@@ -135,7 +165,7 @@ final class LeaderStream extends NodeStream {
                             this::connect,
                             context.system().executionContext());
         } catch (IllegalStateException schedulerStopped) {
-            LOG.debug("not reconnecting to node {}: this node is stopping", leader);
+            LOG.debug("not reconnecting to node {}: this node is stopping", node);
         }
     }
 

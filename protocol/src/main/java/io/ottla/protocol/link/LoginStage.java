@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> {
     private static final int MAX_LOGIN_BYTES = 512 * 1024;
     private static final int RENEW_AT_PERCENT = 80;
-    private static final String HINT = ": check that security.protocol matches the listener";
 
     private final Inlet<ByteString> requests = Inlet.create("LoginStage.requests");
     private final Outlet<ByteString> toBroker = Outlet.create("LoginStage.toBroker");
@@ -40,13 +39,26 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
             BidiShape.of(requests, toBroker, fromBroker, responses);
 
     private final @Nullable SaslMechanism mechanism;
+    private final @Nullable Destination destination;
+    private final String hint;
     private final Duration timeout;
     private final Executor blocking;
     private final LongSupplier nanoTime;
 
-    /** The mechanism runs on {@code blocking}, because it derives keys and fetches tokens. */
-    LoginStage(@Nullable SaslMechanism mechanism, Duration timeout, Executor blocking, LongSupplier nanoTime) {
+    /**
+     * The mechanism runs on {@code blocking}, because it derives keys and fetches tokens.
+     *
+     * @param destination the node of this cluster that must answer; null for a broker of another cluster
+     */
+    LoginStage(
+            @Nullable SaslMechanism mechanism,
+            @Nullable Destination destination,
+            Duration timeout,
+            Executor blocking,
+            LongSupplier nanoTime) {
         this.mechanism = mechanism;
+        this.destination = destination;
+        this.hint = destination == null ? ": check that security.protocol matches the listener" : "";
         this.timeout = timeout;
         this.blocking = blocking;
         this.nanoTime = nanoTime;
@@ -69,7 +81,7 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
     }
 
     private final class Logic extends TimerGraphStageLogic {
-        private final ClientLogin login = new ClientLogin(mechanism);
+        private final ClientLogin login = new ClientLogin(mechanism, destination);
         private final FrameCounter sent = new FrameCounter();
         private final FrameCounter received = new FrameCounter();
         private Phase phase = Phase.LOGGING_IN;
@@ -130,7 +142,7 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
                 evaluateIfComplete();
             }
             if (phase == Phase.LOGGING_IN && isClosed(fromBroker)) {
-                failStage(new IOException("the broker closed the connection during the login" + HINT));
+                failStage(new IOException("the broker closed the connection during the login" + hint));
             }
         }
 
@@ -141,7 +153,7 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
             ByteBuffer frame = loginResponse.toByteBuffer();
             int length = frame.getInt();
             if (length > MAX_LOGIN_BYTES || length < frame.remaining()) {
-                failStage(new IOException("the reply to the login is not a Kafka response" + HINT));
+                failStage(new IOException("the reply to the login is not a Kafka response" + hint));
             } else if (length == frame.remaining()) {
                 phase = Phase.EVALUATING;
                 loginResponse = ByteString.emptyByteString();
@@ -202,7 +214,7 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
 
         @Override
         public void onTimer(Object timer) {
-            failStage(new TimeoutException("the login timed out after " + timeout.toMillis() + " ms" + HINT));
+            failStage(new TimeoutException("the login timed out after " + timeout.toMillis() + " ms" + hint));
         }
 
         private final class Input extends AbstractInHandler {

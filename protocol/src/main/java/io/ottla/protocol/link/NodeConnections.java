@@ -17,7 +17,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects to other nodes: to the internal listener if the node has registered one, else to its plaintext listener. */
+/**
+ * Connects to other nodes: to the internal listener if the node has registered one, else to its plaintext listener. No request is sent before
+ * the right node has answered.
+ */
 final class NodeConnections {
     private static final Logger LOG = LoggerFactory.getLogger(NodeConnections.class);
     private static final String DISPATCHER = "ottla.node-streams-dispatcher";
@@ -60,7 +63,7 @@ final class NodeConnections {
                             login.orElse(null),
                             CONNECT_TIMEOUT,
                             LOGIN_TIMEOUT)
-                    .connection(context.system(), address.host(), address.port())
+                    .connection(context.system(), new Destination(context.clusterId(), node, address))
                     .join(Flow.fromGraph(conversation))
                     .addAttributes(ActorAttributes.dispatcher(DISPATCHER))
                     .run(context.system());

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Questions and answers on one connection, any number at a time; answers come in the order of the questions. */
 final class RequestLoop extends NodeLoop {
@@ -38,6 +41,7 @@ final class RequestLoop extends NodeLoop {
         private final FrameAssembler frames =
                 new FrameAssembler(new FrameBuffers(KEPT_BYTES), this::answersOldest, this::onResponse);
         private final Deque<Asked> asked = new ArrayDeque<>();
+        private final ErrorStreak errors = new ErrorStreak();
         private int lastCorrelationId;
         private long usedMs = stream.nowMs();
 
@@ -105,9 +109,20 @@ final class RequestLoop extends NodeLoop {
                     throw new IllegalStateException("answer " + response.correlationId() + " instead of " + oldest);
                 }
                 oldest.call().answer().complete(response.body());
+                judge(response.body());
             } catch (RuntimeException failure) {
                 oldest.call().answer().completeExceptionally(failure);
                 throw failure;
+            }
+        }
+
+        private void judge(ApiMessage response) {
+            Optional<Errors> error = RoutingErrors.ofAll(response);
+            if (error.isPresent()) {
+                errors.failed("the node answers " + error.get(), stream.nowMs());
+            } else {
+                errors.succeeded();
+                stream.served();
             }
         }
 

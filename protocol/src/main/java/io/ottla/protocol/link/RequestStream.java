@@ -16,13 +16,11 @@ final class RequestStream extends NodeStream {
     /** More questions than this at once and the next fails. */
     private static final int MAX_CALLS = 10_000;
 
-    private final int node;
     private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
     private final AtomicInteger open = new AtomicInteger();
 
     RequestStream(LinkContext context, int node) {
-        super(context);
-        this.node = node;
+        super(context, node);
     }
 
     /** Asks. Any thread. */
@@ -54,7 +52,7 @@ final class RequestStream extends NodeStream {
     void ended(Optional<Throwable> cause) {
         detach();
         cause.ifPresent(failure -> {
-            context.connectionLost().accept(node);
+            broke(failure);
             for (Call call = calls.poll(); call != null; call = calls.poll()) {
                 call.answer().completeExceptionally(failure);
             }

@@ -17,6 +17,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.node.LinkContext;
 import io.ottla.actors.partition.FetchFrom;
+import io.ottla.actors.partition.FetchTrouble;
 import io.ottla.actors.partition.LeaderLink;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
@@ -68,7 +69,8 @@ class FetchLoopTest {
     private final AtomicLong clockMs = new AtomicLong();
     private final FrameBuffers buffers = new FrameBuffers(1_000_000);
     private final LeaderStream stream = new LeaderStream(
-            new LinkContext(kit.system(), 2, new MetadataCache(), () -> SETTINGS, lost -> {}, clockMs::get),
+            new LinkContext(
+                    kit.system(), "cluster-id", 2, new MetadataCache(), () -> SETTINGS, lost -> {}, clockMs::get),
             LEADER,
             Brake.NONE,
             buffers);
@@ -193,6 +195,69 @@ class FetchLoopTest {
         timers.timePasses(Duration.ofSeconds(5));
 
         await().until(responses.watchCompletion().toCompletableFuture()::isDone);
+    }
+
+    @Test
+    void endsAConnectionThatHasBroughtOnlyErrorsForSomeSeconds() {
+        answer(refused(BUSY));
+        assertThat(nextRequest()).isEmpty();
+
+        clockMs.addAndGet(ErrorStreak.LIMIT_MS);
+        answer();
+
+        assertThat(requests.pull().toCompletableFuture())
+                .failsWithin(Duration.ofSeconds(20))
+                .withThrowableThat()
+                .withMessageContaining("only errors for 5000 ms: the leader answers NOT_LEADER_OR_FOLLOWER");
+    }
+
+    @Test
+    void keepsAConnectionOnWhichAnIdlePartitionIsServedAndReportsTheRefusedOne() {
+        for (int round = 0; round < 3; round++) {
+            clockMs.addAndGet(ErrorStreak.LIMIT_MS);
+            answer();
+            assertThat(nextRequest()).containsExactly(NEW);
+            answer(refused(NEW));
+            assertThat(nextRequest()).isEmpty();
+        }
+
+        assertThat(places.get(NEW).trouble())
+                .isEqualTo(new FetchTrouble(0, "the leader answers NOT_LEADER_OR_FOLLOWER"));
+        assertThat(places.get(BUSY).trouble()).isNull();
+    }
+
+    @Test
+    void aRefusedPartitionIsWellOnceTheLeaderHasNothingToSayAboutIt() {
+        clockMs.addAndGet(AFTER_THE_PAUSE.toMillis());
+        answer();
+        assertThat(nextRequest()).containsExactly(NEW);
+        assertThat(places.get(NEW).trouble()).isNotNull();
+
+        answer();
+        assertThat(nextRequest()).isEmpty();
+
+        assertThat(places.get(NEW).trouble()).isNull();
+    }
+
+    @Test
+    void reportsASilentLeaderUntilItAnswers() {
+        // The stream's own attempts to connect fail meanwhile; the answer makes it forget them.
+        timers.timePasses(Duration.ofMillis(4_999));
+        answer();
+        assertThat(nextRequest()).isEmpty();
+
+        clockMs.addAndGet(5_000);
+        timers.timePasses(Duration.ofMillis(1));
+        await().untilAsserted(() -> assertThat(places.get(BUSY).trouble())
+                .isEqualTo(new FetchTrouble(500, "no answer from the leader's node")));
+
+        answer();
+
+        await().until(() -> places.get(BUSY).trouble() == null);
+    }
+
+    private static FetchResponseData.PartitionData refused(int partition) {
+        return partition(partition).setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
     }
 
     private void follow(int partition) {

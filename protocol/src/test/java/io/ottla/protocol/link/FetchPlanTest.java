@@ -10,6 +10,7 @@ import io.ottla.protocol.fetch.Follower;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -41,7 +42,7 @@ class FetchPlanTest {
             PartitionHandle handle =
                     new PartitionHandle(new TopicIdPartition(TOPIC, new TopicPartition("orders", partition)));
             handle.bind(told.getRef());
-            place = new FollowedPartition(stream -> {}, handle, 4);
+            place = new FollowedPartition(stream -> {}, Optional::empty, handle, 4);
         }
     }
 

@@ -25,8 +25,8 @@ class LeaderStreamTest {
                 "stopped",
                 ConfigFactory.parseString("akka.coordinated-shutdown.run-by-actor-system-terminate = off,"
                         + " akka.logger-startup-timeout = 60s"));
-        LinkContext context =
-                new LinkContext(system, 2, new MetadataCache(), () -> BrokerSettings.of(Map.of()), lost -> {}, () -> 0);
+        LinkContext context = new LinkContext(
+                system, "cluster-id", 2, new MetadataCache(), () -> BrokerSettings.of(Map.of()), lost -> {}, () -> 0);
         LeaderLink link = new LeaderStream(context, 1, Brake.NONE, new FrameBuffers(1_000_000))
                 .open(0, new PartitionHandle(new TopicIdPartition(new Uuid(5, 5), 0, "orders")));
         system.terminate();

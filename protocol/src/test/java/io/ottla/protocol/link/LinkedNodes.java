@@ -19,6 +19,8 @@ import io.ottla.actors.partition.PartitionEvents;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.Replication;
+import io.ottla.actors.partition.StalledFollower;
+import io.ottla.actors.partition.Uptime;
 import io.ottla.actors.partition.state.Brokers;
 import io.ottla.actors.partition.state.IsrChange;
 import io.ottla.actors.partition.state.ReplicationRules;
@@ -45,9 +47,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -69,9 +74,13 @@ final class LinkedNodes implements AutoCloseable {
             "links",
             ConfigFactory.parseString("akka.loglevel = OFF, akka.daemonic = on").withFallback(ConfigFactory.load()));
     private final MetadataCache metadata = new MetadataCache();
+    private final String clusterId;
     private final Path folder;
     private final LogConfig config;
     private final Map<Integer, Node> nodes = new HashMap<>();
+
+    /** The nodes to which a connection has broken. */
+    final Set<Integer> lost = ConcurrentHashMap.newKeySet();
 
     private static final class Node {
         private final PartitionRegistry partitions = new PartitionRegistry();
@@ -80,6 +89,13 @@ final class LinkedNodes implements AutoCloseable {
     }
 
     LinkedNodes(Path folder, LogConfig config, List<Integer> isr) {
+        this("cluster-id", folder, config, isr);
+        tellEverybody();
+    }
+
+    /** Nodes whose replicas have not been told their roles yet. */
+    LinkedNodes(String clusterId, Path folder, LogConfig config, List<Integer> isr) {
+        this.clusterId = clusterId;
         this.folder = folder;
         this.config = config;
         publish(new MetadataEvent.ControllerElected(1, 1));
@@ -93,7 +109,6 @@ final class LinkedNodes implements AutoCloseable {
             change(1, false, isr);
         }
         nodes.keySet().forEach(this::startReplica);
-        tellEverybody();
     }
 
     /** Opens a node's port, on another number each time. */
@@ -101,13 +116,22 @@ final class LinkedNodes implements AutoCloseable {
         Node node = nodes.get(id);
         node.port = KafkaPort.start(
                 KafkaPortSettings.defaults(List.of(new Listener("PLAINTEXT", "127.0.0.1", 0))),
-                ApiHandlers.of(List.copyOf(DataHandlers.create(broker(id, node)))),
+                ApiHandlers.advertised(broker(id, node), List.copyOf(DataHandlers.create(broker(id, node)))),
                 new RequestMetrics());
+        advertise(id, port(id));
+    }
+
+    int port(int id) {
+        return nodes.get(id).port.addresses().get(0).getPort();
+    }
+
+    /** Makes the others look for a node at this port. */
+    void advertise(int id, int port) {
         publish(new MetadataEvent.BrokerRegistered(
                 id,
                 new UUID(0, id),
                 "127.0.0.1",
-                node.port.addresses().get(0).getPort(),
+                port,
                 Optional.empty(),
                 NodeAddress.UNKNOWN,
                 new UUID(1, id),
@@ -123,13 +147,7 @@ final class LinkedNodes implements AutoCloseable {
         Node node = nodes.get(id);
         node.directory = LogDirectory.open(Disk.real(), folder.resolve("node-" + id), LogDirectoryOptions.DEFAULT);
         PartitionHandle handle = new PartitionHandle(new TopicIdPartition(TOPIC_ID, PARTITION));
-        LinkContext context = new LinkContext(
-                system,
-                id,
-                metadata,
-                () -> BrokerSettings.of(Map.of()),
-                lost -> {},
-                () -> System.nanoTime() / 1_000_000);
+        LinkContext context = context(id, () -> Uptime.ms() - StalledFollower.LIMIT.toMillis());
         handle.bind(system.systemActorOf(
                 PartitionActor.create(
                         id,
@@ -144,6 +162,15 @@ final class LinkedNodes implements AutoCloseable {
                 "replica-" + id,
                 Props.empty()));
         node.partitions.add(handle);
+    }
+
+    LinkContext context(int id, LongSupplier clockMs) {
+        return new LinkContext(system, clusterId, id, metadata, () -> BrokerSettings.of(Map.of()), lost::add, clockMs);
+    }
+
+    /** The links' clock is behind, so a follower counts as stalled from its first failure. */
+    List<StalledFollower> stalled(int id) {
+        return nodes.get(id).partitions.stalledFollowers();
     }
 
     private synchronized void grant(PartitionHandle partition, IsrChange change) {
@@ -228,7 +255,7 @@ final class LinkedNodes implements AutoCloseable {
     private Broker broker(int id, Node node) {
         return new Broker(
                 id,
-                "cluster-id",
+                clusterId,
                 metadata,
                 node.partitions,
                 new ControllerClient(system.deadLetters(), system, metadata),

@@ -106,7 +106,7 @@ class LoginStageTest {
         SaslMechanism plain = mechanism(MODULE + " required username=\"alice\" password=\"" + password + "\";");
         try {
             return Source.from(List.of(REQUEST, REQUEST))
-                    .via(BidiFlow.fromGraph(new LoginStage(plain, timeout, Runnable::run, nanos::get))
+                    .via(BidiFlow.fromGraph(new LoginStage(plain, null, timeout, Runnable::run, nanos::get))
                             .join(broker))
                     .runFold(ByteString.emptyByteString(), (all, more) -> all.concat(more), KIT.system())
                     .toCompletableFuture()

@@ -39,6 +39,7 @@ class NodeRequestsTest {
     private final List<Integer> lost = Collections.synchronizedList(new ArrayList<>());
     private final NodeRequests requests = new NodeRequests(new LinkContext(
             kit.system(),
+            "cluster-id",
             1,
             metadata,
             () -> BrokerSettings.of(Map.of()),
@@ -87,6 +88,7 @@ class NodeRequestsTest {
         CompletableFuture<String> thread = new CompletableFuture<>();
         LinkContext context = new LinkContext(
                 kit.system(),
+                "cluster-id",
                 1,
                 metadata,
                 () -> BrokerSettings.of(Map.of()),

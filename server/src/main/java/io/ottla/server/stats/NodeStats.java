@@ -52,8 +52,14 @@ public final class NodeStats implements BrokerStats {
         this.replicas = new ReplicaStats(broker);
         this.quorum = new QuorumStats(broker, QuorumJournal.get(system.classicSystem()));
         // Lost connections are not reported: a scrape must not influence failure detection.
-        LinkContext links =
-                new LinkContext(system, broker.nodeId(), broker.metadata(), broker.settings(), lost -> {}, Uptime::ms);
+        LinkContext links = new LinkContext(
+                system,
+                broker.clusterId(),
+                broker.nodeId(),
+                broker.metadata(),
+                broker.settings(),
+                lost -> {},
+                Uptime::ms);
         this.groups = new GroupStats(broker, new HighWatermarks(broker, new RemoteHighWatermarks(links)));
     }
 
