@@ -42,6 +42,7 @@ final class MaintenanceSchedule {
         long now = elapsedMs.getAsLong();
         BrokerSettings settings = parts.settings().get();
         long time = parts.clock().millis();
+        parts.partitions().fullDisks().measure(now);
         if (now >= retentionDueMs) {
             retentionDueMs = after(now, settings.getLong("log.retention.check.interval.ms"));
             replicas.all().forEach(replica -> replica.tell(new Partition.Maintain(time)));

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A follower replica. It copies the leader's log byte for byte.
  *
  * <p>Fetching from an offset acknowledges everything below it, so with {@code flush.messages=1} the next fetch waits for the disk.
+ * On a full disk it fetches without records, so that it still learns the watermark and the log start, by which its own segments are deleted.
  */
 final class Following extends OnlineReplica {
     private int leaderEpoch;
@@ -41,6 +42,7 @@ final class Following extends OnlineReplica {
                 .onMessage(Partition.FromLeader.class, this::onFromLeader)
                 .onMessage(Partition.Lead.class, this::onLead)
                 .onMessage(Partition.Follow.class, this::onFollow)
+                .onMessage(Partition.RoomChanged.class, changed -> guarded(this::fetchOnceSafe))
                 .onMessage(Partition.Configure.class, this::onConfigure)
                 .onMessage(Partition.Maintain.class, this::onMaintain)
                 .onMessage(ReplicaMove.Arrived.class, this::onArrived)
@@ -137,14 +139,18 @@ final class Following extends OnlineReplica {
     private void take(Partition.FromLeader answer) {
         long startBefore = log.view().logStartOffset();
         boolean hasRecords = answer.records().sizeInBytes() > 0;
-        boolean usable = !hasRecords || append(answer);
+        boolean usable = !hasRecords || (replica.hasRoom() && append(answer));
         log.updateHighWatermark(answer.highWatermark());
         log.advanceLogStart(answer.logStartOffset());
         publish();
         replica.handle().countFetched(answer.records().sizeInBytes());
-        replica.handle()
-                .setFollowerLag(Math.max(0, answer.highWatermark() - log.view().logEndOffset()));
-        noteTrouble(usable ? null : "cannot append: " + Objects.requireNonNullElse(rejection, "no usable batch"));
+        long lag = Math.max(0, answer.highWatermark() - log.view().logEndOffset());
+        replica.handle().setFollowerLag(lag);
+        if ((lag > 0 || !usable) && !replica.hasRoom()) {
+            noteTrouble("cannot append: the disk is full");
+        } else {
+            noteTrouble(usable ? null : "cannot append: " + Objects.requireNonNullElse(rejection, "no usable batch"));
+        }
         if (!usable) {
             link.fetchLater(position());
         } else if (hasRecords || log.view().logStartOffset() != startBefore) {
@@ -189,7 +195,8 @@ final class Following extends OnlineReplica {
     }
 
     private FetchFrom position() {
-        return ownLog().fetchFrom();
+        FollowerLogView own = ownLog();
+        return new FetchFrom(own.endOffset(), own.lastEpoch(), own.startOffset(), replica.hasRoom());
     }
 
     private FollowerLogView ownLog() {
@@ -219,7 +226,7 @@ final class Following extends OnlineReplica {
         return guarded(() -> {
             if (log.arrived(arrived)) {
                 publish();
-                log.forceIfDue(getContext());
+                fetchOnceSafe();
             }
         });
     }

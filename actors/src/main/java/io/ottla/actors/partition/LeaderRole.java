@@ -48,6 +48,7 @@ abstract class LeaderRole extends OnlineReplica {
         return withLogCommands(role.onMessage(ReplicaLog.Forced.class, forced -> step(() -> leadership.forced(forced)))
                 .onMessage(Partition.FollowerLeft.class, left -> step(() -> leadership.left(left)))
                 .onMessage(Partition.CheckFollowers.class, check -> step(leadership::check))
+                .onMessage(Partition.RoomChanged.class, changed -> step(leadership::check))
                 .onMessage(Partition.IsrAnswered.class, answered -> step(() -> leadership.answered(answered)))
                 .onMessage(Partition.Configure.class, configure -> step(() -> leadership.configured(configure)))
                 .onMessage(Retry.class, retry -> step(() -> retryScheduled = false))
@@ -124,6 +125,7 @@ abstract class LeaderRole extends OnlineReplica {
         return step(() -> {
             if (log.arrived(arrived)) {
                 leadership.logChanged();
+                leadership.check();
             }
         });
     }

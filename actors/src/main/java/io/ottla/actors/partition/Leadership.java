@@ -28,6 +28,7 @@ final class Leadership {
     private LeaderState state;
     private long taken;
     private long electedAtOffset;
+    private boolean warnedOfRefusal;
 
     Leadership(ActorContext<Partition.Command> context, Replica replica, ReplicaLog log, Partition.Lead lead) {
         PartitionImage partition = lead.partition();
@@ -48,7 +49,7 @@ final class Leadership {
         }
         LogView view = log.view();
         electedAtOffset = view.logEndOffset();
-        return new LeaderState(
+        LeaderState elected = new LeaderState(
                 replica.nodeId(),
                 partition,
                 log.rules(),
@@ -56,6 +57,8 @@ final class Leadership {
                 view.highWatermark(),
                 replica.replication().brokers(),
                 Uptime.ms());
+        elected.setRoom(replica.hasRoom());
+        return elected;
     }
 
     int leaderEpoch() {
@@ -64,6 +67,11 @@ final class Leadership {
 
     boolean enoughInSync() {
         return state.enoughInSync();
+    }
+
+    /** Whether appends are refused, because the disk is full and another replica is about to lead. */
+    boolean isHandingOver() {
+        return state.isHandingOver();
     }
 
     /** The controller has decided anew, with this replica as leader. */
@@ -153,7 +161,7 @@ final class Leadership {
         if (!deletions.isEmpty()) {
             deletions.complete(lowWatermark());
         }
-        if (state.isReadyToJoin(fetch.replica())) {
+        if (state.isReadyToJoin(fetch.replica()) || !fetch.hasRoom() || state.isHandingOver()) {
             propose();
         }
     }
@@ -172,8 +180,9 @@ final class Leadership {
         }
     }
 
-    /** Time has gone by, or brokers have come or gone. */
+    /** Time has gone by, brokers have come or gone, or the disk has filled up or has room again. */
     void check() {
+        state.setRoom(replica.hasRoom());
         pending.expire(Uptime.ms());
         if (state.hasFollowers()) {
             if (state.elapsed(Uptime.ms())) {
@@ -188,6 +197,16 @@ final class Leadership {
     void answered(Partition.IsrAnswered answered) {
         if (state.answered(answered.change(), answered.error(), Uptime.ms())) {
             progressed();
+        }
+        if (answered.error() == Errors.INVALID_REQUEST
+                && !answered.change().includes(replica.nodeId())
+                && !warnedOfRefusal) {
+            warnedOfRefusal = true;
+            context.getLog()
+                    .warn(
+                            "{}: the disk is full, but the controller is too old to take the leadership away;"
+                                    + " writes fail until there is room or its node is upgraded",
+                            replica.handle().id());
         }
         if (answered.error() != Errors.NONE) {
             propose(state.proposeInsteadOf(answered.change(), Uptime.ms()));

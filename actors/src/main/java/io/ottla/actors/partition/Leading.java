@@ -27,6 +27,8 @@ final class Leading extends LeaderRole {
     private static final short ACKS_ALL = -1;
     private static final AppendReply.Refused BEHIND_REFUSED = new AppendReply.Refused(
             Errors.NOT_ENOUGH_REPLICAS, "the batch before this one was refused; send both again", List.of(), -1L);
+    private static final AppendReply.Refused HANDING_OVER = new AppendReply.Refused(
+            Errors.KAFKA_STORAGE_ERROR, "the leader's disk is full; another replica takes over", List.of(), -1L);
 
     private final TransactionGate gate;
     private final FirstSequences firstSequences = new FirstSequences();
@@ -108,6 +110,10 @@ final class Leading extends LeaderRole {
         }
         if (append.leaderEpoch() >= 0 && append.leaderEpoch() != leadership.leaderEpoch()) {
             append.reply().complete(AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
+            return this;
+        }
+        if (leadership.isHandingOver()) {
+            log.refuseForNow(append, HANDING_OVER);
             return this;
         }
         if (append.requiredAcks() == ACKS_ALL && !leadership.enoughInSync()) {

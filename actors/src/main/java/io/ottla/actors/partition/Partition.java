@@ -44,6 +44,7 @@ public final class Partition {
                     FollowerFetched,
                     FollowerLeft,
                     CheckFollowers,
+                    RoomChanged,
                     IsrAnswered,
                     Configure,
                     Delete,
@@ -222,6 +223,9 @@ public final class Partition {
 
     /** Looks whether followers lag, or may be in sync now. Sent now and then, and when brokers come and go. */
     public record CheckFollowers() implements Command {}
+
+    /** The replica's log directory has become full, or has room again. */
+    record RoomChanged() implements Command {}
 
     /** The controller's answer to a proposal. */
     public record IsrAnswered(IsrChange change, Errors error) implements Command {}

@@ -28,6 +28,7 @@ public final class PartitionHandle {
     private volatile @Nullable Future future;
     private volatile ViewListener[] listeners = new ViewListener[0];
     private volatile @Nullable LongAdder replicationBytesIn;
+    private volatile @Nullable FullDisks fullDisks;
     private volatile long followerLag;
     private volatile @Nullable FollowerStatus followerStatus;
     private volatile @Nullable MirrorProgress mirrorProgress;
@@ -177,6 +178,16 @@ public final class PartitionHandle {
 
     void countReplicationIn(LongAdder nodeTotal) {
         replicationBytesIn = nodeTotal;
+    }
+
+    void shareFullDisks(FullDisks ofNode) {
+        fullDisks = ofNode;
+    }
+
+    /** Null until the replica is registered. */
+    @Nullable
+    FullDisks fullDisks() {
+        return fullDisks;
     }
 
     void countFetched(int bytes) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionRegistry {
     private final ConcurrentMap<TopicPartition, PartitionHandle> handles = new ConcurrentHashMap<>();
     private final LongAdder replicationBytesIn = new LongAdder();
+    private final FullDisks fullDisks = new FullDisks(handles.values());
 
     /** The replica of a partition, or null when this node has none. */
     public @Nullable PartitionHandle find(TopicPartition partition) {
@@ -44,9 +45,15 @@ public final class PartitionRegistry {
         return stalled;
     }
 
+    /** The log directories in which replicas have found no space. */
+    public FullDisks fullDisks() {
+        return fullDisks;
+    }
+
     /** Adds a replica; one with another topic id is replaced. */
     public void add(PartitionHandle handle) {
         handle.countReplicationIn(replicationBytesIn);
+        handle.shareFullDisks(fullDisks);
         handles.put(handle.id().topicPartition(), handle);
     }
 

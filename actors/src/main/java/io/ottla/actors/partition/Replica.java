@@ -1,9 +1,11 @@
 package io.ottla.actors.partition;
 
+import io.ottla.storage.AppendResult;
 import io.ottla.storage.LogConfig;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
+import io.ottla.storage.Rejection;
 import java.time.Clock;
 import java.util.concurrent.Executor;
 
@@ -62,6 +64,23 @@ record Replica(
             events.directoryFailed(directory, failure);
         }
         return failed;
+    }
+
+    /** Whether its log directory does not count as full. */
+    boolean hasRoom() {
+        FullDisks disks = handle.fullDisks();
+        return disks == null || disks.hasRoom(home().directory());
+    }
+
+    /** Reports the directory as full if that is why the append was refused. Returns the result. */
+    AppendResult checkSpace(AppendResult result) {
+        FullDisks disks = handle.fullDisks();
+        if (disks != null
+                && result instanceof AppendResult.Rejected rejected
+                && rejected.reason() == Rejection.NO_SPACE) {
+            disks.refused(home(), Uptime.ms());
+        }
+        return result;
     }
 
     long nowMs() {

@@ -68,7 +68,8 @@ final class ReplicaLog implements MirrorLog {
 
     @Override
     public AppendResult appendMarker(MemoryRecords marker, int leaderEpoch) {
-        return log.appendAsLeader(marker, AppendContext.of(AppendOrigin.COORDINATOR, leaderEpoch, replica.nowMs()));
+        return replica.checkSpace(
+                log.appendAsLeader(marker, AppendContext.of(AppendOrigin.COORDINATOR, leaderEpoch, replica.nowMs())));
     }
 
     ReplicationRules rules() {
@@ -80,7 +81,7 @@ final class ReplicaLog implements MirrorLog {
         TransactionCheck check = append.check();
         boolean version2 = check != null && check.addsPartition();
         AppendOrigin origin = version2 ? AppendOrigin.TRANSACTION_2_CLIENT : append.origin();
-        return log.appendAsLeader(append.records(), AppendContext.of(origin, leaderEpoch, now));
+        return replica.checkSpace(log.appendAsLeader(append.records(), AppendContext.of(origin, leaderEpoch, now)));
     }
 
     /** Refuses an append with a retriable error, and remembers that for the batch behind it. */
@@ -103,7 +104,7 @@ final class ReplicaLog implements MirrorLog {
     /** Appends what the leader of this epoch sent. */
     @Override
     public AppendResult appendFromLeader(MemoryRecords records, int leaderEpoch) {
-        return log.appendAsFollower(records, leaderEpoch, replica.nowMs());
+        return replica.checkSpace(log.appendAsFollower(records, leaderEpoch, replica.nowMs()));
     }
 
     /** Whether everything in the log is as safe here as the topic asks for. */

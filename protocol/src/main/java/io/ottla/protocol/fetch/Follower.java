@@ -6,4 +6,7 @@ package io.ottla.protocol.fetch;
  * @param replica its node
  * @param brokerEpoch the incarnation of its broker, -1 if it does not say
  */
-public record Follower(int replica, long brokerEpoch) {}
+public record Follower(int replica, long brokerEpoch) {
+    /** The byte limit by which a follower says that a partition's disk is full. No setting allows it; older leaders read it as 0. */
+    public static final int NO_ROOM = -1;
+}

@@ -61,7 +61,8 @@ public final class ReplicaReader {
                     session.number(),
                     position.offset(),
                     place.logStartOffset(),
-                    log.logEndOffset());
+                    log.logEndOffset(),
+                    position.maxBytes() != Follower.NO_ROOM);
             place.handle().ifPresent(leader -> leader.tell(new Partition.FollowerFetched(view.leaderEpoch(), fetch)));
         }
     }
@@ -137,7 +138,8 @@ public final class ReplicaReader {
     /** Empty when a segment went while it was read; the view that shows so is there already. */
     private static Optional<PartitionRead> read(
             PartitionHandle handle, LogView log, FetchPosition position, ReadBudget budget) {
-        Optional<PartitionRead> read = LogReader.read(handle, log, position, log.logEndOffset(), false, budget);
+        long limit = position.maxBytes() == Follower.NO_ROOM ? position.offset() : log.logEndOffset();
+        Optional<PartitionRead> read = LogReader.read(handle, log, position, limit, false, budget);
         // A follower outside of the log has to know where it is.
         read.filter(found -> found.data().errorCode() == Errors.OFFSET_OUT_OF_RANGE.code())
                 .ifPresent(found ->

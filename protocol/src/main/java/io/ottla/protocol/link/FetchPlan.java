@@ -146,7 +146,10 @@ final class FetchPlan {
         long waitMs = brake.waitMs(place);
         if (wish.kind() == FollowedPartition.Kind.FETCH_LATER) {
             pause(name, place, nowMs, longestPauseMs);
-        } else if (waitMs > 0) {
+            return;
+        }
+        place.progressed();
+        if (waitMs > 0) {
             place.holdUntil(nowMs + waitMs);
             paused.put(name, place);
         } else {
@@ -239,7 +242,7 @@ final class FetchPlan {
                 .setFetchOffset(from.offset())
                 .setLastFetchedEpoch(from.lastEpoch())
                 .setLogStartOffset(from.logStartOffset())
-                .setPartitionMaxBytes(limits.partitionMaxBytes());
+                .setPartitionMaxBytes(from.hasRoom() ? limits.partitionMaxBytes() : Follower.NO_ROOM);
     }
 
     /**

@@ -110,7 +110,8 @@ final class FollowedPartition implements LeaderLink {
         FetchTrouble disk = sinceMs == NOT_HANDED_OVER
                 ? null
                 : new FetchTrouble(sinceMs, "this node's disk has not taken the last records yet");
-        return FetchTrouble.older(FetchTrouble.older(refusal, disk), connectionTrouble.get().orElse(null));
+        return FetchTrouble.older(
+                FetchTrouble.older(refusal, disk), connectionTrouble.get().orElse(null));
     }
 
     /** The leader has answered with an error. */
@@ -192,7 +193,6 @@ final class FollowedPartition implements LeaderLink {
     void answer(Partition.FromLeader answer, Frame memory, long nowMs) {
         state = State.APPENDING;
         handedOverMs = nowMs;
-        pauseMs = 0;
         memory.retain();
         frame = memory;
         answersSent++;
@@ -204,6 +204,11 @@ final class FollowedPartition implements LeaderLink {
         pauseMs = 0;
         answersSent++;
         follower.tell(answer);
+    }
+
+    /** The follower could use what it got: the next pause is a short one. */
+    void progressed() {
+        pauseMs = 0;
     }
 
     /** Asks again after a pause, each longer than the one before. */

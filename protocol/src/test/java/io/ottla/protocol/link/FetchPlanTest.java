@@ -238,6 +238,22 @@ class FetchPlanTest {
         assertThat(offsets(next())).containsExactly(11L);
     }
 
+    @Test
+    void asksLessAndLessOftenForRecordsThatTheFollowerCannotUse() {
+        plan.startSession();
+        fetch(zero, 10);
+        for (int request = 0; request < 4; request++) {
+            next();
+            answer(request, records(0));
+            zero.place.answerReceived();
+            zero.place.fetchLater(new FetchFrom(10, 3, 0));
+            take(zero);
+
+            assertThat(plan.nextRetryMs()).hasValue(20L << request);
+            plan.retry(LONGEST_PAUSE_MS);
+        }
+    }
+
     private void fetch(Follows follows, long offset) {
         follows.place.fetch(new FetchFrom(offset, 3, 0));
         take(follows);

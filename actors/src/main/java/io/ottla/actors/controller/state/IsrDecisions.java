@@ -19,6 +19,8 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * Decides about the ISRs that leaders propose: compare-and-set on the partition epoch (KIP-497), and only of replicas whose
  * broker is unfenced (KIP-841) and still the process that the leader talked to (KIP-903).
+ *
+ * <p>A leader whose disk is full proposes an ISR without itself, and one of that ISR is elected. Older controllers refuse that as invalid.
  */
 final class IsrDecisions {
     private final PartitionRules defaults;
@@ -73,7 +75,7 @@ final class IsrDecisions {
                 .inSync(proposal.isr().stream().map(ReplicaState::brokerId).toList())
                 .change();
         change.ifPresent(changes::add);
-        // The end of a reassignment can take the leadership away from the one who proposed.
+        // A hand-over or the end of a reassignment takes the leadership away from the one who proposed.
         return change.map(PartitionChange::newLeaderEpoch).orElse(false) ? Errors.NEW_LEADER_ELECTED : Errors.NONE;
     }
 
@@ -94,7 +96,8 @@ final class IsrDecisions {
 
     private static Errors refusal(PartitionImage partition, BrokerStates brokers, int leader, List<ReplicaState> isr) {
         List<Integer> ids = isr.stream().map(ReplicaState::brokerId).toList();
-        boolean possible = ids.contains(leader)
+        boolean handsOver = !ids.isEmpty() && partition.isr().containsAll(ids);
+        boolean possible = (ids.contains(leader) || handsOver)
                 && partition.replicas().containsAll(ids)
                 && new HashSet<>(ids).size() == ids.size();
         if (!possible) {

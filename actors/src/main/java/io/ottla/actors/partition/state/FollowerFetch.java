@@ -10,6 +10,19 @@ package io.ottla.actors.partition.state;
  * @param fetchOffset it has everything below
  * @param logStartOffset the first offset of its log
  * @param leaderEnd where the leader's log ended when the fetch was read
+ * @param hasRoom false while the follower's disk is full
  */
 public record FollowerFetch(
-        int replica, long brokerEpoch, long session, long fetchOffset, long logStartOffset, long leaderEnd) {}
+        int replica,
+        long brokerEpoch,
+        long session,
+        long fetchOffset,
+        long logStartOffset,
+        long leaderEnd,
+        boolean hasRoom) {
+    /** Of a follower that can append. */
+    public FollowerFetch(
+            int replica, long brokerEpoch, long session, long fetchOffset, long logStartOffset, long leaderEnd) {
+        this(replica, brokerEpoch, session, fetchOffset, logStartOffset, leaderEnd, true);
+    }
+}

@@ -13,6 +13,7 @@ final class FollowerProgress {
     private long fetchedMs;
     private long leaderEndThen = UNKNOWN;
     private boolean left;
+    private boolean hasRoom = true;
 
     /**
      * A follower that has not fetched yet.
@@ -54,6 +55,7 @@ final class FollowerProgress {
         }
         session = fetch.session();
         left = false;
+        hasRoom = fetch.hasRoom();
         end = fetch.fetchOffset();
         logStart = fetch.logStartOffset();
         brokerEpoch = fetch.brokerEpoch();
@@ -69,6 +71,11 @@ final class FollowerProgress {
     /** Whether it has stopped fetching, and not begun again: its disk may have failed, though its broker serves. */
     boolean hasLeft() {
         return left;
+    }
+
+    /** Whether it can append, as far as it has said. */
+    boolean hasRoom() {
+        return hasRoom;
     }
 
     /** The leader's log grows past this end, which the follower had reached: until this moment it was not behind. */

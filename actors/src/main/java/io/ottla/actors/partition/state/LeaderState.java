@@ -2,6 +2,7 @@ package io.ottla.actors.partition.state;
 
 import io.ottla.actors.metadata.PartitionImage;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  *   maximal ISR = committed + proposed: the watermark waits for all of these
  * </pre>
  *
- * Pure: time comes as argument. Owned by the leading partition actor. An append where there is no follower allocates nothing.
+ * A leader whose disk is full hands over by proposing an ISR without itself (safety rule R7).
+ *
+ * <p>Pure: time comes as argument. Owned by the leading partition actor. An append where there is no follower allocates nothing.
  */
 public final class LeaderState {
     private final int nodeId;
@@ -31,6 +34,8 @@ public final class LeaderState {
     private Set<Integer> maximalIsr = Set.of();
     private @Nullable IsrChange proposed;
     private long highWatermark;
+    private boolean hasRoom = true;
+    private boolean handOverRefused;
 
     /**
      * A leader's knowledge at its election.
@@ -112,6 +117,30 @@ public final class LeaderState {
         return advance(nowMs);
     }
 
+    /** Whether the leader's own disk has room. A hand-over that the controller has refused may be proposed again after this call. */
+    public void setRoom(boolean ownDiskHasRoom) {
+        hasRoom = ownDiskHasRoom;
+        handOverRefused = false;
+    }
+
+    /** Whether the log must not grow, because another replica is about to lead and has to have all of it. */
+    public boolean isHandingOver() {
+        return (proposed != null && !proposed.includes(nodeId)) || !successors().isEmpty();
+    }
+
+    /** The replicas in sync that could lead instead of a leader whose disk is full. */
+    private List<FollowerProgress> successors() {
+        if (hasRoom || handOverRefused) {
+            return List.of();
+        }
+        return Arrays.stream(followers)
+                .filter(follower -> partition.isr().contains(follower.id())
+                        && follower.hasRoom()
+                        && !follower.hasLeft()
+                        && brokers.mayBeInSync(follower.id(), follower.brokerEpoch()))
+                .toList();
+    }
+
     /** Looks again at everything that depends on time, or on what brokers are doing. Returns whether the watermark moved. */
     public boolean elapsed(long nowMs) {
         return advance(nowMs);
@@ -145,12 +174,21 @@ public final class LeaderState {
         if (proposed != null || followers.length == 0) {
             return Optional.empty();
         }
+        List<FollowerProgress> successors = successors();
+        // They must have the whole log: the leader has acknowledged records above the watermark to producers with
+        // acks=1.
+        if (!successors.isEmpty() && successors.stream().allMatch(follower -> follower.end() >= own.endOffset())) {
+            List<IsrChange.InSync> isr = successors.stream()
+                    .map(follower -> new IsrChange.InSync(follower.id(), follower.brokerEpoch()))
+                    .toList();
+            return Optional.of(new IsrChange(partition.leaderEpoch(), partition.partitionEpoch(), isr));
+        }
         List<IsrChange.InSync> wanted = new ArrayList<>();
         boolean differs = false;
         wanted.add(new IsrChange.InSync(nodeId, -1));
         for (FollowerProgress follower : followers) {
             boolean isIn = partition.isr().contains(follower.id());
-            boolean shallBeIn = isIn ? follower.keepsUp(own.endOffset(), nowMs, rules.maxLagMs()) : mayJoin(follower);
+            boolean shallBeIn = isIn ? mayStay(follower, nowMs) : mayJoin(follower);
             differs |= isIn != shallBeIn;
             if (shallBeIn) {
                 wanted.add(new IsrChange.InSync(follower.id(), follower.brokerEpoch()));
@@ -170,6 +208,7 @@ public final class LeaderState {
         if (!change.equals(proposed) || !refused) {
             return false;
         }
+        handOverRefused |= !change.includes(nodeId);
         proposed = null;
         maximalIsr = maximalIsr();
         return advance(nowMs);
@@ -224,9 +263,17 @@ public final class LeaderState {
         return lowest;
     }
 
+    /** A follower whose disk is full would hold up the next write. It stays only while it has everything and the leader cannot write either. */
+    private boolean mayStay(FollowerProgress follower, long nowMs) {
+        return follower.hasRoom()
+                ? follower.keepsUp(own.endOffset(), nowMs, rules.maxLagMs())
+                : !hasRoom && follower.end() >= own.endOffset();
+    }
+
     /** Rule R1: it has all that is committed and all of earlier epochs, goes on fetching, and its broker may be in sync. */
     private boolean mayJoin(FollowerProgress follower) {
         return !follower.hasLeft()
+                && follower.hasRoom()
                 && follower.end() >= highWatermark
                 && follower.end() >= epochStart
                 && brokers.mayBeInSync(follower.id(), follower.brokerEpoch());
@@ -284,6 +331,7 @@ public final class LeaderState {
     private boolean holdsWatermark(FollowerProgress follower, long nowMs) {
         return maximalIsr.contains(follower.id())
                 || (!follower.hasLeft()
+                        && follower.hasRoom()
                         && follower.end() >= 0
                         && follower.keepsUp(own.endOffset(), nowMs, rules.maxLagMs())
                         && brokers.mayBeInSync(follower.id(), follower.brokerEpoch()));

@@ -58,7 +58,7 @@ class IsrDecisionsTest {
 
     @Test
     void refusesAnIsrThatCannotBe() {
-        assertThat(errors(decide(image, 1, proposal(0, 0, in(2))))).containsExactly(Errors.INVALID_REQUEST);
+        assertThat(errors(decide(image, 1, proposal(0, 0)))).containsExactly(Errors.INVALID_REQUEST);
         assertThat(errors(decide(image, 1, proposal(0, 0, in(1), in(4))))).containsExactly(Errors.INVALID_REQUEST);
         assertThat(errors(decide(image, 1, proposal(0, 0, in(1), in(1))))).containsExactly(Errors.INVALID_REQUEST);
     }
@@ -123,6 +123,26 @@ class IsrDecisionsTest {
         PartitionImage after = Clusters.partition(MetadataReplay.replay(leaving, decision.events()), "orders", 0);
         assertThat(after.leader()).isEqualTo(2);
         assertThat(after.isr()).containsExactly(2);
+    }
+
+    @Test
+    void aLeaderThatLeavesItselfOutHandsOverAndIsNotPreferredUntilItIsInSync() {
+        Decision<PartitionsAltered> decision = decide(image, 1, proposal(0, 0, in(2), in(3)));
+
+        assertThat(errors(decision)).containsExactly(Errors.NEW_LEADER_ELECTED);
+        MetadataImage next = MetadataReplay.replay(image, decision.events());
+        PartitionImage after = Clusters.partition(next, "orders", 0);
+        assertThat(after.leader()).isEqualTo(2);
+        assertThat(after.isr()).containsExactly(2, 3);
+        assertThat(after.replicas()).containsExactly(1, 2, 3);
+        assertThat(new LeaderBalance(PartitionRules.DEFAULT).round(next)).isEmpty();
+    }
+
+    @Test
+    void aLeaderHandsOverOnlyToReplicasInSync() {
+        MetadataImage shrunk = Clusters.inSync(image, "orders", 1, 2);
+
+        assertThat(errors(decide(shrunk, 1, proposal(0, 1, in(2), in(3))))).containsExactly(Errors.INVALID_REQUEST);
     }
 
     private IsrProposal proposal(int leaderEpoch, int partitionEpoch, ReplicaState... isr) {

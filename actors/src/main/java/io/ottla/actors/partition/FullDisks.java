@@ -1,0 +1,114 @@
+package io.ottla.actors.partition;
+
+import io.ottla.actors.partition.state.DiskRoom;
+import io.ottla.storage.LogDirectory;
+import io.ottla.storage.StorageException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The log directories of this node that are full. The first refused write tells all replicas in the directory, so that they leave their ISRs
+ * (safety rule R7). Only full disks are measured. Thread-safe.
+ */
+public final class FullDisks {
+    private static final Logger LOG = LoggerFactory.getLogger(FullDisks.class);
+
+    private final Collection<PartitionHandle> replicas;
+
+    /** Every directory that has been full. */
+    private final ConcurrentMap<LogDirectory, Watched> disks = new ConcurrentHashMap<>();
+
+    /** None is full yet; {@code replicas} is a live view of the node's replicas. */
+    FullDisks(Collection<PartitionHandle> replicas) {
+        this.replicas = replicas;
+    }
+
+    /** The directories that are full. */
+    public List<Path> directories() {
+        return disks.values().stream()
+                .filter(disk -> disk.full)
+                .map(disk -> disk.home.directory().path())
+                .sorted()
+                .toList();
+    }
+
+    /** Measures each full disk on its own thread. To be called about once a second, with the {@link Uptime}. */
+    public void measure(long nowMs) {
+        for (Watched disk : disks.values()) {
+            if (disk.full && disk.measuring.compareAndSet(false, true)) {
+                disk.home.threads().disk().execute(() -> disk.measure(nowMs));
+            }
+        }
+    }
+
+    boolean hasRoom(LogDirectory directory) {
+        Watched disk = disks.get(directory);
+        return disk == null || !disk.full;
+    }
+
+    /** A write to this directory was refused for lack of space. */
+    void refused(ReplicaLocation home, long nowMs) {
+        disks.computeIfAbsent(home.directory(), unused -> new Watched(home)).refused(nowMs);
+    }
+
+    private final class Watched {
+        private final ReplicaLocation home;
+        private final DiskRoom room = new DiskRoom();
+        private final AtomicBoolean measuring = new AtomicBoolean();
+        private volatile boolean full;
+        private boolean unreadable;
+
+        Watched(ReplicaLocation home) {
+            this.home = home;
+        }
+
+        synchronized void refused(long nowMs) {
+            if (room.refused(nowMs)) {
+                LOG.warn(
+                        "the log directory {} is full: its replicas leave their ISRs where others have room;"
+                                + " free some space or lower the retention",
+                        home.directory().path());
+                changed(true);
+            }
+        }
+
+        void measure(long nowMs) {
+            try {
+                measured(home.directory().usableBytes(), home.directory().totalBytes(), nowMs);
+                unreadable = false;
+            } catch (StorageException failure) {
+                if (!unreadable) {
+                    LOG.warn("cannot measure the full log directory; it counts as full until that works", failure);
+                }
+                unreadable = true;
+            } finally {
+                measuring.set(false);
+            }
+        }
+
+        private synchronized void measured(long usableBytes, long totalBytes, long nowMs) {
+            if (room.measured(usableBytes, totalBytes, nowMs)) {
+                LOG.info(
+                        "the log directory {} has room again: {} bytes are free",
+                        home.directory().path(),
+                        usableBytes);
+                changed(false);
+            }
+        }
+
+        private void changed(boolean isFull) {
+            full = isFull;
+            for (PartitionHandle replica : replicas) {
+                if (home.directory().path().equals(replica.directory())) {
+                    replica.tell(new Partition.RoomChanged());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.ottla.actors.partition.state;
+
+import io.ottla.actors.Backoff;
+
+/**
+ * Decides whether one log directory counts as full. It does from a refused write until it has a margin of free space and has refused none for a
+ * while. That time doubles when it fills again soon: under a quota, or without free inodes, the file system reports space that it does not give.
+ */
+public final class DiskRoom {
+    private static final long LARGEST_MARGIN_BYTES = 256L << 20;
+    private static final int MARGIN_PERCENT = 5;
+    private static final Backoff HOLD = new Backoff(2_000, 60_000);
+    private static final long FORGIVEN_AFTER_MS = 600_000;
+
+    private boolean full;
+    private long refusedMs;
+    private long holdMs;
+
+    /** The free space that a full disk of this size needs. */
+    public static long marginBytes(long totalBytes) {
+        return Math.min(LARGEST_MARGIN_BYTES, totalBytes / 100 * MARGIN_PERCENT);
+    }
+
+    /** A write was refused for lack of space. Returns whether the directory had room until then. */
+    public boolean refused(long nowMs) {
+        boolean hadRoom = !full;
+        if (hadRoom) {
+            holdMs = HOLD.nextMs(nowMs - refusedMs > FORGIVEN_AFTER_MS ? 0 : holdMs);
+        }
+        full = true;
+        refusedMs = nowMs;
+        return hadRoom;
+    }
+
+    /** The disk was measured. Returns whether it was full and has room from now on. */
+    public boolean measured(long usableBytes, long totalBytes, long nowMs) {
+        boolean regained = full && usableBytes >= marginBytes(totalBytes) && nowMs - refusedMs >= holdMs;
+        full &= !regained;
+        return regained;
+    }
+}
