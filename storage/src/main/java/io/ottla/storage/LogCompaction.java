@@ -130,8 +130,12 @@ public final class LogCompaction {
                 new SecureRandom());
         KeyCollector keys = new KeyCollector(new SegmentScan(pace), map, buffers);
         List<SegmentView> segments = segmentsBelow(cleanable.endOffset());
+        // The marker of an earlier abort is not read, so all that its producer wrote later would count as aborted.
+        List<AbortedTransaction> abortedInDirty = aborted.stream()
+                .filter(transaction -> transaction.lastOffset() >= from)
+                .toList();
         long end = keys.collectDirty(
-                segments.subList(view.floorIndex(from), segments.size()), from, cleanable.endOffset(), aborted);
+                segments.subList(view.floorIndex(from), segments.size()), from, cleanable.endOffset(), abortedInDirty);
         if (config.compactionVersions() > 1) {
             keys.collectClean(segmentsBelow(from), from, aborted);
         }

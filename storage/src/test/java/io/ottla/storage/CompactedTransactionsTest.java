@@ -1,0 +1,73 @@
+package io.ottla.storage;
+
+import static io.ottla.storage.CompactionRig.COMPACTED;
+import static io.ottla.storage.CompactionRig.compact;
+import static io.ottla.storage.CompactionRig.put;
+import static io.ottla.storage.CompactionRig.records;
+import static io.ottla.storage.CompactionRig.seal;
+import static io.ottla.storage.CompactionRig.table;
+import static io.ottla.storage.Fixture.NOW;
+import static io.ottla.storage.Fixture.marker;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.storage.simulated.InMemoryDisk;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A producer's committed records count in a compaction, also when an earlier compaction has passed one of its aborts. */
+class CompactedTransactionsTest {
+    private static final long PRODUCER = 7;
+
+    private final PartitionLog log = Fixture.open(
+            Fixture.directory(new InMemoryDisk()),
+            COMPACTED.toBuilder().deleteRetentionMs(0).build());
+    private int sequence;
+
+    @BeforeEach
+    void compactAnAbortedTransaction() {
+        put(log, "tea", "old");
+        transaction("aborted", ControlRecordType.ABORT);
+        sealAndCompact();
+    }
+
+    @Test
+    void aCommittedValueSupersedesTheOldOne() {
+        transaction("new", ControlRecordType.COMMIT);
+
+        sealAndCompact();
+
+        assertThat(records(log.view()))
+                .extracting(CompactionRig.Kept::value)
+                .contains("new")
+                .doesNotContain("old");
+    }
+
+    @Test
+    void aDeletedKeyStaysDeletedWhenItsTombstoneExpires() {
+        transaction(null, ControlRecordType.COMMIT);
+
+        sealAndCompact();
+        sealAndCompact();
+
+        assertThat(table(records(log.view()))).doesNotContainKey("tea");
+    }
+
+    private void transaction(@Nullable String value, ControlRecordType end) {
+        SimpleRecord record =
+                new SimpleRecord(NOW, "tea".getBytes(UTF_8), value == null ? null : value.getBytes(UTF_8));
+        Fixture.append(
+                log, MemoryRecords.withTransactionalRecords(Compression.NONE, PRODUCER, (short) 0, sequence++, record));
+        Fixture.appendMarker(log, marker(PRODUCER, 0, end, 0));
+    }
+
+    private void sealAndCompact() {
+        seal(log);
+        compact(log, NOW);
+    }
+}
