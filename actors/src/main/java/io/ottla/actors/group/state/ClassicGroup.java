@@ -293,6 +293,12 @@ final class ClassicGroup implements GroupMembership {
             } else {
                 members.replace(former, member);
             }
+        } else if (!live) {
+            // It has joined again since the last record, perhaps with another subscription or other timeouts.
+            Member later = incarnation(stored);
+            members.changeProtocols(member, later.protocols);
+            member.sessionTimeoutMs = later.sessionTimeoutMs;
+            member.rebalanceTimeoutMs = later.rebalanceTimeoutMs;
         }
         member.assignment = stored.assignment();
     }

@@ -14,6 +14,20 @@ class ClassicGroupLifeTest {
     private final TestGroup group = new TestGroup();
 
     @Test
+    void theNextCoordinatorKnowsAMembersLatestSubscription() {
+        String member = group.stableWithOneMember();
+        JoinProtocol payments = TestGroup.subscribed("range", "payments");
+        group.join(member, Optional.empty(), "consumer", List.of(payments));
+        group.sync(member, 2, Map.of(member, "all"));
+
+        group.failOver();
+
+        assertThat(group.describe().members())
+                .extracting(GroupDescription.DescribedMember::metadata)
+                .containsExactly(payments.metadata());
+    }
+
+    @Test
     void givesEveryMemberItsAssignmentOnceTheLeaderHasHandedThemIn() {
         TestGroup.Newcomer leader = group.newcomer();
         TestGroup.Newcomer early = group.newcomer();
