@@ -138,6 +138,52 @@ class ConsumerGroupTest {
     }
 
     @Test
+    void aPatternThatMatchesNothingLeavesANewGroupInEpoch1() {
+        HeartbeatAnswer joined = group.beat(wishing("a", Optional.of("pay.*"), Optional.empty()));
+        assertThat(joined.memberEpoch()).isEqualTo(1);
+
+        group.failOver();
+        assertThat(group.describeConsumers().state()).isEqualTo("Stable");
+        group.topics = group.topics.with("payments", 1);
+        HeartbeatAnswer given = group.beat(beating("a", 1, joined.assignment()));
+
+        assertThat(given.memberEpoch()).isEqualTo(2);
+        assertThat(given.assignment()).contains(partitions("payments", 0));
+    }
+
+    @Test
+    void aSecondMemberWithTheSamePatternGetsItsShare() {
+        group.beat(wishing("a", Optional.of("ord.*"), Optional.empty()));
+
+        assertThat(group.beat(wishing("b", Optional.of("ord.*"), Optional.empty()))
+                        .memberEpoch())
+                .isEqualTo(3);
+        assertThat(group.describeConsumers().members())
+                .extracting(member -> member.target().size())
+                .containsExactly(2, 2);
+    }
+
+    @Test
+    void aMemberGetsBackAtOnceWhatItGaveUpForOneThatLeft() {
+        group.beat(joining("a"));
+        group.beat(joining("b"));
+        Optional<PartitionSet> kept =
+                group.beat(beating("a", 2, Optional.of(ALL))).assignment();
+        group.beat(beating("b", -1, Optional.empty()));
+
+        assertThat(group.beat(beating("a", 2, kept)).assignment()).contains(ALL);
+    }
+
+    @Test
+    void theTargetsOfAGroupWithoutMembersAreThoseOfItsEpoch() {
+        group.beat(joining("a"));
+        group.beat(beating("a", -1, Optional.empty()));
+
+        assertThat(group.describeConsumers().epoch()).isEqualTo(3);
+        assertThat(group.describeConsumers().targetEpoch()).isEqualTo(3);
+    }
+
+    @Test
     void noticesNewPartitionsAtTheNextHeartbeat() {
         group.beat(joining("a"));
         group.topics = group.topics.with("other", 9);

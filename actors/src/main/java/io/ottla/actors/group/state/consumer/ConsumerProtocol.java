@@ -184,6 +184,7 @@ public final class ConsumerProtocol {
         leaving.stream().sorted().forEach(draft::remove);
         draft.dropPatterns();
         draft.bump();
+        draft.retargetIfEmpty();
     }
 
     /** Removes who was silent for too long, or did not give up in time what it had to. */

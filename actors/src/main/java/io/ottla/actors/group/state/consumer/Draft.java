@@ -64,7 +64,14 @@ final class Draft {
         if (!subscription.equals(former)) {
             out.write(new ConsumerRecord.MemberSubscribed(group.id, memberId, subscription));
         }
-        bumpDue |= former == null || subscription.wantsOtherThan(former);
+        bumpDue |= former == null ? changesTargets(subscription) : subscription.wantsOtherThan(former);
+    }
+
+    /** Whether a new member matters to the targets. One with a new pattern does only when that matches a topic. */
+    private boolean changesTargets(Subscription newcomer) {
+        return !newcomer.topicNames().isEmpty()
+                || newcomer.pattern().filter(patterns::containsKey).isPresent()
+                || newcomer.assignor().isPresent();
     }
 
     /** A static member comes back under another id: it takes over what the former one was to have. */
@@ -123,7 +130,7 @@ final class Draft {
         if (known == null || !known.topics().equals(matching)) {
             ResolvedPattern resolved = new ResolvedPattern(matching, topics.version(), now.wallMs());
             patterns.put(pattern, resolved);
-            bumpDue = true;
+            bumpDue |= known != null || !matching.isEmpty();
             out.write(new ConsumerRecord.PatternResolved(group.id, pattern, resolved));
         }
     }
@@ -135,9 +142,12 @@ final class Draft {
         }
         long hash = MetadataWatch.hash(subscribedTopics(), topics);
         if (bumpDue || hash != group.metadataHash) {
-            // As in Kafka, epoch 1 stands for the new, empty group: the first member gets epoch 2.
+            // As in Kafka, epoch 1 stands for the new, empty group: the first member that wants a topic gets epoch 2.
             epoch = Math.max(epoch, 1) + 1;
             bumpDue = false;
+            out.write(new ConsumerRecord.EpochBumped(group.id, epoch, hash));
+        } else if (epoch == 0) {
+            epoch = 1;
             out.write(new ConsumerRecord.EpochBumped(group.id, epoch, hash));
         } else {
             group.metadata.saw(topics);
@@ -179,6 +189,14 @@ final class Draft {
         });
         targetEpoch = epoch;
         out.write(new ConsumerRecord.TargetComputed(group.id, targetEpoch, now.wallMs()));
+    }
+
+    /** A group without members has nothing to assign, so its targets are those of its epoch. */
+    void retargetIfEmpty() {
+        if (subscriptions.isEmpty()) {
+            targetEpoch = epoch;
+            out.write(new ConsumerRecord.TargetComputed(group.id, targetEpoch, group.targetTimestampMs));
+        }
     }
 
     private Subscriber subscriber(String memberId, Subscription subscription) {

@@ -73,7 +73,8 @@ final class Reconciliation {
         boolean[] waits = {false};
         target.forEach((topic, partition) -> {
             if (kept.epochOf(topic, partition) < 0) {
-                if (owners.isFree(topic, partition)) {
+                // What the member itself has just given up is free too.
+                if (owners.isFree(topic, partition) || current.revoking().epochOf(topic, partition) >= 0) {
                     assigned.add(topic, partition, targetEpoch);
                 } else {
                     waits[0] = true;
