@@ -56,7 +56,9 @@ final class ConsumerGroupDescribeHandler
                 fill(group, description, cluster, request.includeAuthorizedOperations());
                 countdown.came();
             });
-            if (group.groupId().isEmpty()) {
+            if (!ConsumerGroupHeartbeatHandler.isEnabled(broker)) {
+                describe.refuse(Errors.UNSUPPORTED_VERSION);
+            } else if (group.groupId().isEmpty()) {
                 describe.refuse(Errors.INVALID_GROUP_ID);
             } else if (cluster.allows(Operation.DESCRIBE, Resource.group(group.groupId()))) {
                 broker.groups().tell(describe);
@@ -70,8 +72,7 @@ final class ConsumerGroupDescribeHandler
             DescribedGroup group, ConsumerGroupDescription description, ClusterView cluster, boolean operations) {
         if (description.error() != Errors.NONE) {
             group.setErrorCode(description.error().code())
-                    .setErrorMessage(
-                            description.message().orElse(description.error().message()));
+                    .setErrorMessage(description.message().orElse(null));
             return;
         }
         List<Member> members = new ArrayList<>();

@@ -21,7 +21,6 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assign
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.TopicPartitions;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 /** ConsumerGroupHeartbeat: a member of a consumer group (KIP-848) joins, is alive, or leaves, and learns what it may use. */
 final class ConsumerGroupHeartbeatHandler
@@ -57,11 +56,16 @@ final class ConsumerGroupHeartbeatHandler
         }
     }
 
-    private Errors refusal(ClusterView cluster, ConsumerGroupHeartbeatRequestData request) {
-        if (!broker.settings()
+    /** Whether {@code group.coordinator.rebalance.protocols} has this protocol. */
+    static boolean isEnabled(Broker broker) {
+        return broker.settings()
                 .get()
                 .getList("group.coordinator.rebalance.protocols")
-                .contains("consumer")) {
+                .contains("consumer");
+    }
+
+    private Errors refusal(ClusterView cluster, ConsumerGroupHeartbeatRequestData request) {
+        if (!isEnabled(broker)) {
             return Errors.UNSUPPORTED_VERSION;
         }
         if (request.groupId().isEmpty()) {
@@ -109,19 +113,13 @@ final class ConsumerGroupHeartbeatHandler
     private static ConsumerGroupHeartbeatResponseData response(HeartbeatAnswer answer) {
         return new ConsumerGroupHeartbeatResponseData()
                 .setErrorCode(answer.error().code())
-                .setErrorMessage(message(answer))
+                .setErrorMessage(answer.message().orElse(null))
                 .setMemberId(answer.error() == Errors.NONE ? answer.memberId() : null)
                 .setMemberEpoch(answer.memberEpoch())
                 .setHeartbeatIntervalMs(answer.intervalMs())
                 .setAssignment(answer.assignment()
                         .map(ConsumerGroupHeartbeatHandler::assignment)
                         .orElse(null));
-    }
-
-    private static @Nullable String message(HeartbeatAnswer answer) {
-        return answer.error() == Errors.NONE
-                ? null
-                : answer.message().orElse(answer.error().message());
     }
 
     private static Assignment assignment(PartitionSet partitions) {

@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
@@ -77,6 +78,26 @@ class ConsumerGroupHandlersTest {
 
         assertThat(refused.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
         assertThat(refused.errorMessage()).isEqualTo("GroupId can't be empty.");
+    }
+
+    @Test
+    void sendsNoMessageThatOnlyRepeatsTheErrorCode() {
+        node.deny(Operation.READ, Resource.group("group"));
+
+        assertThat(beat(1, joining("member")))
+                .isEqualTo(new ConsumerGroupHeartbeatResponseData()
+                        .setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code()));
+        assertThat(describe(1, "")).isEqualTo(new DescribedGroup().setErrorCode(Errors.INVALID_GROUP_ID.code()));
+    }
+
+    @Test
+    void neitherJoinsNorDescribesWhereTheProtocolIsSwitchedOff() {
+        node.close();
+        node = new GroupNode(folder.resolve("classic"), Map.of("group.coordinator.rebalance.protocols", "classic"));
+
+        assertThat(beat(1, joining("member")))
+                .isEqualTo(new ConsumerGroupHeartbeatResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
+        assertThat(describe(1, "group").errorCode()).isEqualTo(Errors.UNSUPPORTED_VERSION.code());
     }
 
     @Test
