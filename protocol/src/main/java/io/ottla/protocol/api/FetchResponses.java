@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds Kafka's fetch responses from read results. */
 final class FetchResponses {
-    private static final int FIRST_WITH_LEADER = 12;
-    private static final int FIRST_WITH_ADDRESS = 16;
+    /** Version 12 has the field of the leader, but Kafka fills it only where it can add the address. */
+    private static final int FIRST_WITH_HINTS = 16;
 
     private final MetadataImage image;
     private final LeaderHints.Fields hintFields;
@@ -27,7 +27,7 @@ final class FetchResponses {
     FetchResponses(MetadataImage image, RequestContext context) {
         this.caller = context.caller();
         this.image = image;
-        this.hintFields = LeaderHints.Fields.of(context.version(), FIRST_WITH_LEADER, FIRST_WITH_ADDRESS);
+        this.hintFields = LeaderHints.Fields.of(context.version(), FIRST_WITH_HINTS, FIRST_WITH_HINTS);
     }
 
     /** The response that carries this answer. */

@@ -67,11 +67,14 @@ final class MetadataTopics {
         if (!cluster.showsTopic(name)) {
             return refused(name, Errors.TOPIC_AUTHORIZATION_FAILED);
         }
-        return cluster.image()
-                .topics()
-                .topic(name)
-                .map(this::described)
-                .orElseGet(() -> refused(name, absences.getOrDefault(name, TopicNames.absence(name))));
+        return cluster.image().topics().topic(name).map(this::described).orElseGet(() -> absent(name));
+    }
+
+    private MetadataResponseTopic absent(String name) {
+        Errors error = absences.getOrDefault(name, TopicNames.absence(name));
+        MetadataResponseTopic result = refused(name, error);
+        boolean tell = withOperations && error != Errors.TOPIC_AUTHORIZATION_FAILED;
+        return tell ? result.setTopicAuthorizedOperations(cluster.topicOperations(name)) : result;
     }
 
     private MetadataResponseTopic described(TopicImage topic) {

@@ -9,11 +9,9 @@ import io.ottla.actors.group.state.GroupCommand;
 import io.ottla.actors.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
@@ -111,9 +109,8 @@ final class OffsetFetchOfGroup {
 
     private void addAll(FetchedOffsets fetched) {
         Map<String, OffsetFetchResponseTopics> topics = new LinkedHashMap<>();
-        Set<TopicPartition> all = new LinkedHashSet<>(fetched.offsets().keySet());
-        all.addAll(fetched.unstable());
-        all.forEach(partition -> {
+        // As in Kafka, a partition whose first offset is still in a transaction is not among them.
+        fetched.offsets().keySet().forEach(partition -> {
             Optional<TopicImage> known = cluster.image().topics().topic(partition.topic());
             boolean tellable = cluster.listsTopic(partition.topic()) && (!byId || known.isPresent());
             if (tellable) {

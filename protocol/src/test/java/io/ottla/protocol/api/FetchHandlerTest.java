@@ -168,6 +168,12 @@ class FetchHandlerTest {
     }
 
     @Test
+    void aVersionWithoutAddressesHasNoLeaderHint() {
+        assertThat(only(client.ask(15, fetch(15, 2, 0))).currentLeader().leaderId())
+                .isEqualTo(-1);
+    }
+
+    @Test
     void theLeaderHintHasTheAddressOfTheClientsListener() {
         node.advertiseSecondListener("external", 29092);
 

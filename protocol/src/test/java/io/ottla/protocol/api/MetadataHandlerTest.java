@@ -242,6 +242,15 @@ class MetadataHandlerTest {
     }
 
     @Test
+    void tellsWhatTheCallerMayDoWithATopicThatDoesNotExist() {
+        MetadataResponseTopic absent = only(
+                ask(12, named("orders").setAllowAutoTopicCreation(false).setIncludeTopicAuthorizedOperations(true)));
+
+        assertThat(absent.errorCode()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+        assertThat(absent.topicAuthorizedOperations()).matches(bits -> has(bits, AclOperation.CREATE));
+    }
+
+    @Test
     void tellsNothingOfWhatTheCallerMayDoUnlessAsked() {
         node.withOrders(List.of(1));
 

@@ -14,6 +14,9 @@ import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarkerTopic;
@@ -135,6 +138,20 @@ class TransactionHandlersTest {
 
         await().untilAsserted(() ->
                 assertThat(client.fetchOffset(true).committedOffset()).isEqualTo(7));
+    }
+
+    @Test
+    void aFetchOfAllOffsetsLeavesOutAPartitionWhoseFirstOffsetIsInATransaction() {
+        InitProducerIdResponseData producer = client.init(5);
+        assertThat(client.commitOffset(5, producer)).isEqualTo(Errors.NONE);
+        OffsetFetchRequestData all = new OffsetFetchRequestData()
+                .setRequireStable(true)
+                .setGroups(List.of(new OffsetFetchRequestGroup()
+                        .setGroupId(TransactionClient.GROUP)
+                        .setTopics(null)));
+
+        assertThat(node.ask(new OffsetFetchHandler(node.broker()), 9, all).groups())
+                .containsExactly(new OffsetFetchResponseGroup().setGroupId(TransactionClient.GROUP));
     }
 
     static IntStream offsetCommitVersions() {
