@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test lint test-system long compile peers simulate oracle multi-node soak scale bench format run dist
+.PHONY: help build install test lint test-system long compile peers simulate oracle multi-node soak twin scale bench format run dist
 .NOTPARALLEL:
 
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
@@ -46,6 +46,9 @@ multi-node:      ## the process tests of `make long`, IT=Name for some of them, 
 
 soak:            ## MINUTES=n of faults, compaction and retention under load: histories are checked, memory and open files must stay flat
 	$(PROCESSES) -Dit.test=SoakIT -Dottla.soak.minutes=$(or $(MINUTES),5)
+
+twin:            ## MINUTES=n of generated requests to Ottla and Apache Kafka 4.4.0, from SEED=n on; every response is compared
+	$(PROCESSES) -Dit.test=TwinIT -Dottla.twin.minutes=$(or $(MINUTES),5) $(if $(SEED),-Dottla.seed=$(SEED))
 
 scale: build     ## ten thousand partitions and five thousand connections on one node; figures go to SCALE_HOME
 	benchmarks/scale.sh

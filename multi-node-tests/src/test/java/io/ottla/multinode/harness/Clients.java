@@ -90,7 +90,8 @@ public final class Clients {
         }
     }
 
-    private static ClientProcess java(String peer, String mainClass, String... arguments) {
+    /** A main class of any peer. */
+    public static ClientProcess java(String peer, String mainClass, String... arguments) {
         List<String> words = new ArrayList<>(javaWords(peer));
         words.add(mainClass);
         return ClientProcess.command(words(words, arguments));

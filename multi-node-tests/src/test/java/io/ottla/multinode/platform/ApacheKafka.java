@@ -16,8 +16,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.awaitility.Awaitility;
 
-/** A node of Apache Kafka 4.3.1, broker and controller in one, as people have it who come to us. */
+/** A node of Apache Kafka, broker and controller in one: 4.3.1, as people have it who come to us, or 4.4.0. */
 public final class ApacheKafka {
+    private static final String USUAL = "kafka-server";
+
     private ApacheKafka() {}
 
     /** Formats and starts a node, waits until it answers, and returns its {@code bootstrap.servers}. */
@@ -27,23 +29,34 @@ public final class ApacheKafka {
 
     /** The same with adjusted settings. */
     public static String start(Peers peers, String name, UnaryOperator<Map<String, String>> adjustment) {
-        return startNode(peers, name, adjustment).bootstrap();
+        return startNode(peers, USUAL, name, adjustment).bootstrap();
+    }
+
+    /** Starts a node of 4.4.0, whose protocol Ottla implements. */
+    public static Node startNewest(Peers peers, String name, UnaryOperator<Map<String, String>> adjustment) {
+        return startNode(peers, "kafka-server-4.4", name, adjustment);
     }
 
     /** A running node, which is also every coordinator. */
-    record Node(String bootstrap, PeerProcess process) {
+    public record Node(String bootstrap, PeerProcess process, Path data) {
         void killAndRestart() {
             process.kill9();
+            restart();
+        }
+
+        /** Starts it again after its end, and waits until it answers. */
+        public void restart() {
             process.restart();
             awaitAnswer(bootstrap);
         }
     }
 
     static Node startNode(Peers peers, String name) {
-        return startNode(peers, name, unchanged -> unchanged);
+        return startNode(peers, USUAL, name, unchanged -> unchanged);
     }
 
-    private static Node startNode(Peers peers, String name, UnaryOperator<Map<String, String>> adjustment) {
+    private static Node startNode(
+            Peers peers, String peer, String name, UnaryOperator<Map<String, String>> adjustment) {
         List<String> addresses = FreePorts.addresses(2);
         Path dir = peers.folder(name);
         Path file = dir.resolve("server.properties");
@@ -73,7 +86,8 @@ public final class ApacheKafka {
                         entry("group.streams.min.heartbeat.interval.ms", "500"),
                         entry("group.streams.heartbeat.interval.ms", "500"),
                         entry("group.initial.rebalance.delay.ms", "0"))));
-        Clients.kafkaServerTool(
+        Clients.java(
+                        peer,
                         "kafka.tools.StorageTool",
                         "format",
                         "--cluster-id",
@@ -81,9 +95,9 @@ public final class ApacheKafka {
                         "--config",
                         file.toString())
                 .output();
-        PeerProcess process = peers.start(dir, "kafka-server", "kafka.Kafka", file.toString());
+        PeerProcess process = peers.start(dir, peer, "kafka.Kafka", file.toString());
         awaitAnswer(addresses.get(0));
-        return new Node(addresses.get(0), process);
+        return new Node(addresses.get(0), process, dir.resolve("data"));
     }
 
     static void awaitAnswer(String bootstrap) {
