@@ -3,6 +3,7 @@ package io.ottla.storage.batch;
 import io.ottla.storage.LogConfig;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
@@ -33,11 +34,15 @@ final class Recompressor {
 
     private static void rewrite(
             MutableRecordBatch batch, Compression compression, BufferSupplier buffers, ByteBufferOutputStream out) {
+        TimestampType timestampType = batch.timestampType();
+        // Under an append time every record would be read with that time. As in Kafka, the bytes keep the producer's
+        // times.
+        batch.setMaxTimestamp(TimestampType.CREATE_TIME, batch.maxTimestamp());
         try (MemoryRecordsBuilder builder = new MemoryRecordsBuilder(
                         out,
                         BatchHeader.MAGIC,
                         compression,
-                        batch.timestampType(),
+                        timestampType,
                         batch.baseOffset(),
                         batch.maxTimestamp(),
                         batch.producerId(),

@@ -18,7 +18,8 @@ import org.apache.kafka.common.record.TimestampType;
  * </pre>
  */
 final class RecordWalk {
-    private static final int MAX_ERRORS = 100;
+    /** As many as librdkafka puts into a batch by default. A client tells its caller the cause only for listed records. */
+    private static final int MAX_ERRORS = 10_000;
 
     private final RecordReader reader;
     private long baseTimestamp;
@@ -84,7 +85,7 @@ final class RecordWalk {
         return maxTimestamp;
     }
 
-    /** The records that broke a rule; at most 100 are listed. */
+    /** The records that broke a rule; at most 10,000 are listed. */
     List<RecordError> errors() {
         return List.copyOf(errors);
     }

@@ -1,0 +1,57 @@
+package io.ottla.storage;
+
+import static io.ottla.storage.Fixture.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.storage.simulated.InMemoryDisk;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+
+/** What a leader stores of a batch of many records, and what it says of one that it refuses. */
+class ValidatedBatchesTest {
+    private final LogDirectory directory = Fixture.directory(new InMemoryDisk());
+
+    @Test
+    void aRefusalNamesEveryWrongRecordOfTheLargestBatchThatLibrdkafkaSends() {
+        PartitionLog log = Fixture.open(
+                directory,
+                LogConfig.builder().cleanupPolicy(Set.of(CleanupPolicy.COMPACT)).build());
+
+        AppendResult result = log.appendAsLeader(withoutKeys(Compression.NONE, 10_000), AppendContext.client(1, NOW));
+
+        assertThat(((AppendResult.Rejected) result).recordErrors().size()).isEqualTo(10_000);
+    }
+
+    @Test
+    void aBatchWithAnAppendTimeKeepsTheBytesOfItsRecordsInAnotherCodec() {
+        PartitionLog log = Fixture.open(
+                directory,
+                LogConfig.builder()
+                        .timestampType(TimestampType.LOG_APPEND_TIME)
+                        .compressionType("uncompressed")
+                        .build());
+
+        Fixture.append(log, withoutKeys(Compression.gzip().build(), 50));
+
+        assertThat(log.view().sizeInBytes())
+                .isEqualTo(withoutKeys(Compression.NONE, 50).sizeInBytes());
+        log.updateHighWatermark(log.view().logEndOffset());
+        assertThat(CompactionRig.batches(log.view()).get(0))
+                .extracting(Record::timestamp)
+                .containsOnly(NOW);
+    }
+
+    private static MemoryRecords withoutKeys(Compression compression, int count) {
+        return MemoryRecords.withRecords(
+                compression,
+                IntStream.range(0, count)
+                        .mapToObj(i -> new SimpleRecord(NOW - 1_000L * i, new byte[1]))
+                        .toArray(SimpleRecord[]::new));
+    }
+}
