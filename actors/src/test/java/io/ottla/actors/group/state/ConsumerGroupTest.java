@@ -184,6 +184,14 @@ class ConsumerGroupTest {
     }
 
     @Test
+    void aMemberKeepsItsLowestPartitions() {
+        group.beat(joining("a"));
+        group.beat(joining("b"));
+
+        assertThat(group.beat(beating("a", 2, Optional.of(ALL))).assignment()).contains(partitions("orders", 0, 1));
+    }
+
+    @Test
     void noticesNewPartitionsAtTheNextHeartbeat() {
         group.beat(joining("a"));
         group.topics = group.topics.with("other", 9);

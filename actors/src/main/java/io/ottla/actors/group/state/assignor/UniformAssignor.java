@@ -141,7 +141,7 @@ final class UniformAssignor implements Assignor {
             return true;
         }
 
-        /** Moves the partition that is missed least and liked best. */
+        /** Moves the partition that is missed least and liked best; among equals the highest, as in Kafka. */
         private void move(Share from, Share to) {
             Uuid bestTopic = Uuid.ZERO_UUID;
             int bestPartition = -1;
@@ -150,7 +150,7 @@ final class UniformAssignor implements Assignor {
                 if (to.subscriber.topics().contains(owned.getKey())) {
                     for (int partition : owned.getValue()) {
                         int score = score(from, to, owned.getKey(), partition);
-                        if (score > bestScore) {
+                        if (score >= bestScore) {
                             bestTopic = owned.getKey();
                             bestPartition = partition;
                             bestScore = score;
