@@ -8,8 +8,9 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,17 +56,17 @@ final class CatchUpReader implements Runnable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             pool.failed();
-            end(feed);
+            fail(feed, new InterruptException(e));
         } catch (RuntimeException e) {
-            log.error("a catch-up reader failed; closing its stream so that the client can resume", e);
+            log.error("a catch-up reader failed; breaking its stream off so that the client can resume", e);
             pool.failed();
-            end(feed);
+            fail(feed, e);
         }
     }
 
-    private void end(@Nullable Feed feed) {
+    private void fail(@Nullable Feed feed, RuntimeException cause) {
         if (feed != null) {
-            feed.finish();
+            feed.fail(cause);
         }
     }
 
@@ -118,7 +119,8 @@ final class CatchUpReader implements Runnable {
         } catch (OffsetOutOfRangeException gone) {
             OutOfRange.goOn(consumer, gone)
                     .forEach((partition, offset) -> cursor(feed, partition).moveTo(offset));
-        } catch (KafkaException e) {
+        } catch (RetriableException e) {
+            // Any other failure would repeat for ever behind keep-alives, so it ends the stream.
             failures.pauseAfter(e, feed.cursors().keySet());
         }
         return ConsumerRecords.empty();

@@ -35,6 +35,7 @@ final class Feed {
     private boolean parked;
     private boolean finished;
     private boolean closed;
+    private @Nullable RuntimeException failure;
     private @Nullable Runnable listener;
 
     /**
@@ -110,6 +111,19 @@ final class Feed {
         if (told != null) {
             told.run();
         }
+    }
+
+    /** Nothing follows what is in the buffer, although there are more records. The client must not take that for the end. */
+    void fail(RuntimeException cause) {
+        synchronized (this) {
+            failure = cause;
+        }
+        finish();
+    }
+
+    /** Why the feed ended early, if it did. */
+    synchronized Optional<RuntimeException> failure() {
+        return Optional.ofNullable(failure);
     }
 
     synchronized boolean isClosed() {

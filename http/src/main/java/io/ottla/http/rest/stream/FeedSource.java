@@ -63,7 +63,7 @@ final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[]
                     if (!records.isEmpty()) {
                         push(out, records);
                     } else if (feed.isExhausted()) {
-                        complete(out);
+                        feed.failure().ifPresentOrElse(this::failStage, () -> complete(out));
                     }
                 }
             }

@@ -34,6 +34,9 @@ class ReaderFailuresTest {
                     .toList();
             feeds.forEach(pool::feed);
             await().until(() -> feeds.stream().allMatch(Feed::isExhausted));
+            assertThat(feeds)
+                    .as("no client takes this for the end of the topic")
+                    .allMatch(feed -> feed.failure().isPresent());
         }
     }
 }
