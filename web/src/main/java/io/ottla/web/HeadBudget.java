@@ -1,7 +1,7 @@
 package io.ottla.web;
 
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,14 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory of the unfinished request heads of one port. When it is used up, the oldest head is refused: an ordinary client
- * finishes its head at once, so those who hold theirs back cannot keep it out. Thread-safe.
+ * The memory of the large request heads of one port. A head counts while it arrives, and then until its connection ends or brings
+ * the next, because the parser keeps it. When the memory is used up, the largest head goes, and of equal ones the oldest: those who
+ * hoard cannot keep an ordinary client out. Thread-safe.
  */
 final class HeadBudget {
     /** A head up to this size is not counted and never refused. The limit of connections bounds their sum. */
     static final int FREE_BYTES = 4 << 10;
 
-    static final int PORT_BYTES = 16 << 20;
+    /** A sixteenth of the heap, at least 16 MiB. */
+    static final long PORT_BYTES = Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 16);
 
     private static final Logger log = LoggerFactory.getLogger(HeadBudget.class);
     private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -31,7 +33,7 @@ final class HeadBudget {
     private long refusals;
     private long nextLogNanos;
 
-    /** A connection with an unfinished head. */
+    /** A connection with a large head. */
     interface Holder {
         /** Its bytes are no longer counted, and it must drop them. Called on any thread. */
         void evict();
@@ -42,18 +44,17 @@ final class HeadBudget {
         nextLogNanos = nanos.getAsLong();
     }
 
-    /** Sets how many bytes a holder has, and evicts the oldest holders until all fit. */
+    /** Sets how many bytes a holder has, and evicts holders until all fit. */
     void hold(Holder holder, int bytes) {
         List<Holder> evicted = new ArrayList<>();
         synchronized (this) {
             Integer before = held.put(holder, bytes);
             total += bytes - (before == null ? 0 : before);
-            Iterator<Map.Entry<Holder, Integer>> oldest = held.entrySet().iterator();
             while (total > PORT_BYTES) {
-                Map.Entry<Holder, Integer> next = oldest.next();
-                total -= next.getValue();
-                evicted.add(next.getKey());
-                oldest.remove();
+                Holder largest = Collections.max(held.entrySet(), Map.Entry.comparingByValue())
+                        .getKey();
+                evicted.add(largest);
+                release(largest);
             }
         }
         evicted.forEach(Holder::evict);

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 enum HeadRefusal {
     TOO_LONG(431, "The request line and headers are longer than " + RequestFraming.MAX_HEAD_BYTES + " bytes"),
-    NO_ROOM(503, "This node holds too many unfinished requests; retry, or use another node"),
+    NO_ROOM(503, "This node holds too many large request heads; retry, or use another node"),
     UNCLEAR_LENGTH(400, "Send either one Content-Length with a number, or Transfer-Encoding: chunked");
 
     private static final String HEADER = "ottla-refused-head";

@@ -5,6 +5,7 @@ import akka.stream.Attributes;
 import akka.stream.FlowShape;
 import akka.stream.Inlet;
 import akka.stream.Outlet;
+import akka.stream.StreamTcpException;
 import akka.stream.TLSProtocol.SessionBytes;
 import akka.stream.TLSProtocol.SslTlsInbound;
 import akka.stream.stage.AbstractInOutHandler;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stands between TLS and the parser of each connection. It holds a request head back until it is complete, within the
- * {@link HeadBudget}, and passes bodies and WebSocket frames on without a copy. The parser keeps a chunk until it is complete,
+ * {@link HeadBudget}, and passes bodies and WebSocket frames on. The parser keeps a chunk until it is complete,
  * so each piece of one that arrives is passed on as a chunk of its own. After a refusal it discards the connection's input.
  */
 final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>> {
@@ -61,6 +62,10 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
         private byte[] head = NOTHING;
         private int headBytes;
         private HeadBudget.@Nullable Holder holder;
+
+        /** Stands for the last head that the parser got, if that was large. */
+        private HeadBudget.@Nullable Holder parsed;
+
         private @Nullable SSLSession session;
         /** What the parser gets next. */
         private ByteString passed = ByteString.emptyByteString();
@@ -122,6 +127,8 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
             // The bytes from start to from go to the parser as one slice.
             int start = 0;
             int from = 0;
+            int headStart = 0;
+            int headEnd = 0;
             while (from < data.size()) {
                 RequestFraming.Part part = framing.read(data, from);
                 boolean passes = part == RequestFraming.Part.BODY || part == RequestFraming.Part.END_OF_HEAD;
@@ -132,12 +139,30 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
                     if (discarding) {
                         return;
                     }
-                } else if (headBytes > 0) {
+                } else if (part == RequestFraming.Part.END_OF_HEAD) {
+                    headStart = passed.size() + from - start;
+                    headEnd = headStart + headBytes + framing.position() - from;
                     passHead();
+                    chargeParsed(headEnd - headStart);
                 }
                 from = framing.position();
             }
-            passed = passed.concat(data.drop(start));
+            // The parser keeps the array that the last head lies in, and is slow on many fragments.
+            ByteString all = passed.concat(data.drop(start));
+            passed = all.take(headStart)
+                    .compact()
+                    .concat(all.slice(headStart, headEnd).compact())
+                    .concat(all.drop(headEnd).compact());
+        }
+
+        private void chargeParsed(int bytes) {
+            Optional.ofNullable(parsed).ifPresent(budget::release);
+            parsed = null;
+            if (bytes > HeadBudget.FREE_BYTES) {
+                HeadBudget.Holder next = newHolder();
+                parsed = next;
+                budget.hold(next, bytes);
+            }
         }
 
         private void divert(RequestFraming.Part part, ByteString data, int from) {
@@ -179,23 +204,30 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
             headBytes = needed;
         }
 
-        /** Each head has a holder of its own, so a late eviction does not hit the next head. */
         private HeadBudget.Holder holder() {
             if (holder == null) {
-                holder = new HeadBudget.Holder() {
-                    @Override
-                    public void evict() {
-                        evictions.invoke(this);
-                    }
-                };
+                holder = newHolder();
             }
             return holder;
+        }
+
+        /** Each head has a holder of its own, so a late eviction does not hit the next head. */
+        private HeadBudget.Holder newHolder() {
+            return new HeadBudget.Holder() {
+                @Override
+                public void evict() {
+                    evictions.invoke(this);
+                }
+            };
         }
 
         private void evicted(HeadBudget.Holder which) {
             if (which.equals(holder)) {
                 refuse(HeadRefusal.NO_ROOM);
                 proceed();
+            } else if (which.equals(parsed)) {
+                count(HeadRefusal.NO_ROOM.message());
+                failStage(new StreamTcpException(HeadRefusal.NO_ROOM.message()));
             }
         }
 
@@ -232,6 +264,7 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
         @Override
         public void postStop() {
             dropHead();
+            chargeParsed(0);
         }
     }
 }

@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.SocketFactory;
@@ -56,7 +58,7 @@ public class LargeHeadsTest {
 
         List<Socket> holders = new ArrayList<>();
         try (Socket slow = sending(front, sockets, START)) {
-            for (int i = 0; i < 60; i++) {
+            for (int i = 0; i <= HeadBudget.PORT_BYTES / (2 * POSITION.length()); i++) {
                 holders.add(sending(front, sockets, START + POSITION + POSITION));
             }
             assertThat(status(holders.get(0))).as("the oldest large head").contains(" 503 ");
@@ -107,6 +109,40 @@ public class LargeHeadsTest {
         }
     }
 
+    /** The parser keeps a connection's last head until the next one. */
+    @Test
+    void closesIdleConnectionsWhoseAnsweredHeadsExceedTheBudget() throws IOException {
+        List<Socket> kept = new ArrayList<>();
+        try (Socket ordinary =
+                sending(front, SocketFactory.getDefault(), START + "Cookie: " + "c".repeat(6_000) + "\r\n\r\n")) {
+            assertThat(status(ordinary)).contains(" 200 ");
+            long before = front.refusedHeads();
+            for (int i = 0; i <= HeadBudget.PORT_BYTES / (2 * POSITION.length()) + 1; i++) {
+                kept.add(sending(front, SocketFactory.getDefault(), START + POSITION + POSITION + "\r\n"));
+                status(kept.get(i));
+            }
+
+            for (int i = 0; i < 3; i++) {
+                kept.add(sending(front, SocketFactory.getDefault(), START + POSITION + "\r\n"));
+                assertThat(status(kept.get(kept.size() - 1)))
+                        .as("a smaller head")
+                        .contains(" 200 ");
+            }
+
+            assertThat(front.refusedHeads()).isGreaterThan(before);
+            assertThat(isClosedByPeer(kept.get(0)))
+                    .as("the oldest of the largest")
+                    .isTrue();
+            ordinary.getOutputStream().write((START + "Connection: close\r\n\r\n").getBytes(US_ASCII));
+            assertThat(new String(ordinary.getInputStream().readAllBytes(), US_ASCII))
+                    .contains(" 200 ");
+        } finally {
+            for (Socket socket : kept) {
+                socket.close();
+            }
+        }
+    }
+
     @Test
     void boundsTrailers() throws IOException {
         String request = CHUNKED + "1\r\nx\r\n0\r\nSum: " + "1".repeat(RequestFraming.MAX_TRAILER_BYTES);
@@ -135,6 +171,17 @@ public class LargeHeadsTest {
     void answersAnotherProtocolWithoutWaitingForABlankLine() throws IOException {
         try (Socket socket = sending(front, SocketFactory.getDefault(), "\u0016\u0003\u0001")) {
             assertThat(status(socket)).contains(" 400 ");
+        }
+    }
+
+    private static boolean isClosedByPeer(Socket socket) throws IOException {
+        try {
+            socket.getInputStream().readAllBytes();
+            return true;
+        } catch (SocketException reset) {
+            return true;
+        } catch (SocketTimeoutException open) {
+            return false;
         }
     }
 
