@@ -21,20 +21,20 @@ final class FetchResponses {
     private static final int FIRST_WITH_HINTS = 16;
 
     private final MetadataImage image;
-    private final LeaderHints.Fields hintFields;
+    private final boolean hasHints;
     private final Caller caller;
 
     FetchResponses(MetadataImage image, RequestContext context) {
         this.caller = context.caller();
         this.image = image;
-        this.hintFields = LeaderHints.Fields.of(context.version(), FIRST_WITH_HINTS, FIRST_WITH_HINTS);
+        this.hasHints = context.version() >= FIRST_WITH_HINTS;
     }
 
     /** The response that carries this answer. */
     FetchResponseData of(FetchContext.Answer answer) {
         FetchResponseData response =
                 new FetchResponseData().setErrorCode(answer.error().code()).setSessionId(answer.sessionId());
-        LeaderHints hints = new LeaderHints(image, hintFields);
+        LeaderHints hints = new LeaderHints(image, hasHints);
         FetchableTopicResponse topic = null;
         FetchKey previous = null;
         for (PartitionRead read : answer.partitions()) {

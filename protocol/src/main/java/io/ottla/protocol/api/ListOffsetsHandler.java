@@ -114,7 +114,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         if (LinkRequests.isLateOffsetSync(context.clientId(), image.topics().topic(topic))) {
             return Errors.POLICY_VIOLATION;
         }
-        return image.topics().topic(topic).isEmpty() ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.NONE;
+        return Errors.NONE;
     }
 
     private ListOffsetsPartitionResponse find(
@@ -124,6 +124,9 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
             ListOffsetsPartition partition) {
         if (!isKnown(partition.timestamp(), context.version())) {
             return failed(partition, Errors.UNSUPPORTED_VERSION);
+        }
+        if (topic.isEmpty()) {
+            return failed(partition, Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
         Lookup found = replicas.leader(topic.orElseThrow(), partition.partitionIndex(), partition.currentLeaderEpoch());
         if (found instanceof Lookup.Refused refused) {

@@ -179,9 +179,8 @@ final class ProduceExchange {
     }
 
     private ProduceResponseData response() {
-        LeaderHints.Fields fields =
-                LeaderHints.Fields.of(context.version(), FIRST_WITH_LEADER_HINTS, FIRST_WITH_LEADER_HINTS);
-        LeaderHints hints = new LeaderHints(broker.metadata().image(), fields);
+
+        LeaderHints hints = new LeaderHints(broker.metadata().image(), context.version() >= FIRST_WITH_LEADER_HINTS);
         ProduceResponseData response = new ProduceResponseData();
         for (TopicPart topic : topics) {
             TopicProduceResponse answer =

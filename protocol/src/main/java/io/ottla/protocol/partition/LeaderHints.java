@@ -16,37 +16,19 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class LeaderHints {
     private final MetadataImage image;
-    private final Fields fields;
+    private final boolean hasFields;
     private final Set<Integer> named = new LinkedHashSet<>();
 
-    /** What a version of a response has room for. */
-    public enum Fields {
-        /** No hints. */
-        NONE,
-        /** The leader's id beside an error. */
-        LEADER,
-        /** That, and the addresses of leaders. */
-        LEADER_AND_ADDRESS;
-
-        /** The fields of a version, given in which version each was added. */
-        public static Fields of(short version, int firstWithLeader, int firstWithAddress) {
-            if (version < firstWithLeader) {
-                return NONE;
-            }
-            return version < firstWithAddress ? LEADER : LEADER_AND_ADDRESS;
-        }
-    }
-
-    /** Hints from this metadata, as far as the response has fields for them. */
-    public LeaderHints(MetadataImage image, Fields fields) {
+    /** Hints from this metadata, if the response's version has fields for them. */
+    public LeaderHints(MetadataImage image, boolean hasFields) {
         this.image = image;
-        this.fields = fields;
+        this.hasFields = hasFields;
     }
 
     /** The partition to hint at for this error, if the error is one that a hint helps with and somebody leads. */
     public Optional<PartitionImage> hint(Errors error, String topic, int partition) {
         boolean helps = error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.FENCED_LEADER_EPOCH;
-        if (!helps || fields == Fields.NONE) {
+        if (!helps || !hasFields) {
             return Optional.empty();
         }
         Optional<PartitionImage> found = image.topics()
@@ -59,8 +41,6 @@ public final class LeaderHints {
 
     /** Names the hinted brokers that have an address for the caller. */
     public void forEachBroker(Caller caller, Consumer<BrokerImage> add) {
-        if (fields == Fields.LEADER_AND_ADDRESS) {
-            named.forEach(id -> image.liveBroker(id).filter(caller::canReach).ifPresent(add));
-        }
+        named.forEach(id -> image.liveBroker(id).filter(caller::canReach).ifPresent(add));
     }
 }

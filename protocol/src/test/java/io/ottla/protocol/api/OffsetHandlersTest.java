@@ -100,6 +100,11 @@ class OffsetHandlersTest {
     }
 
     @Test
+    void refusesAnUnknownTimestampBeforeItLooksForTheTopic() {
+        assertThat(listError(listRequest("missing", 0, -99))).isEqualTo(Errors.UNSUPPORTED_VERSION);
+    }
+
+    @Test
     void refusesAPartitionNamedTwice() {
         ListOffsetsRequestData request = listRequest("orders", 0, ListOffsetsRequest.LATEST_TIMESTAMP);
         request.topics().get(0).partitions().add(new ListOffsetsPartition().setTimestamp(-1));
