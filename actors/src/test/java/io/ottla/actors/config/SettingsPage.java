@@ -34,7 +34,7 @@ final class SettingsPage {
             `kafka-configs --alter --entity-type brokers`, for one broker or for all. Settings of topics and groups always change at once.
             There a name that nobody knows is kept, as plugins of Kafka's users have theirs; one that looks like a typing error is refused.
 
-            *Effect* is empty where the setting does what Kafka's documentation says. Otherwise the setting is accepted, checked and shown, but does nothing; the
+            *Effect* gives the meaning of Ottla's own settings. It is empty where a setting does what Kafka's documentation says. Otherwise the setting is accepted, checked and shown, but does nothing; the
             node logs that once at start.
 
             This page is made from the tables in `actors/src/main/resources/io/ottla/actors/config` and from each part's definitions.
@@ -66,7 +66,9 @@ final class SettingsPage {
         return "| `" + setting.name() + "` | " + setting.type().name().toLowerCase(Locale.ROOT) + " | "
                 + setting.defaultText().map(SettingsPage::code).orElse("") + " | "
                 + setting.constraint().text() + " | " + update
-                + setting.effect().reason() + " |\n";
+                + (setting.name().startsWith("ottla.")
+                        ? setting.documentation()
+                        : setting.effect().reason()) + " |\n";
     }
 
     private static String code(String text) {
