@@ -30,6 +30,41 @@ groups:
         expr: kafka_log_logmanager_offlinelogdirectorycount > 0
         labels: {severity: critical}
         annotations: {summary: 'A log directory of {{ $labels.instance }} failed'}
+      - alert: OttlaNoController
+        expr: ottla_warnings{kind="no_controller"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: '{{ $labels.instance }} hears no controller'}
+      - alert: OttlaOfflineReplica
+        expr: ottla_warnings{kind="offline_replica"} > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: '{{ $value }} replicas of {{ $labels.instance }} cannot use their logs'}
+      - alert: OttlaFlushFailing
+        expr: ottla_warnings{kind="flush"} > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: '{{ $labels.instance }} cannot flush logs or checkpoints to disk'}
+      - alert: OttlaTooFewVoters
+        expr: max by (job) (ottla_warnings{kind="too_few_voters"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: 'The metadata journal lacks voters'}
+      - alert: OttlaStalledFollower
+        expr: ottla_warnings{kind="stalled_follower"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: '{{ $value }} followers on {{ $labels.instance }} cannot fetch'}
+      - alert: OttlaRetentionFailing
+        expr: ottla_warnings{kind="retention"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: '{{ $labels.instance }} cannot delete old data'}
+      - alert: OttlaCompactionFailing
+        expr: ottla_warnings{kind="compaction"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: 'Compaction fails or stands still on {{ $labels.instance }}'}
       - alert: OttlaUnderReplicated
         expr: kafka_server_replicamanager_underreplicatedpartitions > 0
         for: 10m

@@ -2,6 +2,7 @@ package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.health.Warnings;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.parts.Part;
@@ -76,6 +77,9 @@ final class NodeHttp {
         exposure.health().ifPresent(checks::add);
         parts.export(exposure.metric());
         access.gate().health().ifPresent(checks::add);
+        boolean guarded =
+                HttpAccess.authenticates(settings.broker()) || InternalListener.checksRights(settings.broker());
+        checks.add(new WarningsCheck(Warnings.of(system), guarded));
         HttpFronts fronts = new HttpFronts(
                 system, HttpFronts.sources(system, broker, stats, checks, routes, parts::metrics), access.front());
         parts.export(fronts.metric());

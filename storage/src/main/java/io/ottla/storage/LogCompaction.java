@@ -50,6 +50,8 @@ public final class LogCompaction {
      */
     private final String suffix = "." + NUMBERS.incrementAndGet() + SegmentFiles.CLEANED;
 
+    private volatile boolean foundDiskFull;
+
     LogCompaction(LogState log, Cleanable cleanable, long nowMs) {
         this.context = log.context;
         this.directory = log.directory;
@@ -64,6 +66,15 @@ public final class LogCompaction {
     /** What it is going to look at. */
     public Cleanable cleanable() {
         return cleanable;
+    }
+
+    /** Whether {@link #run} was void because the disk had no room. */
+    public boolean foundDiskFull() {
+        return foundDiskFull;
+    }
+
+    void diskIsFull() {
+        foundDiskFull = true;
     }
 
     String suffix() {
@@ -104,6 +115,7 @@ public final class LogCompaction {
             if (!DiskErrors.isOutOfSpace(failure)) {
                 throw new StorageException(directory + ": compacting the log failed", failure);
             }
+            diskIsFull();
             LOG.warn("{}: no space left on the disk to compact the log; retrying later", directory);
             return nothingDone();
         }

@@ -50,6 +50,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Set<TopicPartition> neverFlushed = ConcurrentHashMap.newKeySet();
     private final Object checking = new Object();
     private volatile boolean othersMissing;
+    private volatile boolean hadRoomForCheckpoints = true;
 
     private LogDirectory(LogContext context, Path path, AutoCloseable lock) throws IOException {
         this.context = context;
@@ -251,15 +252,22 @@ public final class LogDirectory implements AutoCloseable {
     public void checkpoint() {
         try {
             writeCheckpoints();
+            hadRoomForCheckpoints = true;
         } catch (IOException failure) {
             if (!DiskErrors.isOutOfSpace(failure)) {
                 throw new StorageException(path + ": writing the checkpoints failed", failure);
             }
+            hadRoomForCheckpoints = false;
             LOG.warn(
                     "{}: no space left for the checkpoints; keeping the previous ones, so recovery may take longer",
                     path);
         }
         context.handles().sweepIdle();
+    }
+
+    /** False if the last {@link #checkpoint} found the disk full and kept the previous checkpoints. */
+    public boolean hadRoomForCheckpoints() {
+        return hadRoomForCheckpoints;
     }
 
     /** Files held open at the moment. */

@@ -25,6 +25,7 @@ final class LogState {
     long startOffset;
     long highWatermark;
     long endOffset;
+    long timesDiskWasFull;
 
     private final LeaderEpochFile epochFile;
     private LeaderEpochs epochs;
@@ -130,6 +131,7 @@ final class LogState {
         if (!DiskErrors.isOutOfSpace(failure)) {
             throw failed(what, failure);
         }
+        timesDiskWasFull++;
     }
 
     private LogView newView(SegmentView[] sealed, SegmentView active) {

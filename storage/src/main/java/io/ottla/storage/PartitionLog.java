@@ -245,6 +245,11 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
+    /** How often a write was left undone for a full disk. It grows during a {@link #deleteExpired} that could not do all of its work. */
+    public long timesDiskWasFull() {
+        return log.timesDiskWasFull;
+    }
+
     /** Forgets producers that have been silent for so long, and have no transaction open. */
     public void expireProducers(long nowMs, long silenceMs) {
         requireOpen();

@@ -69,6 +69,7 @@ final class SegmentSwap {
             if (!DiskErrors.isOutOfSpace(failure)) {
                 throw failure;
             }
+            compacted.compaction().diskIsFull();
             CompactedSegment.delete(log.context.disk(), log.directory, compacted.baseOffset(), SegmentFiles.SWAP);
             CompactedSegment.delete(log.context.disk(), log.directory, compacted.baseOffset(), written);
             return false;

@@ -1,5 +1,6 @@
 package io.ottla.actors.cleaning;
 
+import io.ottla.actors.health.WorkWatch;
 import io.ottla.storage.compaction.Pace;
 import io.ottla.storage.compaction.Throttle;
 import java.util.concurrent.CancellationException;
@@ -13,17 +14,22 @@ final class CleaningPace implements Pace {
 
     private final Throttle throttle;
     private final BooleanSupplier stopped;
+    private final WorkWatch watch;
 
-    CleaningPace(double bytesPerSecond, BooleanSupplier stopped) {
+    /** A pace that shows {@code watch} that the work goes on, also while the throttle holds it. */
+    CleaningPace(double bytesPerSecond, BooleanSupplier stopped, WorkWatch watch) {
         this.throttle = new Throttle(bytesPerSecond, System.nanoTime());
         this.stopped = stopped;
+        this.watch = watch;
     }
 
     @Override
     public void moved(long bytes) {
+        watch.progressed();
         long waitNanos = throttle.moved(bytes, System.nanoTime());
         while (!stopped.getAsBoolean() && waitNanos > 0) {
             LockSupport.parkNanos(Math.min(waitNanos, LONGEST_PAUSE_NANOS));
+            watch.progressed();
             waitNanos = throttle.moved(0, System.nanoTime());
         }
         if (stopped.getAsBoolean()) {

@@ -1,6 +1,6 @@
 package io.ottla.actors.cleaning;
 
-import io.ottla.actors.partition.Partition;
+import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.storage.CompactionResult;
@@ -36,50 +36,57 @@ final class CleaningRound implements Supplier<Boolean> {
         this.stopped = stopped;
     }
 
-    /** Returns whether a log was compacted, so that it is worth to look for another at once. */
+    /** Returns whether a log was due, so that it is worth to look for another at once. */
     @Override
     public Boolean get() {
-        Optional<PartitionHandle> claimed = claims.claimDirtiest(partitions.all(), clock.millis());
+        Optional<PartitionHandle> claimed = claims.claimDirtiest(partitions.all(), clock.millis(), settings.backoff());
         if (claimed.isEmpty()) {
             return false;
         }
         PartitionHandle replica = claimed.get();
+        WorkWatch watch = replica.work().compaction();
+        watch.began();
         try {
-            return compact(replica);
+            compact(replica, watch);
+            return true;
         } catch (CancellationException stopping) {
             return false;
-        } catch (RuntimeException | OutOfMemoryError failure) {
-            claims.markUncleanable(replica);
-            LOG.error("{}: compaction failed; retrying in an hour", replica.id(), failure);
-            replica.tell(new Partition.CompactionFailed(failure));
+        } catch (RuntimeException | Error failure) {
+            // Errors too, such as a codec that cannot be loaded: this log would be chosen again, and no other ever.
+            claims.failed(replica, failure, settings.backoff());
             return true;
         } finally {
+            watch.ended();
             claims.release(replica);
         }
     }
 
-    private boolean compact(PartitionHandle replica) {
+    private void compact(PartitionHandle replica, WorkWatch watch) {
         ReplicaOwner owner = new ReplicaOwner(replica);
-        Optional<LogCompaction> compaction = owner.start();
-        if (compaction.isEmpty()) {
-            return false;
+        LogCompaction compaction = owner.start().orElse(null);
+        if (compaction == null) {
+            claims.wasVoid(replica, settings.backoff());
+            return;
         }
         long startMs = clock.millis();
         CompactionResult result =
-                compaction.get().run(settings.options(), new CleaningPace(settings.bytesPerSecond(), stopped), owner);
-        if (result.isVoid()) {
+                compaction.run(settings.options(), new CleaningPace(settings.bytesPerSecond(), stopped, watch), owner);
+        if (compaction.foundDiskFull()) {
+            claims.foundDiskFull(replica, settings.backoff());
+        } else if (result.isVoid()) {
             LOG.info("{}: the log changed during compaction; retrying later", replica.id());
-            return false;
+            claims.wasVoid(replica, settings.backoff());
+        } else {
+            claims.succeeded(replica);
+            LOG.info(
+                    "{}: compacted to offset {}, from {} to {} bytes, {} records read, {} new keys, {} ms",
+                    replica.id(),
+                    result.endOffset(),
+                    result.bytesBefore(),
+                    result.bytesAfter(),
+                    result.recordsRead(),
+                    result.keys(),
+                    clock.millis() - startMs);
         }
-        LOG.info(
-                "{}: compacted to offset {}, from {} to {} bytes, {} records read, {} new keys, {} ms",
-                replica.id(),
-                result.endOffset(),
-                result.bytesBefore(),
-                result.bytesAfter(),
-                result.recordsRead(),
-                result.keys(),
-                clock.millis() - startMs);
-        return true;
     }
 }

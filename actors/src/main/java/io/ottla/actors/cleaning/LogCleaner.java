@@ -9,6 +9,8 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ottla.actors.Reply;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.health.Warnings;
+import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.Uptime;
 import java.time.Clock;
@@ -39,7 +41,8 @@ public final class LogCleaner extends AbstractBehavior<LogCleaner.Command> {
     private final PartitionRegistry partitions;
     private final Supplier<BrokerSettings> settings;
     private final Clock clock;
-    private final Claims claims = new Claims(Uptime::ms);
+    private final WorkWatch search = new WorkWatch();
+    private final Claims claims = new Claims(Uptime::ms, search);
     private final ExecutorService threads = pool();
     private int running;
     private volatile boolean stopped;
@@ -56,6 +59,7 @@ public final class LogCleaner extends AbstractBehavior<LogCleaner.Command> {
         this.partitions = partitions;
         this.settings = settings;
         this.clock = clock;
+        Warnings.of(context.getSystem()).add(new CleanerWarnings(partitions, settings, search));
         checkLater(CleanerSettings.of(settings.get()));
     }
 
@@ -133,6 +137,7 @@ public final class LogCleaner extends AbstractBehavior<LogCleaner.Command> {
         getContext().pipeToSelf(CompletableFuture.supplyAsync(round, threads), (worked, failure) -> {
             if (failure != null) {
                 LOG.error("a compaction round failed; the next one runs as scheduled", failure);
+                search.failed(failure);
             }
             return new RoundEnded(failure == null && worked);
         });

@@ -3,6 +3,7 @@ package io.ottla.actors.node;
 import io.ottla.actors.controller.BrokerLink.Addressee;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.MetadataPart;
+import io.ottla.actors.partition.Uptime;
 import io.ottla.actors.remote.ClusterGate;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,6 +22,7 @@ final class ControllerContact {
 
     private boolean silent;
     private volatile boolean ready;
+    private volatile long heardAtMs = Uptime.ms();
 
     ControllerContact(UUID incarnation, ClusterGate cluster) {
         this.incarnation = incarnation;
@@ -53,7 +55,13 @@ final class ControllerContact {
             return false;
         }
         epoch = controllerEpoch;
+        heardAtMs = Uptime.ms();
         return true;
+    }
+
+    /** When a controller was last accepted, by {@link Uptime}; before the first, when the node started. */
+    long heardAtMs() {
+        return heardAtMs;
     }
 
     /** The node has lost a part that it needs: it answers no controller any more. */

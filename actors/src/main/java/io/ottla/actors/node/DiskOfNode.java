@@ -3,6 +3,7 @@ package io.ottla.actors.node;
 import io.ottla.actors.LogDirs;
 import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.ReplicaLocation;
+import io.ottla.storage.Deletion;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.StorageException;
 import java.util.concurrent.ExecutorService;
@@ -21,6 +22,7 @@ final class DiskOfNode implements AutoCloseable {
 
     private final int number;
     private final LogDirectory directory;
+    private final DirectoryWork work;
     private final ExecutorService disk;
     private final ExecutorService flushes;
     private final ExecutorService writeBack;
@@ -31,6 +33,7 @@ final class DiskOfNode implements AutoCloseable {
     DiskOfNode(int number, LogDirectory directory, int recoveryThreads) {
         this.number = number;
         this.directory = directory;
+        this.work = new DirectoryWork(directory);
         this.disk = pool("ottla-disk-" + number, recoveryThreads, this::workFailed);
         this.flushes = pool("ottla-flush-" + number, 1, this::workFailed);
         this.writeBack = pool("ottla-write-back-" + number, 1, this::workFailed);
@@ -57,6 +60,10 @@ final class DiskOfNode implements AutoCloseable {
         return directory;
     }
 
+    DirectoryWork work() {
+        return work;
+    }
+
     ReplicaLocation home() {
         return new ReplicaLocation(directory, threads());
     }
@@ -79,7 +86,12 @@ final class DiskOfNode implements AutoCloseable {
     }
 
     PartitionActor.DiskThreads threads() {
-        return new PartitionActor.DiskThreads(disk, flushes, writeBack);
+        return new PartitionActor.DiskThreads(this::execute, flushes, writeBack);
+    }
+
+    /** Nobody waits for a deletion, so its failure is kept for a retry. */
+    private void execute(Runnable task) {
+        disk.execute(task instanceof Deletion deletion ? () -> work.delete(deletion) : task);
     }
 
     LogDirs.Description describe() {
@@ -131,9 +143,9 @@ final class DiskOfNode implements AutoCloseable {
     }
 
     /** Does something that the node can go on without. */
-    void tryTo(Runnable work) {
+    void tryTo(Runnable task) {
         try {
-            work.run();
+            task.run();
         } catch (StorageException failure) {
             workFailed(Thread.currentThread(), failure);
         }

@@ -1,6 +1,9 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.LogDirs;
+import io.ottla.actors.health.Finding;
+import io.ottla.actors.health.WarningKind;
+import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.ReplicaLocation;
 import io.ottla.storage.Deletion;
@@ -24,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -295,9 +299,23 @@ public final class Disks implements AutoCloseable {
     void deleteUnclaimedSince(long beforeMs) {
         disks.stream()
                 .filter(disk -> !disk.hasFailed())
-                .forEach(disk -> disk.threads()
-                        .disk()
-                        .execute(() -> disk.directory().strays().deleteOlderThan(beforeMs)));
+                .forEach(disk -> disk.threads().disk().execute(() -> disk.work().deleteUnclaimedSince(beforeMs)));
+    }
+
+    /** Tries again to delete the files that could not be deleted, on the threads of their disks. */
+    void retryDeletions() {
+        disks.stream()
+                .filter(disk -> !disk.hasFailed() && disk.work().hasFailedDeletions())
+                .forEach(disk -> disk.threads().disk().execute(disk.work()::retryDeletions));
+    }
+
+    /** Reports directories that are absent or have failed, and their failing jobs, as a {@link WarningSource} does. */
+    void look(long nowMs, Consumer<Finding> found) {
+        for (Path path : absent) {
+            found.accept(Finding.of(
+                    WarningKind.LOG_DIRECTORY, path.toString(), "it was absent or unusable when the node started", 0));
+        }
+        disks.forEach(disk -> disk.work().look(nowMs, found));
     }
 
     private static boolean isClaimed(Uuid topicId, int number, MetadataImage image, int nodeId) {
@@ -331,7 +349,7 @@ public final class Disks implements AutoCloseable {
     void checkpoint() {
         disks.stream()
                 .filter(disk -> !disk.hasFailed())
-                .forEach(disk -> disk.threads().disk().execute(disk.directory()::checkpoint));
+                .forEach(disk -> disk.threads().disk().execute(disk.work()::checkpoint));
     }
 
     /** Runs reads that may wait for a disk. */

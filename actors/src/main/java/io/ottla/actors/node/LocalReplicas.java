@@ -94,6 +94,7 @@ final class LocalReplicas {
     void directoryFailed(LogDirectory directory, Throwable cause) {
         if (parts.disks().failed(directory)) {
             context.getLog().error("the log directory {} has failed and is offline", directory.path(), cause);
+            parts.disks().find(directory.path()).ifPresent(disk -> disk.work().diskFailed(cause));
             all().forEach(handle -> handle.tell(new Partition.FailDisk(directory, cause)));
         }
     }

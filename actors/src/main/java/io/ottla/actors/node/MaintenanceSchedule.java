@@ -2,6 +2,7 @@ package io.ottla.actors.node;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.PartitionHandle;
 import java.util.function.LongSupplier;
 
 /**
@@ -37,6 +38,14 @@ final class MaintenanceSchedule {
         return now + Math.min(intervalMs, Long.MAX_VALUE - now);
     }
 
+    /** The check counts as begun from here on, so that a replica which never gets to it is a warning. */
+    private static void maintain(PartitionHandle replica, long timeMs) {
+        if (replica.view() != null) {
+            replica.work().retention().began();
+        }
+        replica.tell(new Partition.Maintain(timeMs));
+    }
+
     /** Does what is due. */
     void run(LocalReplicas replicas) {
         long now = elapsedMs.getAsLong();
@@ -45,7 +54,8 @@ final class MaintenanceSchedule {
         parts.partitions().fullDisks().measure(now);
         if (now >= retentionDueMs) {
             retentionDueMs = after(now, settings.getLong("log.retention.check.interval.ms"));
-            replicas.all().forEach(replica -> replica.tell(new Partition.Maintain(time)));
+            replicas.all().forEach(replica -> maintain(replica, time));
+            parts.disks().retryDeletions();
             long keepMs = settings.getLong("ottla.unclaimed.logs.retention.ms");
             if (keepMs >= 0) {
                 parts.disks().deleteUnclaimedSince(time - keepMs);

@@ -10,6 +10,8 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.ottla.actors.Reply;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.Controller;
+import io.ottla.actors.health.Warnings;
+import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
@@ -75,6 +77,14 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
                 context.getSystem().ignoreRef());
         ActorRef<Command> self = context.getSelf();
         parts.disks().onFailure((directory, cause) -> self.tell(new DirectoryFailed(directory, cause)));
+        Warnings warnings = Warnings.of(context.getSystem());
+        warnings.add(new ClusterWarnings(
+                identity.nodeId(),
+                parts,
+                contact,
+                QuorumJournal.get(context.getSystem().classicSystem())));
+        warnings.add(parts.disks()::look);
+        warnings.add(new ReplicaWarnings(parts.partitions()));
         timers.startTimerWithFixedDelay(new Maintain(), MAINTAIN_EVERY);
         startRetries();
     }

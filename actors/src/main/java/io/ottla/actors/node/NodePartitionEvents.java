@@ -27,12 +27,14 @@ final class NodePartitionEvents implements PartitionEvents {
 
     @Override
     public void opened(PartitionHandle partition) {
+        partition.work().opened();
         node.tell(new NodeActor.ReplicaOpened(partition));
         others.opened(partition);
     }
 
     @Override
     public void diskFailed(PartitionHandle partition, Throwable cause) {
+        partition.work().wentOffline(cause);
         node.tell(new NodeActor.ReplicaFailed(partition));
         others.diskFailed(partition, cause);
     }

@@ -1,7 +1,9 @@
 package io.ottla.actors.partition;
 
 import akka.actor.typed.ActorRef;
+import io.ottla.actors.health.ReplicaWork;
 import io.ottla.actors.mirror.state.MirrorProgress;
+import io.ottla.storage.LogConfig;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.compaction.Cleanable;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionHandle {
     private final TopicIdPartition id;
     private final DataWaiters waiters = new DataWaiters(this::view);
+    private final ReplicaWork work = new ReplicaWork();
     private volatile @Nullable ActorRef<Partition.Command> ref;
     private volatile @Nullable PartitionView view;
     private volatile @Nullable PartitionLog log;
@@ -87,6 +90,16 @@ public final class PartitionHandle {
             return Optional.empty();
         }
         return Optional.of(current.cleanable(nowMs)).filter(found -> found.isDue(current.config()));
+    }
+
+    /** The settings of the log; empty while it is closed or being moved. */
+    public Optional<LogConfig> logConfig() {
+        return Optional.ofNullable(log).map(PartitionLog::config);
+    }
+
+    /** How the replica's background jobs fare. Whoever runs one reports here. */
+    public ReplicaWork work() {
+        return work;
     }
 
     /** The log directory that the replica lives in; null before it has an actor. */

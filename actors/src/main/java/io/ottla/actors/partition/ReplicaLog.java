@@ -1,6 +1,7 @@
 package io.ottla.actors.partition;
 
 import akka.actor.typed.javadsl.ActorContext;
+import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.mirror.state.MirrorLog;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
@@ -138,18 +139,19 @@ final class ReplicaLog implements MirrorLog {
                 : log.view().logEndOffset();
     }
 
-    /** Starts an fsync if one is due and none is running. */
+    /** Starts an fsync if none is running and one is due. After a failed one the next is always due, so that an idle log loses its warning. */
     void forceIfDue(ActorContext<Partition.Command> context) {
         long now = replica.clock().millis();
-        if (forcing || !log.isFlushDue(now)) {
+        WorkWatch watch = replica.handle().work().flush();
+        if (forcing || !(watch.isFailing() || log.isFlushDue(now))) {
             return;
         }
         forcing = true;
-        FlushTicket ticket = log.prepareDueFlush(now);
+        FlushTicket ticket = watch.step(() -> watch.isFailing() ? log.prepareFlush(now) : log.prepareDueFlush(now));
         PartitionLog forced = log;
         LogDirectory directory = replica.home().directory();
         Executor thread = replica.flushes(settings.log().flushMessages() == 1);
-        context.pipeToSelf(CompletableFuture.runAsync(ticket::force, thread), (done, failure) -> {
+        context.pipeToSelf(CompletableFuture.runAsync(() -> watch.run(ticket::force), thread), (done, failure) -> {
             if (failure != null) {
                 // Whatever has become of the replica meanwhile, the disk may have failed.
                 boolean unused = replica.suspect(directory, failure);
@@ -207,7 +209,14 @@ final class ReplicaLog implements MirrorLog {
     /** Rolls and deletes what is due. Returns whether the view has changed. */
     boolean maintain(long nowMs) {
         long startBefore = log.view().logStartOffset();
-        discard(log.deleteExpired(nowMs));
+        long fullBefore = log.timesDiskWasFull();
+        WorkWatch watch = replica.handle().work().retention();
+        discard(watch.step(() -> log.deleteExpired(nowMs)));
+        if (log.timesDiskWasFull() > fullBefore) {
+            watch.failed(WorkWatch.DISK_FULL);
+        } else {
+            watch.succeeded();
+        }
         return log.view().logStartOffset() != startBefore;
     }
 

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.health.Finding;
+import io.ottla.actors.health.Warnings;
+import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.partition.Images;
 import io.ottla.actors.partition.Partition;
@@ -14,6 +17,7 @@ import io.ottla.actors.partition.PartitionEvents;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.Replication;
+import io.ottla.actors.partition.Uptime;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.storage.AppendOrigin;
 import io.ottla.storage.CleanupPolicy;
@@ -23,10 +27,15 @@ import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +121,97 @@ class LogCleanerTest {
     }
 
     @Test
+    void aFullDiskIsAWarningUntilThereIsRoom() throws Exception {
+        InMemoryDisk disk = new InMemoryDisk();
+        use(disk);
+        PartitionHandle full = leading("full", COMPACTED);
+        fill(full);
+        long before = size(full);
+        disk.setCapacity(disk.usedBytes());
+
+        start("log.cleaner.threads", "1");
+
+        await().until(() -> reasons(full).equals(List.of(WorkWatch.DISK_FULL)));
+        disk.setCapacity(Long.MAX_VALUE);
+        await().until(() -> reasons(full).isEmpty() && size(full) < before / 2);
+    }
+
+    @Test
+    void anErrorInOneLogIsAWarningAndDoesNotKeepTheOthersWaiting() throws Exception {
+        use(diskWithErrorIn("broken-0"));
+        PartitionHandle broken = leading("broken", COMPACTED);
+        PartitionHandle sound = leading("sound", COMPACTED);
+        fill(broken);
+        fill(sound);
+        long before = size(sound);
+
+        start("log.cleaner.threads", "1");
+
+        await().until(() -> reasons(broken).equals(List.of("UnsatisfiedLinkError: no codec")));
+        await().until(() -> size(sound) < before / 2);
+    }
+
+    @Test
+    void theWarningEndsWhenTheTopicIsNotCompactedAnyMore() throws Exception {
+        PartitionHandle table = leading(
+                "table", COMPACTED.toBuilder().compactionVersions(1_000_000).build());
+        fill(table);
+        start("log.cleaner.dedupe.buffer.size", "1048576");
+        await().until(() -> reasons(table).toString().contains("holds no key"));
+
+        table.tell(new Partition.Configure(
+                new PartitionActor.Settings(LogConfig.DEFAULT, new ReplicationRules(1, 30_000))));
+
+        await().until(() -> reasons(table).isEmpty());
+    }
+
+    @Test
+    void theThirdVoidAttemptInARowIsAWarning() {
+        PartitionHandle changing = leading("changing", COMPACTED);
+        Claims claims = new Claims(Uptime::ms, new WorkWatch());
+
+        claims.wasVoid(changing, Duration.ZERO);
+        claims.wasVoid(changing, Duration.ZERO);
+        assertThat(reasons(changing)).isEmpty();
+        claims.wasVoid(changing, Duration.ZERO);
+
+        assertThat(reasons(changing)).singleElement().asString().contains("no attempt completes");
+        assertThat(claims.claimDirtiest(partitions.all(), 0, Duration.ZERO))
+                .as("the retry of a log that is not due")
+                .contains(changing);
+    }
+
+    @Test
+    void aCleanerThatIsOffIsAWarningWhileTheNodeHasACompactedLog() {
+        PartitionHandle table = leading("table", COMPACTED);
+        Warnings warnings = Warnings.of(kit.system());
+
+        start("log.cleaner.threads", "0");
+
+        await().until(() -> warnings.current().toString().contains("turns it off"));
+        partitions.remove(table);
+        await().until(() -> warnings.current().isEmpty());
+    }
+
+    @Test
+    void aTransactionThatOutlivesEveryTimeoutIsAWarning() throws Exception {
+        PartitionHandle held = leading("held", COMPACTED);
+        MemoryRecords records = MemoryRecords.withTransactionalRecords(
+                Compression.NONE, 7L, (short) 0, 0, new SimpleRecord(1L, new byte[1], new byte[1]));
+        held.tell(new Partition.Append(records, (short) 1, AppendOrigin.CLIENT, -1, reply -> {}));
+        await().until(() -> held.view().log().highWatermark() == 1);
+        CleanerWarnings source = new CleanerWarnings(partitions, BrokerSettings::defaults, new WorkWatch());
+        List<Finding> findings = new ArrayList<>();
+
+        source.look(0, findings::add);
+        source.look(Duration.ofMinutes(20).toMillis(), findings::add);
+        assertThat(findings).isEmpty();
+        source.look(Duration.ofMinutes(21).toMillis(), findings::add);
+
+        assertThat(findings).extracting(Finding::subject).containsExactly("held-0");
+    }
+
+    @Test
     void aLogThatCannotBeReadDoesNotKeepTheOthersFromBeingLookedAt() throws Exception {
         PartitionHandle unreadable = leading(
                 "unreadable",
@@ -145,14 +245,39 @@ class LogCleanerTest {
     @Test
     void aFailedFsyncDuringCompactionFailsTheDirectory() throws Exception {
         InMemoryDisk disk = new InMemoryDisk();
-        directory.close();
-        directory = LogDirectory.open(disk, folder, LogDirectoryOptions.DEFAULT);
+        use(disk);
         fill(leading("failing", COMPACTED));
         disk.failNextForceOf(".cleaned");
 
         start("log.cleaner.threads", "1");
 
         assertThat(failedDirectory.get(10, TimeUnit.SECONDS)).isSameAs(directory);
+    }
+
+    private void use(Disk disk) {
+        directory.close();
+        directory = LogDirectory.open(disk, folder, LogDirectoryOptions.DEFAULT);
+    }
+
+    /** The real disk, except that a compaction in this folder meets an Error when it creates its first file. */
+    private static Disk diskWithErrorIn(String partition) {
+        InvocationHandler calls = (proxy, method, arguments) -> {
+            if (method.getName().equals("open") && arguments[0].toString().matches(".*" + partition + ".*cleaned")) {
+                throw new UnsatisfiedLinkError("no codec");
+            }
+            try {
+                return method.invoke(Disk.real(), arguments);
+            } catch (InvocationTargetException thrown) {
+                throw thrown.getCause();
+            }
+        };
+        return (Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, calls);
+    }
+
+    private static List<String> reasons(PartitionHandle replica) {
+        List<String> reasons = new ArrayList<>();
+        replica.work().look(replica.id().topicPartition(), Uptime.ms(), found -> reasons.add(found.reason()));
+        return reasons;
     }
 
     private ActorRef<LogCleaner.Command> start(String name, String value) {

@@ -2,6 +2,7 @@ package io.ottla.server.stats;
 
 import akka.actor.typed.ActorSystem;
 import io.ottla.actors.Broker;
+import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
@@ -39,6 +40,7 @@ public final class NodeStats implements BrokerStats {
     private final ReplicaStats replicas;
     private final GroupStats groups;
     private final QuorumStats quorum;
+    private final Warnings warnings;
 
     /**
      * The figures of this broker and its Kafka port.
@@ -49,6 +51,7 @@ public final class NodeStats implements BrokerStats {
         this.broker = node.broker();
         this.serving = node.serving().toCompletableFuture();
         this.requests = requests;
+        this.warnings = Warnings.of(system);
         this.replicas = new ReplicaStats(broker);
         this.quorum = new QuorumStats(broker, QuorumJournal.get(system.classicSystem()));
         // Lost connections are not reported: a scrape must not influence failure detection.
@@ -169,6 +172,11 @@ public final class NodeStats implements BrokerStats {
     @Override
     public Groups groups() {
         return groups.read();
+    }
+
+    @Override
+    public Trouble trouble() {
+        return WarningStats.trouble(broker, warnings.current());
     }
 
     private static Requests requests(String name, ApiMetrics counted) {

@@ -1,12 +1,19 @@
 package io.ottla.web.health;
 
+import java.util.List;
+
 /** The health status that one part of the node reports. */
 public sealed interface Health {
     /** The part serves. */
     record Ready() implements Health {}
 
-    /** The part serves, but an operator should act. Anybody who reaches the port can read the text. */
-    record Warning(String text) implements Health {}
+    /** The part serves, but an operator should act. Anybody who reaches the port can read the text and the details. */
+    record Warning(String text, List<NodeWarnings.Entry> details) implements Health {
+        /** A warning without details. */
+        public Warning(String text) {
+            this(text, List.of());
+        }
+    }
 
     /**
      * The part does not serve yet, or no longer.

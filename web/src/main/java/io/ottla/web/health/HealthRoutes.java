@@ -15,6 +15,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.ottla.web.JsonBody;
 import io.ottla.web.RouteSource;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>{@code {"status":"DOWN","checks":[{"name":"kafka","status":"UP"},
  *                           {"name":"controller","status":"DOWN","reason":"no leader is known"}]}}</pre>
+ *
+ * <p>A part that serves but needs an operator stays {@code UP} and adds {@code warning}, and perhaps {@code details}.
  *
  * <p>{@code GET /health/stoppable}: 200 when the cluster can do without this node, else 503; the body has the same form.
  */
@@ -99,8 +102,26 @@ public final class HealthRoutes implements RouteSource {
             json.writeStringField("reason", notReady.reason());
         } else if (health instanceof Health.Warning warning) {
             json.writeStringField("warning", warning.text());
+            writeDetails(json, warning.details());
         }
         json.writeEndObject();
+    }
+
+    private static void writeDetails(JsonGenerator json, List<NodeWarnings.Entry> details) throws IOException {
+        if (details.isEmpty()) {
+            return;
+        }
+        json.writeArrayFieldStart("details");
+        for (NodeWarnings.Entry detail : details) {
+            json.writeStartObject();
+            json.writeStringField("kind", detail.kind());
+            json.writeStringField("subject", detail.subject());
+            json.writeStringField("reason", detail.reason());
+            json.writeStringField(
+                    "since", Instant.ofEpochMilli(detail.sinceMs()).toString());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 
     private static String word(boolean up) {

@@ -1,5 +1,6 @@
 package io.ottla.web.metrics;
 
+import io.ottla.web.health.NodeWarnings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,9 @@ public interface BrokerStats {
 
     /** The groups that this node coordinates. */
     Groups groups();
+
+    /** What fails or stands still on this node. */
+    Trouble trouble();
 
     /**
      * This node.
@@ -182,6 +186,14 @@ public interface BrokerStats {
             long accepted,
             int queuedRequests,
             Map<String, Map<String, Long>> authentications) {}
+
+    /**
+     * The node's warnings, and the counts among them that Kafka has too.
+     *
+     * @param uncleanable replicas with a compaction warning, by log directory
+     * @param stalledFollowers followers that cannot fetch
+     */
+    record Trouble(NodeWarnings warnings, Map<String, Integer> uncleanable, int stalledFollowers) {}
 
     /** How often a quota delayed a client, and the sum of the delays. */
     record Throttled(String quota, String user, String clientId, long count, double seconds) {}

@@ -24,6 +24,20 @@ class HealthRoutesTest {
     }
 
     @Test
+    void listsTheDetailsOfAWarning() throws Exception {
+        NodeWarnings.Entry detail = new NodeWarnings.Entry("flush", "orders-0", "orders", "the disk is full", 1_500);
+        try (RunningFront front = front(check("warnings", () -> new Health.Warning("flush: 1", List.of(detail))))) {
+            HttpResponse<String> answer = front.get("/health/ready");
+
+            assertThat(answer.statusCode()).isEqualTo(200);
+            assertThat(answer.body())
+                    .isEqualTo("{\"status\":\"UP\",\"checks\":[{\"name\":\"warnings\",\"status\":\"UP\","
+                            + "\"warning\":\"flush: 1\",\"details\":[{\"kind\":\"flush\",\"subject\":\"orders-0\","
+                            + "\"reason\":\"the disk is full\",\"since\":\"1970-01-01T00:00:01.500Z\"}]}]}");
+        }
+    }
+
+    @Test
     void isReadyWhenEveryPartIs() throws Exception {
         try (RunningFront front = front(check("kafka", Health::ready), check("controller", Health::ready))) {
             HttpResponse<String> answer = front.get("/health/ready");

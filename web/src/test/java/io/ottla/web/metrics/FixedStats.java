@@ -1,5 +1,6 @@
 package io.ottla.web.metrics;
 
+import io.ottla.web.health.NodeWarnings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +112,11 @@ record FixedStats(int topicCount, Optional<Cluster> cluster) implements BrokerSt
                         new GroupOffset("readers", "t0", 8, 903, OptionalLong.empty()),
                         new GroupOffset("readers", "t1", 0, 1, OptionalLong.of(10)),
                         new GroupOffset("readers", "t1", 1, 2, OptionalLong.of(20))));
+    }
+
+    @Override
+    public Trouble trouble() {
+        return new Trouble(new NodeWarnings(Map.of("compaction", 1001), List.of()), Map.of("/logs", 1002), 1003);
     }
 
     private Stream<String> names() {

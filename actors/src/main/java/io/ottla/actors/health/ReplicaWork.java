@@ -1,0 +1,50 @@
+package io.ottla.actors.health;
+
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The background jobs of one replica. They belong to its handle, so a failure outlasts a reopening of the log and ends when the
+ * replica leaves the node. Any thread.
+ */
+public final class ReplicaWork {
+    private final WorkWatch opening = new WorkWatch();
+    private final WorkWatch flush = new WorkWatch();
+    private final WorkWatch retention = new WorkWatch();
+    private final WorkWatch compaction = new WorkWatch();
+
+    /** Watches the fsyncs of the log. */
+    public WorkWatch flush() {
+        return flush;
+    }
+
+    /** Watches the removal of expired segments. */
+    public WorkWatch retention() {
+        return retention;
+    }
+
+    /** Watches compaction. */
+    public WorkWatch compaction() {
+        return compaction;
+    }
+
+    /** The log is open. A retention check that came while it was closed was dropped. */
+    public void opened() {
+        opening.succeeded();
+        retention.ended();
+    }
+
+    /** The replica cannot use its log. */
+    public void wentOffline(Throwable cause) {
+        opening.failed(cause);
+        retention.ended();
+    }
+
+    /** Reports the jobs that are in trouble, as a {@link WarningSource} does. */
+    public void look(TopicPartition partition, long nowMs, Consumer<Finding> found) {
+        opening.finding(WarningKind.OFFLINE_REPLICA, partition, nowMs).ifPresent(found);
+        flush.finding(WarningKind.FLUSH, partition, nowMs).ifPresent(found);
+        retention.finding(WarningKind.RETENTION, partition, nowMs).ifPresent(found);
+        compaction.finding(WarningKind.COMPACTION, partition, nowMs).ifPresent(found);
+    }
+}

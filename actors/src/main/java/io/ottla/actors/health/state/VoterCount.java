@@ -1,0 +1,59 @@
+package io.ottla.actors.health.state;
+
+import io.ottla.actors.controller.state.DrainedBrokers;
+import io.ottla.actors.health.Finding;
+import io.ottla.actors.health.WarningKind;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.RestartSafety;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Compares the voters of the metadata journal with what the registered brokers call for (safety rule Q6).
+ *
+ * @param voters the node ids of the voters; empty while they are unknown
+ * @param mostVoters {@code ottla.metadata.voters}
+ */
+public record VoterCount(MetadataImage image, List<Integer> voters, int mostVoters) {
+    private static final int FEW = 3;
+    private static final int MANY = 5;
+
+    /** Missing voters, and voters that are down. */
+    public List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        if (!voters.isEmpty() && voters.size() < wanted()) {
+            findings.add(Finding.of(
+                    WarningKind.TOO_FEW_VOTERS,
+                    "voters " + voters,
+                    "the registered brokers call for " + wanted() + " voters",
+                    0));
+        }
+        voters.stream()
+                .filter(voter -> image.liveBroker(voter).isEmpty())
+                .forEach(voter ->
+                        findings.add(Finding.of(WarningKind.TOO_FEW_VOTERS, "node " + voter, "this voter is down", 0)));
+        return findings;
+    }
+
+    /**
+     * Whether the journal loses its majority without this broker, and waiting can change that: another voter is down, or more are
+     * due. The only voter of a cluster that is meant to have one does not count.
+     */
+    public boolean majorityDependsOn(int broker) {
+        boolean noneToSpare = voters.contains(broker) && voters.size() < FEW && voters.size() < wanted();
+        return noneToSpare || RestartSafety.quorumDependsOn(image, broker, voters);
+    }
+
+    private int wanted() {
+        Set<Integer> drained = DrainedBrokers.of(image);
+        long staying = image.brokers().keySet().stream()
+                .filter(id -> !drained.contains(id))
+                .count();
+        long possible = Math.min(staying, mostVoters);
+        if (possible >= MANY) {
+            return MANY;
+        }
+        return possible >= FEW ? FEW : 1;
+    }
+}

@@ -1,0 +1,116 @@
+package io.ottla.actors.node;
+
+import io.ottla.actors.health.Finding;
+import io.ottla.actors.health.WarningKind;
+import io.ottla.actors.health.WarningSource;
+import io.ottla.actors.health.WorkWatch;
+import io.ottla.storage.Deletion;
+import io.ottla.storage.LogDirectory;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+
+/**
+ * The background jobs of one log directory, and their warnings. The jobs run on the directory's threads and throw what the disk
+ * throws. Thread-safe.
+ */
+final class DirectoryWork implements WarningSource {
+    private static final int MAX_FAILED_DELETIONS = 10_000;
+
+    private final LogDirectory directory;
+    private final WorkWatch disk = new WorkWatch();
+    private final WorkWatch checkpoints = new WorkWatch();
+    private final WorkWatch deletions = new WorkWatch();
+    private final WorkWatch unclaimed = new WorkWatch();
+    private final BlockingQueue<Deletion> failedDeletions = new LinkedBlockingQueue<>(MAX_FAILED_DELETIONS);
+
+    /** Files whose deletion found no room in the queue stay until the next start, and so does the warning. */
+    private boolean forgotDeletions;
+
+    DirectoryWork(LogDirectory directory) {
+        this.directory = directory;
+    }
+
+    /** The disk has failed; the directory is offline until the node starts again. */
+    void diskFailed(Throwable cause) {
+        disk.failed(cause);
+    }
+
+    void checkpoint() {
+        boolean written = checkpoints.step(() -> {
+            directory.checkpoint();
+            return directory.hadRoomForCheckpoints();
+        });
+        if (written) {
+            checkpoints.succeeded();
+        } else {
+            checkpoints.failed("cannot write the checkpoints: " + WorkWatch.DISK_FULL);
+        }
+    }
+
+    void deleteUnclaimedSince(long beforeMs) {
+        unclaimed.run(() -> directory.strays().deleteOlderThan(beforeMs));
+    }
+
+    /** Deletes files that have left a log. If that fails, {@link #retryDeletions} tries again. */
+    void delete(Deletion deletion) {
+        deletions.began();
+        try {
+            deletion.run();
+        } catch (RuntimeException failure) {
+            keep(deletion, failure);
+            throw failure;
+        } finally {
+            deletions.ended();
+        }
+    }
+
+    /** Whether {@link #retryDeletions} has work. */
+    boolean hasFailedDeletions() {
+        return !failedDeletions.isEmpty();
+    }
+
+    /** Runs the failed deletions again. Only the warning shows a repeated failure: the first one was logged. */
+    void retryDeletions() {
+        List<Deletion> due = new ArrayList<>();
+        failedDeletions.drainTo(due);
+        for (Deletion deletion : due) {
+            try {
+                deletion.run();
+            } catch (RuntimeException failure) {
+                boolean removedByHand = failure.getCause() instanceof NoSuchFileException;
+                if (!removedByHand) {
+                    keep(deletion, failure);
+                }
+            }
+        }
+        if (!due.isEmpty()) {
+            endWarningIfAllAreDeleted();
+        }
+    }
+
+    private synchronized void keep(Deletion deletion, RuntimeException failure) {
+        if (!failedDeletions.offer(deletion)) {
+            forgotDeletions = true;
+        }
+        deletions.failed(failure);
+    }
+
+    private synchronized void endWarningIfAllAreDeleted() {
+        if (failedDeletions.isEmpty() && !forgotDeletions) {
+            deletions.succeeded();
+        }
+    }
+
+    @Override
+    public void look(long nowMs, Consumer<Finding> found) {
+        String path = directory.path().toString();
+        disk.finding(WarningKind.LOG_DIRECTORY, path, nowMs).ifPresent(found);
+        checkpoints.finding(WarningKind.FLUSH, path, nowMs).ifPresent(found);
+        deletions.finding(WarningKind.RETENTION, path, nowMs).ifPresent(found);
+        unclaimed.finding(WarningKind.RETENTION, path, nowMs).ifPresent(found);
+    }
+}

@@ -1,0 +1,26 @@
+package io.ottla.actors.node;
+
+import io.ottla.actors.health.Finding;
+import io.ottla.actors.health.WarningKind;
+import io.ottla.actors.health.WarningSource;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionRegistry;
+import io.ottla.actors.partition.StalledFollower;
+import java.util.function.Consumer;
+
+/** Finds the replicas of this node that are offline, do not get further as followers, or fail in a background job. */
+record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
+    @Override
+    public void look(long nowMs, Consumer<Finding> found) {
+        for (PartitionHandle replica : partitions.all()) {
+            replica.work().look(replica.id().topicPartition(), nowMs, found);
+        }
+        for (StalledFollower follower : partitions.stalledFollowers()) {
+            found.accept(Finding.of(
+                    WarningKind.STALLED_FOLLOWER,
+                    follower.partition(),
+                    "following node " + follower.leader() + ": " + follower.reason(),
+                    follower.duration().toMillis()));
+        }
+    }
+}

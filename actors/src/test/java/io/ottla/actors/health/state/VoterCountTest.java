@@ -1,0 +1,83 @@
+package io.ottla.actors.health.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.actors.controller.state.DrainedBrokers;
+import io.ottla.actors.health.Finding;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.actors.remote.NodeAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class VoterCountTest {
+    @ParameterizedTest(name = "{0} brokers, {1} voters, at most {2}")
+    @CsvSource({
+        "1, 1, 3, false, false",
+        "2, 1, 3, false, false",
+        "3, 1, 3, true, true",
+        "3, 2, 3, true, true",
+        "3, 3, 3, false, false",
+        "3, 1, 1, false, false",
+        "4, 3, 5, false, false",
+        "5, 3, 3, false, false",
+        "5, 3, 4, false, false",
+        "5, 3, 5, true, false",
+        "5, 5, 5, false, false"
+    })
+    void comparesTheVotersWithWhatTheBrokersCallFor(
+            int brokers, int voters, int most, boolean warns, boolean mustWait) {
+        VoterCount count = new VoterCount(
+                brokers(brokers), IntStream.rangeClosed(1, voters).boxed().toList(), most);
+
+        assertThat(count.findings()).hasSize(warns ? 1 : 0);
+        assertThat(count.majorityDependsOn(1)).isEqualTo(mustWait);
+    }
+
+    @Test
+    void aBrokerThatDoesNotVoteMayStopWhileVotersAreMissing() {
+        assertThat(new VoterCount(brokers(3), List.of(1), 3).majorityDependsOn(2))
+                .isFalse();
+    }
+
+    @Test
+    void aDecommissionedBrokerCallsForNoVoter() {
+        MetadataImage image = MetadataReplay.replay(
+                brokers(3),
+                new MetadataEvent.ConfigChanged(
+                        new ConfigResource(ConfigResource.Type.BROKER, ""), DrainedBrokers.SETTING, Optional.of("3")));
+        VoterCount count = new VoterCount(image, List.of(1), 3);
+
+        assertThat(count.findings()).isEmpty();
+        assertThat(count.majorityDependsOn(1)).isFalse();
+    }
+
+    @Test
+    void namesVotersThatAreFencedOrUnregistered() {
+        MetadataImage image = MetadataReplay.replay(brokers(2), registered(3));
+
+        assertThat(new VoterCount(image, List.of(1, 3, 4), 3).findings())
+                .extracting(Finding::subject)
+                .containsExactly("node 3", "node 4");
+    }
+
+    private static MetadataImage brokers(int count) {
+        MetadataImage image = MetadataImage.EMPTY;
+        for (int id = 1; id <= count; id++) {
+            image = MetadataReplay.replay(image, List.of(registered(id), new MetadataEvent.BrokerUnfenced(id)));
+        }
+        return image;
+    }
+
+    private static MetadataEvent registered(int id) {
+        return new MetadataEvent.BrokerRegistered(
+                id, new UUID(1, id), "host", 9092, Optional.empty(), NodeAddress.UNKNOWN, new UUID(0, id), List.of());
+    }
+}

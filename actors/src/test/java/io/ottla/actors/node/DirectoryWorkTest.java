@@ -1,0 +1,47 @@
+package io.ottla.actors.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.actors.health.Finding;
+import io.ottla.actors.health.WarningKind;
+import io.ottla.actors.partition.Uptime;
+import io.ottla.storage.LogConfig;
+import io.ottla.storage.LogDirectory;
+import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.simulated.InMemoryDisk;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+
+class DirectoryWorkTest {
+    @Test
+    void checkpointsThatFindTheDiskFullAreAWarningUntilTheyAreWritten() {
+        InMemoryDisk disk = new InMemoryDisk();
+        try (LogDirectory directory = LogDirectory.open(disk, Path.of("/logs"), LogDirectoryOptions.DEFAULT)) {
+            directory.openLog(new TopicPartition("orders", 0), Uuid.randomUuid(), LogConfig.DEFAULT, 0);
+            DirectoryWork work = new DirectoryWork(directory);
+            disk.setCapacity(disk.usedBytes());
+
+            work.checkpoint();
+
+            assertThat(findings(work)).singleElement().satisfies(found -> {
+                assertThat(found.kind()).isEqualTo(WarningKind.FLUSH);
+                assertThat(found.reason()).contains("checkpoints", "full");
+            });
+
+            disk.setCapacity(Long.MAX_VALUE);
+            work.checkpoint();
+
+            assertThat(findings(work)).isEmpty();
+        }
+    }
+
+    private static List<Finding> findings(DirectoryWork work) {
+        List<Finding> findings = new ArrayList<>();
+        work.look(Uptime.ms(), findings::add);
+        return findings;
+    }
+}
