@@ -3,6 +3,7 @@ package io.ottla.server;
 import akka.Done;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
+import io.ottla.actors.health.Warnings;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.server.stats.NodeStats;
 import io.ottla.web.FrontAccess;
@@ -63,7 +64,7 @@ final class HttpFronts {
             Supplier<MultiCollector[]> partMetrics) {
 
         List<RouteSource> sources = new ArrayList<>();
-        sources.add(new HealthRoutes(checks, new StopCheck(node)));
+        sources.add(new HealthRoutes(checks, new StopCheck(node, Warnings.of(system))));
         sources.add(new MetricsRoutes(
                 () -> NodeMetrics.registry(stats, SeriesLimits.defaults(), partMetrics.get()),
                 system.dispatchers().lookup(DispatcherSelector.blocking())));

@@ -2,6 +2,9 @@ package io.ottla.server;
 
 import io.ottla.actors.Broker;
 import io.ottla.actors.controller.state.PartitionRules;
+import io.ottla.actors.health.WarningKind;
+import io.ottla.actors.health.Warnings;
+import io.ottla.actors.health.state.VoterCount;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.RestartSafety;
 import io.ottla.actors.node.BrokerNode;
@@ -11,9 +14,11 @@ import io.ottla.web.health.HealthCheck;
 /** Whether the cluster keeps its controller and accepts {@code acks=all} writes when this node stops now. */
 final class StopCheck implements HealthCheck {
     private final BrokerNode node;
+    private final Warnings warnings;
 
-    StopCheck(BrokerNode node) {
+    StopCheck(BrokerNode node, Warnings warnings) {
         this.node = node;
+        this.warnings = warnings;
     }
 
     @Override
@@ -28,6 +33,10 @@ final class StopCheck implements HealthCheck {
         if (image.brokers().isEmpty()) {
             return Health.notReady("waiting for the controller");
         }
+        // Without a controller nobody is fenced, so the metadata may count on nodes that are gone.
+        if (image.brokers().size() > 1 && hearsNoController()) {
+            return Health.notReady("no controller is heard, so the state of the other nodes is unknown");
+        }
         PartitionRules defaults = new PartitionRules(broker.settings().get().getInt("min.insync.replicas"), false);
         int partitions = RestartSafety.dependingOn(
                         image,
@@ -37,8 +46,13 @@ final class StopCheck implements HealthCheck {
         if (partitions > 0) {
             return Health.notReady("partitions that would have too few in-sync replicas: " + partitions);
         }
-        return RestartSafety.quorumDependsOn(image, broker.nodeId(), node.voters())
+        int mostVoters = broker.settings().get().getInt("ottla.metadata.voters");
+        return new VoterCount(image, node.voters(), mostVoters).majorityDependsOn(broker.nodeId())
                 ? Health.notReady("the metadata journal would lose its majority")
                 : Health.ready();
+    }
+
+    private boolean hearsNoController() {
+        return warnings.current().stream().anyMatch(warning -> warning.kind() == WarningKind.NO_CONTROLLER);
     }
 }
