@@ -4,6 +4,7 @@ import io.ottla.console.monitor.ClusterMonitor;
 import io.ottla.console.monitor.Diagnosis;
 import io.ottla.console.monitor.NodeSample;
 import io.ottla.console.monitor.PeerSamples;
+import io.ottla.console.monitor.WarningProblems;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
@@ -90,6 +91,7 @@ record OverviewEndpoints(Backend backend) {
         List<Diagnosis.Problem> problems =
                 new ArrayList<>(Diagnosis.ofQuorum(backend.monitor().voters()));
         problems.addAll(Diagnosis.ofNodes(shown, samples));
+        problems.addAll(WarningProblems.of(shown, samples));
         problems.addAll(Diagnosis.ofTopics(topics, nodes));
         problems.sort(Comparator.comparing(Diagnosis.Problem::severity));
         Map<Integer, Long> leaders = partitions.stream()

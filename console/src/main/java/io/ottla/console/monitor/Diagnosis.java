@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Says what is wrong with a cluster, and what to do about it. */
 public final class Diagnosis {
-    private static final String CRITICAL = "critical";
-    private static final String WARNING = "warning";
+    static final String CRITICAL = "critical";
+    static final String WARNING = "warning";
     private static final int MAX_TOPICS = 4;
     private static final double MIN_FREE_SHARE = 0.1;
 
-    /** One problem. {@code since} is when the node that causes it went down, in epoch milliseconds. */
+    /** One problem. {@code since} is when it began or the node that causes it went down, in epoch milliseconds. */
     public record Problem(
             String severity,
             String message,

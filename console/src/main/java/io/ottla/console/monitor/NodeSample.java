@@ -1,13 +1,19 @@
 package io.ottla.console.monitor;
 
 import io.ottla.parts.ClusterFacts;
+import io.ottla.web.health.NodeWarnings;
 import io.ottla.web.metrics.BrokerStats;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** One node's counters, log sizes and coordinated groups at one time of its own clock. Nodes exchange it as JSON. */
+/**
+ * One node's counters, log sizes and coordinated groups at one time of its own clock. Nodes exchange it as JSON.
+ *
+ * @param warnings null from a node of a release that has none
+ */
 public record NodeSample(
         long timeMs,
         Totals totals,
@@ -15,7 +21,8 @@ public record NodeSample(
         Map<String, Long> topicBytes,
         List<ClusterFacts.Disk> disks,
         Map<String, Integer> members,
-        List<Lag> lags) {
+        List<Lag> lags,
+        @Nullable NodeWarnings warnings) {
     /** These are also counted as Fetch. */
     private static final Set<String> COUNTED_TWICE = Set.of("FetchConsumer", "FetchFollower");
 
@@ -52,6 +59,7 @@ public record NodeSample(
                 bytes,
                 facts.disks(),
                 groups.members(),
-                lags);
+                lags,
+                stats.trouble().warnings());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.ottla.parts.ClusterFacts;
+import io.ottla.web.health.NodeWarnings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,7 @@ class HistoryTest {
                 Map.of(),
                 List.of(new ClusterFacts.Disk("logs", false, 9, 5)),
                 Map.of(),
-                List.of(lag(0, 1)));
+                List.of(lag(0, 1)),
+                NodeWarnings.NONE);
     }
 }
