@@ -3,6 +3,7 @@ package io.ottla.actors.health.state;
 import io.ottla.actors.controller.state.DrainedBrokers;
 import io.ottla.actors.health.Finding;
 import io.ottla.actors.health.WarningKind;
+import io.ottla.actors.journal.state.VoterPlan;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.RestartSafety;
 import java.util.ArrayList;
@@ -17,7 +18,6 @@ import java.util.Set;
  */
 public record VoterCount(MetadataImage image, List<Integer> voters, int mostVoters) {
     private static final int FEW = 3;
-    private static final int MANY = 5;
 
     /** Missing voters, and voters that are down. */
     public List<Finding> findings() {
@@ -50,10 +50,6 @@ public record VoterCount(MetadataImage image, List<Integer> voters, int mostVote
         long staying = image.brokers().keySet().stream()
                 .filter(id -> !drained.contains(id))
                 .count();
-        long possible = Math.min(staying, mostVoters);
-        if (possible >= MANY) {
-            return MANY;
-        }
-        return possible >= FEW ? FEW : 1;
+        return VoterPlan.votersFor(staying, mostVoters);
     }
 }

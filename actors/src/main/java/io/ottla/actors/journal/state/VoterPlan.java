@@ -52,7 +52,7 @@ public record VoterPlan(int mostVoters, long replaceAfterMs, UUID here) {
         if (moved.isPresent()) {
             return moved;
         }
-        int target = target(brokers.size());
+        int target = votersFor(brokers.size(), mostVoters);
         List<VoterAt> leaving = voters.stream()
                 .filter(voter -> decommissioned.contains(voter.nodeId()) || isLeaving(voter, brokers))
                 .toList();
@@ -68,11 +68,12 @@ public record VoterPlan(int mostVoters, long replaceAfterMs, UUID here) {
         return Optional.empty();
     }
 
-    private int target(int wanted) {
-        if (wanted >= MANY && mostVoters >= MANY) {
+    /** How many voters so many brokers call for. */
+    public static int votersFor(long brokers, int mostVoters) {
+        if (brokers >= MANY && mostVoters >= MANY) {
             return MANY;
         }
-        return wanted >= FEW && mostVoters >= FEW ? FEW : 1;
+        return brokers >= FEW && mostVoters >= FEW ? FEW : 1;
     }
 
     /** A voter that is reached elsewhere now is the same voter. */
