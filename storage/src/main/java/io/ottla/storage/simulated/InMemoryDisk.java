@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory disk with fault injection: crashes with or without power loss, a full disk, short writes and errors.
@@ -40,14 +39,15 @@ public final class InMemoryDisk implements Disk {
     // Directories whose new name is not durable yet, with the name that is.
     private final Map<Path, Path> renamed = new HashMap<>();
     private final Set<Path> locks = new HashSet<>();
+    private final List<Planned> planned = new ArrayList<>();
     private long capacityBytes = Long.MAX_VALUE;
     private int maxBytesPerWrite = Integer.MAX_VALUE;
     private boolean failing;
-    private boolean refusesOpen;
     private long timeMs;
-    private @Nullable String forceToFail;
     private long operationsLeft = Long.MAX_VALUE;
     private int incarnation;
+
+    private record Planned(FileAccess access, String suffix, Interference interference) {}
 
     /** The process ends: what was written stays as it is. */
     public synchronized void processGone() {
@@ -94,14 +94,23 @@ public final class InMemoryDisk implements Disk {
         operationsLeft = operations;
     }
 
+    /** Runs the interference once, before the next such access to a file whose name ends so. */
+    public synchronized void beforeNext(FileAccess access, String suffix, Interference interference) {
+        planned.add(new Planned(access, suffix, interference));
+    }
+
     /** The next force of a file whose name ends so fails; later ones succeed, as Linux tells of an error only once. */
     public synchronized void failNextForceOf(String suffix) {
-        forceToFail = suffix;
+        beforeNext(FileAccess.FORCE, suffix, file -> {
+            throw new IOException("Input/output error");
+        });
     }
 
     /** The next file cannot be opened, because the process has too many open files. */
     public synchronized void refuseNextOpen() {
-        refusesOpen = true;
+        beforeNext(FileAccess.OPEN, "", file -> {
+            throw new FileSystemException(file.toString(), null, "Too many open files");
+        });
     }
 
     /** Files that are written from now on are as new as this. */
@@ -133,10 +142,7 @@ public final class InMemoryDisk implements Disk {
     public synchronized FileChannel open(Path path, Mode mode) throws IOException {
         requireWorking();
         Path file = path.normalize();
-        if (refusesOpen) {
-            refusesOpen = false;
-            throw new FileSystemException(file.toString(), null, "Too many open files");
-        }
+        interfere(FileAccess.OPEN, file);
         if (mode == Mode.CREATE) {
             if (!directories.contains(file.getParent())) {
                 throw new NoSuchFileException(file.toString());
@@ -290,10 +296,13 @@ public final class InMemoryDisk implements Disk {
         }
     }
 
-    synchronized void requireForceable(Path file) throws IOException {
-        if (forceToFail != null && file.toString().endsWith(forceToFail)) {
-            forceToFail = null;
-            throw new IOException("Input/output error");
+    synchronized void interfere(FileAccess access, Path file) throws IOException {
+        for (int index = 0; index < planned.size(); index++) {
+            Planned next = planned.get(index);
+            if (next.access() == access && file.toString().endsWith(next.suffix())) {
+                planned.remove(index).interference().before(file);
+                return;
+            }
         }
     }
 

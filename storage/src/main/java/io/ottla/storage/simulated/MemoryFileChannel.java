@@ -38,6 +38,7 @@ final class MemoryFileChannel extends FileChannel {
     @Override
     public int read(ByteBuffer target, long at) throws IOException {
         requireUsable();
+        disk.interfere(FileAccess.READ, name);
         return file.read(target, at);
     }
 
@@ -64,6 +65,7 @@ final class MemoryFileChannel extends FileChannel {
     @Override
     public int write(ByteBuffer source, long at) throws IOException {
         requireWritable();
+        disk.interfere(FileAccess.WRITE, name);
         int length = disk.admitWrite(file, at + source.remaining(), source.remaining());
         file.write(source, at, length);
         return length;
@@ -105,7 +107,7 @@ final class MemoryFileChannel extends FileChannel {
     @Override
     public void force(boolean metaData) throws IOException {
         requireUsable();
-        disk.requireForceable(name);
+        disk.interfere(FileAccess.FORCE, name);
         file.force();
     }
 

@@ -13,6 +13,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +84,44 @@ class InMemoryDiskTest {
 
         assertThat(channel.size()).isEqualTo(3);
         assertThatThrownBy(() -> disk.open(FILE, Mode.READ)).isInstanceOf(NoSuchFileException.class);
+    }
+
+    @Test
+    void aProcessThatIsGoneCannotFreeTheLockOfTheNext() throws Exception {
+        AutoCloseable old = disk.lock(FILE);
+        disk.processGone();
+        disk.lock(FILE);
+
+        old.close();
+
+        assertThatThrownBy(() -> disk.lock(FILE)).isInstanceOf(LogDirLockedException.class);
+    }
+
+    @Test
+    void aFolderThatWasRenamedTwiceKeepsItsFilesUnderTheNameThatWasSynced() throws IOException {
+        write("abc");
+        disk.syncDirectory(FOLDER);
+        disk.rename(FOLDER, Path.of("/e"));
+        disk.rename(Path.of("/e"), Path.of("/g"));
+        disk.syncDirectory(Path.of("/"));
+
+        disk.powerGone();
+
+        assertThat(disk.files()).containsExactly(Path.of("/g/f"));
+        assertThatThrownBy(() -> disk.content(FILE)).hasMessageContaining("does not exist");
+    }
+
+    @Test
+    void anInterferenceRunsOnceAndOnlyForItsAccessAndFile() throws IOException {
+        List<Path> seen = new ArrayList<>();
+        disk.beforeNext(FileAccess.READ, "f", seen::add);
+        disk.beforeNext(FileAccess.WRITE, "other", seen::add);
+        disk.beforeNext(FileAccess.WRITE, "f", seen::add);
+
+        write("abc");
+        write("def");
+
+        assertThat(seen).containsExactly(FILE);
     }
 
     private FileChannel write(String content) throws IOException {
