@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.util.Optional;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /** Finds records by timestamp: segment by its largest, position by the time index, then batch by batch, and record by record in the one batch. */
 final class TimestampLookup {
@@ -83,8 +85,11 @@ final class TimestampLookup {
             return cursor.maxTimestamp();
         }
         long max = -1;
-        for (Record record : MemoryRecords.readableRecords(cursor.batchBytes()).records()) {
-            max = record.offset() >= view.logStartOffset() ? Math.max(max, record.timestamp()) : max;
+        try (CloseableIterator<Record> records = recordsOf(cursor)) {
+            while (records.hasNext()) {
+                Record record = records.next();
+                max = record.offset() >= view.logStartOffset() ? Math.max(max, record.timestamp()) : max;
+            }
         }
         return max;
     }
@@ -140,11 +145,21 @@ final class TimestampLookup {
 
     private Optional<OffsetAndTimestamp> inBatch(BatchCursor cursor, long timestampMs) throws IOException {
         int epoch = cursor.leaderEpoch();
-        for (Record record : MemoryRecords.readableRecords(cursor.batchBytes()).records()) {
-            if (record.timestamp() >= timestampMs && record.offset() >= view.logStartOffset()) {
-                return Optional.of(new OffsetAndTimestamp(record.offset(), record.timestamp(), epoch));
+        Optional<OffsetAndTimestamp> found = Optional.empty();
+        try (CloseableIterator<Record> records = recordsOf(cursor)) {
+            while (found.isEmpty() && records.hasNext()) {
+                Record record = records.next();
+                if (record.timestamp() >= timestampMs && record.offset() >= view.logStartOffset()) {
+                    found = Optional.of(new OffsetAndTimestamp(record.offset(), record.timestamp(), epoch));
+                }
             }
         }
-        return Optional.empty();
+        return found;
+    }
+
+    /** Offsets and timestamps only: a compressed batch of 1 MB can hold more than the heap does. */
+    private static CloseableIterator<Record> recordsOf(BatchCursor cursor) throws IOException {
+        MemoryRecords batch = MemoryRecords.readableRecords(cursor.batchBytes());
+        return batch.batches().iterator().next().skipKeyValueIterator(BufferSupplier.NO_CACHING);
     }
 }

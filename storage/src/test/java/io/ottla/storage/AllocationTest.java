@@ -17,7 +17,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What accepting a batch costs the heap must not depend on how many records are in it. */
+/** What accepting a batch costs the heap must not depend on how many records are in it, nor a lookup on how large they are. */
 class AllocationTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int FEW = 2_000;
@@ -38,6 +38,28 @@ class AllocationTest {
         assertThat(many - few)
                 .as("bytes for %d records more", MANY - FEW)
                 .isLessThan((MANY - FEW) * BYTES_OF_ONE_OBJECT / 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    void aLookupByTimeDoesNotHoldWhatABatchHolds(CompressionType type) {
+        int valueBytes = 16 << 20;
+        PartitionLog log = Fixture.newLog(LogConfig.DEFAULT);
+        Fixture.append(
+                log,
+                MemoryRecords.withRecords(
+                        Compression.of(type).build(),
+                        new SimpleRecord(NOW + 9, new byte[valueBytes]),
+                        record("a", NOW),
+                        record("b", NOW + 1)));
+        log.updateHighWatermark(3);
+        log.advanceLogStart(1);
+
+        long before = THREADS.getCurrentThreadAllocatedBytes();
+        assertThat(log.view().offsetForTimestamp(NOW + 1)).contains(new OffsetAndTimestamp(2, NOW + 1, 1));
+        assertThat(log.view().maxTimestamp()).contains(new OffsetAndTimestamp(2, NOW + 1, 1));
+
+        assertThat(THREADS.getCurrentThreadAllocatedBytes() - before).isLessThan(valueBytes);
     }
 
     /** Bytes that one more validation of this batch takes, when classes are loaded and buffers are there. */
