@@ -98,7 +98,7 @@ final class SegmentView {
         int position = entry.get().value();
         long indexed = baseOffset() + entry.get().key();
         BatchCursor probe = new BatchCursor(channel, position, size, BatchCursor.LOOKUP_WINDOW);
-        if (probe.next() && probe.baseOffset() >= baseOffset() && probe.baseOffset() <= indexed) {
+        if (position >= 0 && probe.next() && probe.baseOffset() >= baseOffset() && probe.baseOffset() <= indexed) {
             return new BatchCursor(channel, position, size, BatchCursor.LOOKUP_WINDOW);
         }
         LOG.warn(
