@@ -24,6 +24,7 @@ final class SegmentFiles {
     static final List<String> OF_COMPACTION = List.of(OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX, LOG);
 
     private static final int DIGITS = 20;
+    private static final String LARGEST = "0" + Long.MAX_VALUE;
 
     private SegmentFiles() {}
 
@@ -38,7 +39,7 @@ final class SegmentFiles {
             return OptionalLong.empty();
         }
         String digits = name.substring(0, DIGITS);
-        if (!digits.chars().allMatch(c -> c >= '0' && c <= '9') || digits.charAt(0) != '0') {
+        if (!digits.chars().allMatch(c -> c >= '0' && c <= '9') || digits.compareTo(LARGEST) > 0) {
             return OptionalLong.empty();
         }
         return OptionalLong.of(Long.parseLong(digits));
