@@ -84,6 +84,9 @@ public final class LogDirectory implements AutoCloseable {
             StorageException failed = new StorageException(path + ": the log directory cannot be opened", failure);
             unlock(lock).ifPresent(failed::addSuppressed);
             throw failed;
+        } catch (StorageException failed) {
+            unlock(lock).ifPresent(failed::addSuppressed);
+            throw failed;
         }
     }
 
