@@ -124,6 +124,11 @@ final class Segment {
 
     /** Writes batches at the end, in one go; on failure the file may be longer than {@link #size}, see {@link #cutTo}. */
     void write(ByteBuffer batches) throws IOException {
+        if (batches.remaining() > Integer.MAX_VALUE - size) {
+            // Appends roll before this. Compaction can get here, because recompressed records may grow.
+            throw new StorageException(log.path() + ": " + batches.remaining()
+                    + " more bytes do not fit behind position " + size + "; a segment holds less than 2 GiB");
+        }
         OpenFile open = log.acquire();
         try {
             Io.writeFully(open.channel(), batches.duplicate(), size);

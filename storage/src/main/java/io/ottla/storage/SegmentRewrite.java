@@ -93,9 +93,6 @@ final class SegmentRewrite {
 
     private void write(Segment out) throws IOException {
         kept.flip();
-        if (kept.remaining() > Integer.MAX_VALUE - out.size()) {
-            throw new StorageException(out.log().path() + ": recompressed records do not fit into one segment");
-        }
         pace.moved(kept.remaining());
         out.write(kept);
         out.written(kept, config.indexIntervalBytes(), out.writtenMs());
