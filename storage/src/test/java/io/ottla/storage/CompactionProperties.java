@@ -6,15 +6,19 @@ import static io.ottla.storage.CompactionRig.records;
 import static io.ottla.storage.CompactionRig.table;
 import static io.ottla.storage.Fixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ottla.storage.CompactionRig.Kept;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.simulated.InMemoryDisk;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,10 +26,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A compacted log against the list of everything that was ever appended; {@code -Dseed=} replays one run. */
 class CompactionProperties {
     private static final long HORIZON_MS = 1_000;
+    private static final int SEEDS = 60;
+    private static final int ROUNDS = 8;
 
     static LongStream seeds() {
         String seed = System.getProperty("seed");
-        return seed == null ? LongStream.range(0, 60) : LongStream.of(Long.parseLong(seed));
+        return seed == null ? LongStream.range(0, SEEDS) : LongStream.of(Long.parseLong(seed));
     }
 
     static LongStream fewSeeds() {
@@ -44,14 +50,19 @@ class CompactionProperties {
         PartitionLog log = Fixture.newLog(config);
         List<Kept> model = new ArrayList<>();
         long now = NOW;
-        for (int round = 0; round < 8; round++) {
+        for (int round = 0; round < ROUNDS; round++) {
+            if (round == ROUNDS - 3) {
+                Sizes.BATCHES.ofSeed(seed, SEEDS).forEach(bytes -> appendLarge(log, model, bytes));
+            }
             appendSome(random, log, model);
             now += random.nextInt(1_500);
-            CompactionOptions options = new CompactionOptions(24L * (4 + random.nextInt(40)) * versions, 0.9, 4096);
+            int bufferBytes = random.nextInt(8) == 0 ? CompactionOptions.DEFAULT.bufferBytes() : 0;
+            CompactionOptions options =
+                    new CompactionOptions(24L * (4 + random.nextInt(40)) * versions, 0.9, bufferBytes);
             interfere(random, log, model, CompactionRig.ownerOf(log), log.startCompaction(now), options);
 
             List<Kept> left = records(log.view());
-            assertThat(model).containsAll(left);
+            assertThat(neverWritten(left, model)).isEmpty();
             assertThat(left).extracting(Kept::offset).isSorted().doesNotHaveDuplicates();
             assertThat(table(left)).isEqualTo(table(model));
             assertKeepsVersions(model, left, versions);
@@ -60,16 +71,40 @@ class CompactionProperties {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("fewSeeds")
-    void aCrashAtAnyDiskOperationLeavesAValidLog(long seed) {
+    void aPowerFailureAtAnyDiskOperationLeavesAValidLog(long seed) {
+        crashEverywhere(seed, true);
+    }
+
+    /** Unlike a power failure, a kill keeps the renames of a swap that is under way. */
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("fewSeeds")
+    void aKillAtAnyDiskOperationLeavesAValidLog(long seed) {
+        crashEverywhere(seed, false);
+    }
+
+    private static void crashEverywhere(long seed, boolean power) {
         boolean crashed = true;
         for (int operations = 0; crashed; operations++) {
-            crashed = crashAfter(operations, seed);
+            crashed = crashAfter(operations, seed, power);
         }
     }
 
-    private static boolean crashAfter(int operations, long seed) {
+    /** Kills the recovery of a swap, each time one operation later, until it comes through. */
+    private static void interruptSwapRecovery(InMemoryDisk disk, Path folder) {
+        boolean killed = true;
+        for (int operations = 0; killed; operations++) {
+            disk.failAfter(operations);
+            Throwable failure = catchThrowable(() -> new SwapRecovery(disk, folder).run());
+            killed = failure != null;
+            if (killed) {
+                assertThat(failure).hasMessage("Input/output error");
+            }
+            disk.processGone();
+        }
+    }
+
+    private static boolean crashAfter(int operations, long seed, boolean power) {
         Random random = new Random(seed);
-        boolean power = random.nextBoolean();
         LogConfig config = COMPACTED.toBuilder().deleteRetentionMs(HORIZON_MS).build();
         InMemoryDisk disk = new InMemoryDisk();
         LogDirectory directory = Fixture.directory(disk);
@@ -93,6 +128,9 @@ class CompactionProperties {
         } else {
             disk.processGone();
         }
+        if (operations % 2 == 0) {
+            interruptSwapRecovery(disk, log.directory());
+        }
 
         PartitionLog recovered = Fixture.open(Fixture.directory(disk), config);
         recovered.updateHighWatermark(recovered.view().logEndOffset());
@@ -107,10 +145,15 @@ class CompactionProperties {
         return crashed;
     }
 
+    private static List<Kept> neverWritten(List<Kept> left, List<Kept> model) {
+        Set<Kept> written = new HashSet<>(model);
+        return left.stream().filter(record -> !written.contains(record)).toList();
+    }
+
     private static void assertValid(String state, PartitionLog log, List<Kept> model, long end) {
         List<Kept> left = records(log.view());
         assertThat(log.view().logEndOffset()).as(state).isEqualTo(end);
-        assertThat(model).as(state).containsAll(left);
+        assertThat(neverWritten(left, model)).as(state).isEmpty();
         assertThat(left).as(state).extracting(Kept::offset).isSorted().doesNotHaveDuplicates();
         assertThat(table(left)).as(state).isEqualTo(table(model));
     }
@@ -149,6 +192,13 @@ class CompactionProperties {
         long offset = from + random.nextInt((int) (view.logEndOffset() - from) + 1);
         log.truncateTo(offset);
         model.removeIf(each -> each.offset() >= offset);
+    }
+
+    /** One that stays, and one that a later record supersedes. */
+    private static void appendLarge(PartitionLog log, List<Kept> model, int batchBytes) {
+        for (String key : List.of("large", "k0")) {
+            model.add(new Kept(log.view().logEndOffset(), key, Sizes.appendLarge(log, key, batchBytes)));
+        }
     }
 
     private static void appendSome(Random random, PartitionLog log, List<Kept> model) {

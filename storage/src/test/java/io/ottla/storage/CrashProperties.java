@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** After a crash a log holds a prefix of what was written, and all of it up to the last flush; {@code -Dseed=} replays one run. */
 class CrashProperties {
+    private static final int SEEDS = 100;
+    private static final int LIVES = 5;
     private static final LogConfig CONFIG = LogConfig.builder()
             .segmentBytes(1_000)
             .indexIntervalBytes(150)
@@ -23,7 +25,7 @@ class CrashProperties {
 
     static LongStream seeds() {
         String seed = System.getProperty("seed");
-        return seed == null ? LongStream.range(0, 100) : LongStream.of(Long.parseLong(seed));
+        return seed == null ? LongStream.range(0, SEEDS) : LongStream.of(Long.parseLong(seed));
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -32,12 +34,13 @@ class CrashProperties {
         Random random = new Random(seed);
         InMemoryDisk disk = new InMemoryDisk();
         List<String> model = new ArrayList<>();
-        for (int life = 0; life < 5; life++) {
+        for (int life = 0; life < LIVES; life++) {
             LogDirectory directory = Fixture.directory(disk);
             PartitionLog log = Fixture.open(directory, CONFIG);
             List<String> found = read(log.view(), 0);
             assertThat(found).isEqualTo(model.subList(0, found.size()));
             model = new ArrayList<>(found);
+            appendLarge(seed, life, log, model);
             int flushed = live(random, directory, log, model);
             if (random.nextInt(4) == 0) {
                 directory.close();
@@ -61,12 +64,24 @@ class CrashProperties {
         Random random = new Random(seed);
         InMemoryDisk disk = new InMemoryDisk();
         List<String> model = new ArrayList<>();
-        for (int life = 0; life < 5; life++) {
+        for (int life = 0; life < LIVES; life++) {
             LogDirectory directory = Fixture.directory(disk);
-            live(random, directory, Fixture.open(directory, CONFIG), model);
+            PartitionLog log = Fixture.open(directory, CONFIG);
+            appendLarge(seed, life, log, model);
+            live(random, directory, log, model);
             disk.processGone();
             assertThat(reopened(disk)).isEqualTo(model);
             disk.processGone();
+        }
+    }
+
+    /** The seed's large batch comes in the last life but one, so that two recoveries meet it. */
+    private static void appendLarge(long seed, int life, PartitionLog log, List<String> model) {
+        if (life == LIVES - 2) {
+            Sizes.BATCHES
+                    .ofSeed(seed, SEEDS)
+                    .forEach(bytes ->
+                            model.add(log.view().logEndOffset() + "=" + Sizes.appendLarge(log, "large", bytes)));
         }
     }
 

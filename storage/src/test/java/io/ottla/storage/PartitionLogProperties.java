@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A log behaves as a list of records, whatever happens to it; {@code -Dseed=} replays one run. */
 class PartitionLogProperties {
+    private static final int SEEDS = 60;
+    private static final int STEPS = 150;
     private static final LogConfig CONFIG = LogConfig.builder()
             .segmentBytes(1_500)
             .indexIntervalBytes(150)
@@ -27,7 +29,7 @@ class PartitionLogProperties {
 
     static LongStream seeds() {
         String seed = System.getProperty("seed");
-        return seed == null ? LongStream.range(0, 60) : LongStream.of(Long.parseLong(seed));
+        return seed == null ? LongStream.range(0, SEEDS) : LongStream.of(Long.parseLong(seed));
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -35,11 +37,18 @@ class PartitionLogProperties {
     void behavesAsAListOfRecords(long seed) {
         Random random = new Random(seed);
         InMemoryDisk disk = new InMemoryDisk();
+        int[] large = Sizes.BATCHES.ofSeed(seed, SEEDS).toArray();
         if (random.nextBoolean()) {
-            disk.setMaxBytesPerWrite(1 + random.nextInt(200));
+            disk.setMaxBytesPerWrite(
+                    1 + random.nextInt(200) + IntStream.of(large).sum() / 1_000);
         }
         Run run = new Run(random, disk);
-        for (int step = 0; step < 150; step++) {
+        for (int step = 0; step < STEPS; step++) {
+            if (step == STEPS - 25) {
+                // Late, because each step reads the whole log.
+                IntStream.of(large).forEach(run::appendLarge);
+                run.check();
+            }
             run.step();
             run.check();
         }
@@ -92,6 +101,12 @@ class PartitionLogProperties {
             if (random.nextInt(5) == 0) {
                 log.updateHighWatermark(start + random.nextLong(end - start + 1));
             }
+        }
+
+        void appendLarge(int batchBytes) {
+            batchStarts.add(end);
+            model.add(end + "=" + Sizes.appendLarge(log, "large", batchBytes));
+            end++;
         }
 
         private void append() {

@@ -62,7 +62,7 @@ class RecoveryProperties {
 
     @Test
     void aLogFollowedByGarbageOrZerosLosesOnlyThose() {
-        for (int length : new int[] {1, 60, 61, 100, 5_000}) {
+        for (int length : Sizes.TAILS.all().toArray()) {
             for (byte fill : new byte[] {0, (byte) 0xff, 2}) {
                 InMemoryDisk disk = crashed();
                 List<Path> files = logFiles(disk);

@@ -3,7 +3,10 @@ package io.ottla.storage;
 import io.ottla.storage.SequenceHistory.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.PrimitiveIterator;
 import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
@@ -20,10 +23,13 @@ record SequenceBatch(MemoryRecords records, List<Entry> entries) {
     static final class Maker {
         private final Random random;
         private final boolean timeless;
+        private final PrimitiveIterator.OfInt largeSizes;
         private int written;
 
-        Maker(Random random) {
+        /** Each of the large sizes is that of one batch, sooner or later. */
+        Maker(Random random, IntStream largeSizes) {
             this.random = random;
+            this.largeSizes = largeSizes.iterator();
             this.timeless = random.nextInt(4) == 0;
         }
 
@@ -31,6 +37,18 @@ record SequenceBatch(MemoryRecords records, List<Entry> entries) {
         SequenceBatch data(long offset, SequenceHistory history, long producer, boolean transactional, long now) {
             long timestampMs = timeless ? -1 : now - random.nextInt(500);
             int sequence = producer < 0 ? -1 : history.nextSequence(producer);
+            if (largeSizes.hasNext() && random.nextInt(3) == 0) {
+                String key = "k" + random.nextInt(KEYS);
+                IntFunction<MemoryRecords> padded = bytes -> batch(
+                        producer,
+                        sequence,
+                        transactional,
+                        new SimpleRecord(timestampMs, Fixture.bytes(key), Fixture.bytes(Sizes.text(bytes))));
+                int bytes = Sizes.paddingFor(largeSizes.nextInt(), padded);
+                Entry entry = new Entry(
+                        offset, key, Sizes.text(bytes), timestampMs, now, producer, sequence, transactional, null);
+                return new SequenceBatch(padded.apply(bytes), List.of(entry));
+            }
             int count = 1 + random.nextInt(MOST_RECORDS);
             List<Entry> entries = new ArrayList<>();
             SimpleRecord[] records = new SimpleRecord[count];
@@ -46,7 +64,8 @@ record SequenceBatch(MemoryRecords records, List<Entry> entries) {
             return new SequenceBatch(batch(producer, sequence, transactional, records), entries);
         }
 
-        private static MemoryRecords batch(long producer, int sequence, boolean transactional, SimpleRecord[] records) {
+        private static MemoryRecords batch(
+                long producer, int sequence, boolean transactional, SimpleRecord... records) {
             if (producer < 0) {
                 return MemoryRecords.withRecords(Compression.NONE, records);
             }

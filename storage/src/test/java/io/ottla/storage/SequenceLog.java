@@ -19,6 +19,7 @@ import org.apache.kafka.common.Uuid;
 abstract class SequenceLog {
     static final List<Path> ROOTS = List.of(Path.of("/a"), Path.of("/b"));
     private static final long RETENTION_MS = 50_000;
+    private static final int SEEDS_FOR_ALL_SIZES = 500;
     static final LogConfig DELETED = LogConfig.builder()
             .segmentBytes(600)
             .indexIntervalBytes(100)
@@ -52,9 +53,9 @@ abstract class SequenceLog {
     boolean moved;
     boolean forgetful;
 
-    SequenceLog(Random random) {
-        this.random = random;
-        this.batches = new SequenceBatch.Maker(random);
+    SequenceLog(long seed) {
+        this.random = new Random(seed);
+        this.batches = new SequenceBatch.Maker(random, Sizes.BATCHES.ofSeed(seed, SEEDS_FOR_ALL_SIZES));
     }
 
     void tell(String what) {
@@ -68,7 +69,11 @@ abstract class SequenceLog {
         boolean transactional = producer >= 0 && (producer == 0 || history.isInTransaction(producer));
         tell("append by producer " + producer + (transactional ? " in a transaction" : ""));
         SequenceBatch batch = batches.data(log.view().logEndOffset(), history, producer, transactional, now);
-        take(log.appendAsLeader(batch.records(), AppendContext.client(1, now)), batch.entries());
+        AppendContext context = AppendContext.client(1, now);
+        boolean large = batch.records().sizeInBytes() > config.segmentBytes();
+        take(
+                large ? Sizes.appendLarge(log, batch.records(), context) : log.appendAsLeader(batch.records(), context),
+                batch.entries());
     }
 
     void endTransaction() {

@@ -7,7 +7,6 @@ import io.ottla.storage.SequenceHistory.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 
 /**
  * One random life of a partition's log on a node with two log directories: every operation, in any order, with crashes, full disks and I/O errors in between.
@@ -27,7 +26,7 @@ final class SequenceRun extends SequenceLog {
     private boolean halfGone;
 
     SequenceRun(long seed) {
-        super(new Random(seed));
+        super(seed);
         start(false);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.CleanupPolicy;
 import io.ottla.storage.LogConfig;
+import io.ottla.storage.Sizes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;
@@ -22,6 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecordSkimProperties {
     private static final long NOW = 1_700_000_000_000L;
     private static final int SPREAD_MS = 100_000;
+
+    /** Those that are cheap enough to be drawn thousands of times. */
+    private static final Sizes SHORT_FIELDS = Sizes.FIELDS.between(0, 2 * Sizes.READER_WINDOW);
 
     static LongStream seeds() {
         String seed = System.getProperty("seed");
@@ -115,7 +119,7 @@ class RecordSkimProperties {
         if (random.nextInt(5) == 0) {
             return null;
         }
-        byte[] bytes = new byte[random.nextInt(random.nextInt(30) == 0 ? 20_000 : 4)];
+        byte[] bytes = new byte[random.nextInt(30) == 0 ? SHORT_FIELDS.draw(random) : random.nextInt(4)];
         random.nextBytes(bytes);
         return bytes;
     }

@@ -2,6 +2,7 @@ package io.ottla.storage.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.Sizes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The key map against lists of offsets; {@code -Dseed=} replays one run. */
 class OffsetMapProperties {
+    private int keyBytes;
+
     static LongStream seeds() {
         String seed = System.getProperty("seed");
         return seed == null ? LongStream.range(0, 100) : LongStream.of(Long.parseLong(seed));
@@ -24,6 +27,8 @@ class OffsetMapProperties {
     void knowsFromWhereOnEachKeyIsKept(long seed) {
         Random random = new Random(seed);
         int versions = 1 + random.nextInt(4);
+        int seedsForAllSizes = (int) Sizes.KEYS.all().count();
+        keyBytes = Sizes.KEYS.ofSeed(seed, seedsForAllSizes).sum();
         OffsetMap map = OffsetMap.create(2_000, 0.8, versions, 1_000, random);
         Map<Integer, List<Long>> model = new HashMap<>();
         Map<Integer, Long> deletedAt = new HashMap<>();
@@ -33,6 +38,8 @@ class OffsetMapProperties {
             boolean fits = map.put(bytes(key), offset, tombstone);
             assertThat(fits).isEqualTo(model.containsKey(key) || model.size() < map.maxKeys());
             if (fits) {
+                // Compaction may meet a record twice, which is no further version.
+                map.putIfKnown(bytes(key), offset, tombstone);
                 model.computeIfAbsent(key, unused -> new ArrayList<>()).add(offset);
                 if (tombstone) {
                     deletedAt.put(key, offset);
@@ -54,7 +61,8 @@ class OffsetMapProperties {
         return Math.max(oldest, deletedAt);
     }
 
-    private static ByteBuffer bytes(int key) {
-        return ByteBuffer.allocate(4).putInt(0, key);
+    /** Keys differ in one byte, the first or the last. */
+    private ByteBuffer bytes(int key) {
+        return ByteBuffer.allocate(keyBytes).put(key % 2 == 0 ? 0 : keyBytes - 1, (byte) key);
     }
 }
