@@ -7,8 +7,11 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.security.SecurityEvent;
+import io.ottla.protocol.Sizes;
 import java.net.InetAddress;
 import java.util.Collections;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
 import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
 import org.apache.kafka.common.message.DescribeDelegationTokenRequestData;
@@ -117,6 +120,35 @@ class DelegationTokenHandlersTest {
         assertThat(node.ask(new ExpireDelegationTokenHandler(node.broker()), 2, request)
                         .errorCode())
                 .isEqualTo(expected.code());
+    }
+
+    @Test
+    void takesRenewersAndTheirNamesUpToExactlyTheirLimits() throws Exception {
+        Sizes.ofLimit(
+                "api.DelegationTokens",
+                "MAX_RENEWERS",
+                (count, within) -> assertThat(
+                                acceptsRenewers(IntStream.range(0, count).mapToObj(i -> "r" + i)))
+                        .as("%d renewers", count)
+                        .isEqualTo(within));
+        Sizes.ofLimit(
+                "api.DelegationTokens",
+                "MAX_PRINCIPAL_CHARACTERS",
+                (chars, within) -> assertThat(
+                                acceptsRenewers(Stream.of("r".repeat(chars - "User:aliceUser:".length()))))
+                        .as("%d characters", chars)
+                        .isEqualTo(within));
+    }
+
+    private boolean acceptsRenewers(Stream<String> names) {
+        var request = new CreateDelegationTokenRequestData()
+                .setRenewers(names.map(name -> new CreateDelegationTokenRequestData.CreatableRenewers()
+                                .setPrincipalType("User")
+                                .setPrincipalName(name))
+                        .toList());
+        return node.ask(new CreateDelegationTokenHandler(node.broker()), 2, request)
+                        .errorCode()
+                == Errors.NONE.code();
     }
 
     private void logIn(String user, boolean byToken) {

@@ -4,26 +4,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.util.ByteString;
+import io.ottla.protocol.Sizes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class FrameAssemblerProperties {
     private static final int MEMORY = 4 * 1024 * 1024;
+    private static final int SEEDS = 10;
+
+    static LongStream seeds() {
+        return LongStream.range(0, SEEDS);
+    }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    @MethodSource("seeds")
     void putsResponsesTogetherHoweverTheyArrive(long seed) {
         Random random = new Random(seed);
         List<byte[]> sent = new ArrayList<>();
         ByteString stream = ByteString.emptyByteString();
-        for (int i = 0; i < 20; i++) {
-            byte[] body = new byte[5 + random.nextInt(random.nextBoolean() ? 10 : 200_000)];
+        List<Integer> sizes =
+                new ArrayList<>(Sizes.RESPONSES.ofSeed(seed, SEEDS).boxed().toList());
+        while (sizes.size() < 20) {
+            sizes.add(5 + random.nextInt(random.nextBoolean() ? 10 : 200_000));
+        }
+        Collections.shuffle(sizes, random);
+        for (int i = 0; i < sizes.size(); i++) {
+            byte[] body = new byte[sizes.get(i)];
             random.nextBytes(body);
             ByteBuffer.wrap(body).putInt(i);
             sent.add(body);
@@ -38,9 +52,12 @@ class FrameAssemblerProperties {
             got.add(body);
         });
 
+        FrameCounter counter = new FrameCounter();
         while (!stream.isEmpty()) {
             int chunk = Math.min(stream.length(), 1 + random.nextInt(random.nextBoolean() ? 5 : 100_000));
             frames.feed(stream.take(chunk));
+            counter.count(stream.take(chunk));
+            assertThat(counter.completeFrames()).isEqualTo(got.size());
             stream = stream.drop(chunk);
         }
 

@@ -2,10 +2,12 @@ package io.ottla.protocol.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.protocol.Sizes;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +25,12 @@ class LatencyHistogramTest {
     @MethodSource("seeds")
     void givesQuantilesThatAreAtMostAnEighthTooHigh(long seed) {
         Random random = new Random(seed);
-        long[] micros = random.longs(1 + random.nextInt(1000), 0, 1L << (1 + random.nextInt(29)))
+        int octaves = Sizes.constant("metrics.LatencyHistogram", "OCTAVES");
+        int octaveEnd = 2 << (seed % octaves);
+        LongStream edges = IntStream.of(octaveEnd - 1, octaveEnd, octaveEnd + 1)
+                .filter(each -> each < 1 << octaves)
+                .asLongStream();
+        long[] micros = LongStream.concat(edges, random.longs(1 + random.nextInt(1000), 0, octaveEnd))
                 .toArray();
         Arrays.stream(micros).forEach(each -> histogram.record(TimeUnit.MICROSECONDS.toNanos(each), 0));
         Arrays.sort(micros);

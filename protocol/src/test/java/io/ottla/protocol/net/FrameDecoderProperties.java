@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.ottla.protocol.Sizes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,12 +23,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FrameDecoderProperties {
     private static final int MAX_FRAME_BYTES = 200_000;
+    private static final int SEEDS = 200;
+    private static final Sizes SHORT_REQUESTS = Sizes.REQUESTS.between(0, MAX_FRAME_BYTES);
 
     private final RequestBudgets memory = RequestBudgets.of(4 << 20, 128 << 20);
     private final FrameDecoder decoder = decoder(MAX_FRAME_BYTES);
 
     static LongStream seeds() {
-        return LongStream.range(0, 200);
+        return LongStream.range(0, SEEDS);
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -33,13 +38,18 @@ class FrameDecoderProperties {
     void cutsTheSameRequestsHoweverTheBytesArrive(long seed) throws BadFrameException {
         Random random = new Random(seed);
         List<byte[]> sent = randomRequests(random);
+        Sizes.REQUESTS
+                .ofSeed(seed, SEEDS)
+                .forEach(bytes -> sent.add(random.nextInt(sent.size()), request(random, bytes)));
+        FrameDecoder decoder =
+                decoder(sent.stream().mapToInt(request -> request.length).max().orElseThrow());
         ByteBuf stream = Unpooled.buffer();
         sent.forEach(request -> stream.writeInt(request.length).writeBytes(request));
 
         List<byte[]> received = new ArrayList<>();
         while (stream.isReadable()) {
-            ByteBuf chunk = stream.readSlice(1 + random.nextInt(Math.min(stream.readableBytes(), chunkBytes(random))));
-            receiveAll(chunk, received);
+            ByteBuf chunk = stream.readSlice(Math.min(stream.readableBytes(), chunkBytes(random)));
+            receiveAll(decoder, chunk, received);
         }
 
         assertThat(received).hasSameSizeAs(sent);
@@ -59,6 +69,27 @@ class FrameDecoderProperties {
         assertThatThrownBy(() -> decoder.next(in))
                 .isInstanceOf(BadFrameException.class)
                 .hasMessageContaining(Integer.toString(length));
+    }
+
+    static IntStream sizes() {
+        return Sizes.REQUESTS.all();
+    }
+
+    @ParameterizedTest(name = "{0} bytes")
+    @MethodSource("sizes")
+    void countsARequestInTheBudgetOfItsLength(int length) throws BadFrameException {
+        RequestMemory budget = length <= RequestBudgets.SMALL_BYTES
+                ? memory.control()
+                : length <= RequestBudgets.ORDINARY_BYTES
+                        ? memory.ordinary()
+                        : length <= RequestBudgets.MEDIUM_BYTES ? memory.medium() : memory.large();
+        ByteBuf in = Unpooled.buffer(Integer.BYTES + length).writeInt(length).writeShort(ApiKeys.METADATA.id);
+
+        RequestFrame frame = decoder(length).next(in.writerIndex(in.capacity()));
+
+        assertThat(budget.heldBytes()).isEqualTo(length + FrameDecoder.FRAME_OVERHEAD_BYTES);
+        frame.release();
+        assertThat(memory.heldBytes()).isZero();
     }
 
     @Test
@@ -151,7 +182,8 @@ class FrameDecoderProperties {
         return new FrameDecoder(UnpooledByteBufAllocator.DEFAULT, memory, maxFrameBytes, () -> {});
     }
 
-    private void receiveAll(ByteBuf chunk, List<byte[]> received) throws BadFrameException {
+    private static void receiveAll(FrameDecoder decoder, ByteBuf chunk, List<byte[]> received)
+            throws BadFrameException {
         for (RequestFrame frame = decoder.next(chunk); frame != null; frame = decoder.next(chunk)) {
             ByteBuffer bytes = frame.bytes();
             byte[] copy = new byte[bytes.remaining()];
@@ -165,16 +197,25 @@ class FrameDecoderProperties {
     private static List<byte[]> randomRequests(Random random) {
         List<byte[]> requests = new ArrayList<>();
         for (int left = 1 + random.nextInt(20); left > 0; left--) {
-            int bound = random.nextInt(10) == 0 ? MAX_FRAME_BYTES : 500;
-            byte[] request =
-                    new byte[FrameDecoder.MIN_FRAME_BYTES + random.nextInt(bound - FrameDecoder.MIN_FRAME_BYTES)];
-            random.nextBytes(request);
-            requests.add(request);
+            int bound = random.nextInt(20) == 0 ? MAX_FRAME_BYTES : 500;
+            requests.add(request(
+                    random,
+                    random.nextInt(10) == 0
+                            ? SHORT_REQUESTS.draw(random)
+                            : random.nextInt(FrameDecoder.MIN_FRAME_BYTES, bound)));
         }
         return requests;
     }
 
+    private static byte[] request(Random random, int bytes) {
+        byte[] request = new byte[bytes];
+        random.nextBytes(request);
+        return request;
+    }
+
     private static int chunkBytes(Random random) {
-        return random.nextBoolean() ? 3 : 65_536;
+        return random.nextInt(4) == 0
+                ? SHORT_REQUESTS.draw(random)
+                : 1 + random.nextInt(random.nextBoolean() ? 3 : 65_536);
     }
 }

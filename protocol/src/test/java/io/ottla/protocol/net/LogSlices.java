@@ -1,5 +1,6 @@
 package io.ottla.protocol.net;
 
+import io.ottla.protocol.Sizes;
 import io.ottla.storage.AppendContext;
 import io.ottla.storage.Disk;
 import io.ottla.storage.LogConfig;
@@ -25,7 +26,11 @@ final class LogSlices implements AutoCloseable {
 
     LogSlices(Path folder) {
         directory = LogDirectory.open(Disk.real(), folder, LogDirectoryOptions.DEFAULT);
-        log = directory.openLog(new TopicPartition("t", 0), Uuid.randomUuid(), LogConfig.DEFAULT, 0);
+        log = directory.openLog(
+                new TopicPartition("t", 0),
+                Uuid.randomUuid(),
+                LogConfig.builder().maxMessageBytes(Integer.MAX_VALUE).build(),
+                0);
         log.startLeaderEpoch(0);
     }
 
@@ -34,10 +39,18 @@ final class LogSlices implements AutoCloseable {
         byte[] value = new byte[valueBytes];
         random.nextBytes(value);
         long offset = log.view().logEndOffset();
-        log.appendAsLeader(
-                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1L, value)), AppendContext.client(0, 1L));
+        log.appendAsLeader(batch(value), AppendContext.client(0, 1L));
         ReadResult read = log.view().read(offset, Integer.MAX_VALUE, Long.MAX_VALUE, true);
         return ((ReadResult.Read) read).slice();
+    }
+
+    /** A slice of exactly so many bytes. */
+    LogSlice sliceOfLength(int bytes) {
+        return slice(Sizes.paddingFor(bytes, padding -> batch(new byte[padding])));
+    }
+
+    private static MemoryRecords batch(byte[] value) {
+        return MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1L, value));
     }
 
     /** Cuts the whole log off. */

@@ -2,11 +2,14 @@ package io.ottla.protocol.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.ottla.protocol.Sizes;
 import io.ottla.protocol.api.ApiHandlers;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -21,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class RequestParserTest {
     private static final int CORRELATION_ID = 42;
+    private static final int SEEDS = 500;
 
     private final RequestParser parser = new RequestParser(ApiHandlers.of(List.of(
             TestHandler.of(ApiKeys.API_VERSIONS),
@@ -93,15 +97,33 @@ class RequestParserTest {
         }
     }
 
+    @Test
+    void readsOnlySoManyFields() throws Exception {
+        Sizes.ofLimit("net.RequestReader", "MAX_FIELDS", (fields, within) -> {
+            RequestReader reader = new RequestReader(ByteBuffer.allocate(fields));
+
+            Throwable refusal = catchThrowable(() -> IntStream.range(0, fields).forEach(field -> reader.readByte()));
+
+            assertThat(refusal instanceof InvalidRequestException)
+                    .as("%d fields are refused", fields)
+                    .isEqualTo(!within);
+            assertThat(reader.remaining() == 0).isEqualTo(within);
+        });
+    }
+
     static LongStream seeds() {
-        return LongStream.range(0, 500);
+        return LongStream.range(0, SEEDS);
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void readsOrRefusesAnyBytes(long seed) {
         Random random = new Random(seed);
-        byte[] bytes = new byte[FrameDecoder.MIN_FRAME_BYTES + random.nextInt(200)];
+        int length = Sizes.REQUESTS
+                .ofSeed(seed, SEEDS)
+                .findFirst()
+                .orElse(FrameDecoder.MIN_FRAME_BYTES + random.nextInt(200));
+        byte[] bytes = new byte[length];
         random.nextBytes(bytes);
         ByteBuffer frame = ByteBuffer.wrap(bytes);
         frame.putShort(0, random.nextBoolean() ? ApiKeys.METADATA.id : ApiKeys.PRODUCE.id);

@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.FileRegion;
 import io.netty.util.ReferenceCounted;
+import io.ottla.protocol.Sizes;
 import io.ottla.protocol.fetch.SliceRecords;
 import io.ottla.storage.LogSlice;
 import java.io.ByteArrayOutputStream;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ResponseEncoderTest {
     private static final int CORRELATION_ID = 77;
+    private static final int SEEDS = 60;
     private static final int LARGE = ResponseWriter.MAX_COPIED_SLICE_BYTES * 2;
 
     @TempDir
@@ -53,7 +55,7 @@ class ResponseEncoderTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, 60);
+        return LongStream.range(0, SEEDS);
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -63,8 +65,14 @@ class ResponseEncoderTest {
         short version = (short) (4 + random.nextInt(15));
         List<BaseRecords> slices = new ArrayList<>();
         List<BaseRecords> copies = new ArrayList<>();
+        List<LogSlice> read = new ArrayList<>();
         for (int left = random.nextInt(6); left > 0; left--) {
-            LogSlice slice = logs.slice(random.nextBoolean() ? random.nextInt(200) : random.nextInt(3 * LARGE));
+            read.add(logs.slice(random.nextBoolean() ? random.nextInt(200) : random.nextInt(3 * LARGE)));
+        }
+        Sizes.SLICES
+                .ofSeed(seed, SEEDS)
+                .forEach(bytes -> read.add(random.nextInt(read.size() + 1), logs.sliceOfLength(bytes)));
+        for (LogSlice slice : read) {
             copies.add(MemoryRecords.readableRecords(LogSlices.bytesOf(slice)));
             slices.add(new SliceRecords(slice));
         }
@@ -86,6 +94,29 @@ class ResponseEncoderTest {
         assertThat(encoded.parts()).hasSize(3);
         assertThat(encoded.parts().get(1)).isInstanceOf(SliceRegion.class);
         encoded.parts().forEach(ReferenceCounted::release);
+    }
+
+    @Test
+    void copiesASliceUpToExactlyItsLimit() throws Exception {
+        Sizes.ofLimit(
+                "net.ResponseWriter",
+                "MAX_COPIED_SLICE_BYTES",
+                (bytes, within) -> assertThat(isAllCopied(List.of(new SliceRecords(logs.sliceOfLength(bytes)))))
+                        .as("%d bytes", bytes)
+                        .isEqualTo(within));
+    }
+
+    @Test
+    void copiesIntoOneResponseUpToExactlyItsLimit() throws Exception {
+        int each = ResponseWriter.MAX_COPIED_SLICE_BYTES / 3;
+        Sizes.ofLimit("net.ResponseWriter", "MAX_COPIED_BYTES", (bytes, within) -> {
+            List<BaseRecords> slices = new ArrayList<>();
+            slices.add(new SliceRecords(logs.sliceOfLength(each + bytes % each)));
+            while (slices.size() < bytes / each) {
+                slices.add(new SliceRecords(logs.sliceOfLength(each)));
+            }
+            assertThat(isAllCopied(slices)).as("%d bytes", bytes).isEqualTo(within);
+        });
     }
 
     @Test
@@ -116,6 +147,12 @@ class ResponseEncoderTest {
         assertThatThrownBy(() -> encode(response, (short) 4)).isInstanceOf(RuntimeException.class);
 
         assertThatThrownBy(slice::release).hasMessageContaining("released twice");
+    }
+
+    private static boolean isAllCopied(List<BaseRecords> slices) {
+        List<ReferenceCounted> parts = encode(response(slices), (short) 12).parts();
+        parts.forEach(ReferenceCounted::release);
+        return parts.size() == 1;
     }
 
     private static ResponseEncoder.Encoded encode(ApiMessage response, short version) {

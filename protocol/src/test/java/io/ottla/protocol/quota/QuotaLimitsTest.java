@@ -3,6 +3,7 @@ package io.ottla.protocol.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.metadata.security.QuotaEntity;
+import io.ottla.protocol.Sizes;
 import io.ottla.protocol.metrics.QuotaMetrics.Client;
 import java.util.HashMap;
 import java.util.List;
@@ -73,5 +74,22 @@ class QuotaLimitsTest {
             assertThat(table.of(-1)).isSameAs(busy);
         }
         assertThat(table.of(-2)).isNotSameAs(idle);
+    }
+
+    @Test
+    void longClientIdsAreShortenedAndStayApart() throws Exception {
+        QuotaLimits limits = limits("client-id", QuotaType.PRODUCE, 1);
+        Sizes.ofLimit("quota.QuotaLimits", "MAX_CLIENT_ID_CHARS", (chars, within) -> {
+            String id = "x".repeat(chars - 1);
+            Client one =
+                    limits.find(QuotaType.PRODUCE, "", id + "1").orElseThrow().sharedBy();
+            Client other =
+                    limits.find(QuotaType.PRODUCE, "", id + "2").orElseThrow().sharedBy();
+
+            assertThat(one.clientId().equals(id + "1"))
+                    .as("%d characters", chars)
+                    .isEqualTo(within);
+            assertThat(one).isNotEqualTo(other);
+        });
     }
 }

@@ -9,6 +9,7 @@ import io.ottla.actors.metadata.security.ScramKeys;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.SecurityReplay;
+import io.ottla.protocol.Sizes;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
@@ -45,6 +46,31 @@ class ScramLoginsTest {
 
         assertThatThrownBy(() -> server.respond(proof)).hasMessageContaining("changed or removed");
         assertThat(server.login()).isEmpty();
+    }
+
+    @Test
+    void parsesAMessageUpToItsLimit() throws Exception {
+        Sizes.ofLimit("sasl.ScramLogins", "MAX_MESSAGE_BYTES", (bytes, within) -> {
+            Conversation fresh = new ScramLogins(MECHANISM, new Credentials(() -> image, BrokerSettings.defaults()))
+                    .start(Optional.empty());
+            byte[] first = ("n,,n=" + "a".repeat(bytes - "n,,n=,r=nonce".length()) + ",r=nonce").getBytes(UTF_8);
+
+            if (within) {
+                assertThat(new ServerFirstMessage(fresh.respond(first)).nonce()).startsWith("nonce");
+            } else {
+                assertThatThrownBy(() -> fresh.respond(first)).hasMessageContaining("longer than");
+            }
+        });
+    }
+
+    @Test
+    void cutsTheReasonOfAFailureForTheLog() throws Exception {
+        Sizes.ofLimit(
+                "sasl.LoginFailure",
+                "MAX_REASON_CHARS",
+                (chars, within) -> assertThat(
+                                new LoginFailure("x".repeat(chars)).getMessage().length() == chars)
+                        .isEqualTo(within));
     }
 
     private void setPassword(String user, String password) {
