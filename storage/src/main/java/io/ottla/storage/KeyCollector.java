@@ -60,16 +60,15 @@ final class KeyCollector {
     }
 
     private boolean putAll(MutableRecordBatch batch, long from) {
+        boolean fits = true;
         try (CloseableIterator<Record> records = batch.streamingIterator(buffers)) {
-            while (records.hasNext()) {
+            while (fits && records.hasNext()) {
                 Record record = records.next();
                 boolean counts = record.hasKey() && record.offset() >= from;
-                if (counts && !map.put(record.key(), record.offset(), !record.hasValue())) {
-                    return false;
-                }
+                fits = !counts || map.put(record.key(), record.offset(), !record.hasValue());
             }
-            return true;
         }
+        return fits;
     }
 
     private void putKnown(MutableRecordBatch batch, long to) {

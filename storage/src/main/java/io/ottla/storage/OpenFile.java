@@ -51,15 +51,11 @@ final class OpenFile {
 
     /** Adds a user, unless the file is closed or being closed. */
     boolean tryRetain() {
-        int count = references.get();
-        while (count > 0) {
-            if (references.compareAndSet(count, count + 1)) {
-                used = true;
-                return channel.isOpen();
-            }
-            count = references.get();
+        if (references.getAndUpdate(count -> count > 0 ? count + 1 : count) <= 0) {
+            return false;
         }
-        return false;
+        used = true;
+        return channel.isOpen();
     }
 
     void release() {

@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.PlatformManagedObject;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -17,7 +18,12 @@ final class PageCache {
     }
 
     static PageCache ofThisMachine() {
-        long memory = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean machine
+        return of(ManagementFactory.getOperatingSystemMXBean());
+    }
+
+    /** The heap stands in for the machine's memory where the JVM does not report that. */
+    static PageCache of(PlatformManagedObject system) {
+        long memory = system instanceof OperatingSystemMXBean machine
                 ? machine.getTotalMemorySize()
                 : Runtime.getRuntime().maxMemory();
         return new PageCache(memory / 4);

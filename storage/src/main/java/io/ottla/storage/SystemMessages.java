@@ -3,6 +3,7 @@ package io.ottla.storage;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.PlatformManagedObject;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -21,8 +22,8 @@ final class SystemMessages {
     /** Others may have been closed between the failure and the look at their number. */
     private static final double NEAR = 0.95;
 
-    static final SystemMessages OF_THIS_MACHINE =
-            new SystemMessages(messageOfFullDisk(), SystemMessages::isNearLimitOfFiles);
+    static final SystemMessages OF_THIS_MACHINE = new SystemMessages(
+            messageOfFullDisk(), () -> isNearLimitOfFiles(ManagementFactory.getOperatingSystemMXBean()));
 
     private final String fullDisk;
     private final BooleanSupplier nearLimitOfFiles;
@@ -66,8 +67,9 @@ final class SystemMessages {
         }
     }
 
-    private static boolean isNearLimitOfFiles() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+    /** False on a system that does not count open files. */
+    static boolean isNearLimitOfFiles(PlatformManagedObject system) {
+        return system instanceof UnixOperatingSystemMXBean unix
                 && isNearLimit(unix::getOpenFileDescriptorCount, unix.getMaxFileDescriptorCount());
     }
 

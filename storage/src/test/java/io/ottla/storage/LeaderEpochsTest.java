@@ -54,4 +54,14 @@ class LeaderEpochsTest {
         assertThat(epochs.truncateFromStart(30)).hasToString("[7@30]");
         assertThat(epochs.truncateFromStart(5)).isSameAs(epochs);
     }
+
+    @Test
+    void changesOnlyForAnotherEpochOrAnotherStart() {
+        LeaderEpochs known = LeaderEpochs.EMPTY.assign(1, 10);
+
+        assertThat(known.assign(1, 10)).isSameAs(known);
+        assertThat(known.assign(-1, 20)).isSameAs(known);
+        assertThat(known.assign(1, 5)).isNotEqualTo(known);
+        assertThat(known).isNotEqualTo(known.toString()).hasSameHashCodeAs(LeaderEpochs.EMPTY.assign(1, 10));
+    }
 }

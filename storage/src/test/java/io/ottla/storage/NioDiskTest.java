@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,16 +31,63 @@ class NioDiskTest {
         Disk.real().lock(folder.resolve("data").resolve(".lock")).close();
     }
 
+    @Test
+    void aLockOfAnotherProcessIsRefusedUntilThatEnds() throws Exception {
+        Path file = folder.resolve(".lock");
+        Process holder = start(HoldLock.class, file);
+        try {
+            assertThat(holder.getInputStream().read()).isEqualTo(HoldLock.HELD);
+            assertThatThrownBy(() -> Disk.real().lock(file)).isInstanceOf(LogDirLockedException.class);
+        } finally {
+            holder.getOutputStream().close();
+            holder.waitFor();
+        }
+        Disk.real().lock(file).close();
+    }
+
+    @Test
+    void aLockThatCannotBeOpenedIsNotRememberedAsHeld() throws IOException {
+        Path notAFile = Files.createDirectory(folder.resolve(".lock"));
+
+        assertThatThrownBy(() -> Disk.real().lock(notAFile)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> Disk.real().lock(notAFile)).isInstanceOf(IOException.class);
+    }
+
+    /** The files of a zip archive have no key, like those of Windows. */
+    @Test
+    void aFileWithoutAKeyIsKnownByItsRealPath() throws Exception {
+        try (FileSystem zip = FileSystems.newFileSystem(folder.resolve("a.zip"), Map.of("create", "true"))) {
+            AutoCloseable first = Disk.real().lock(zip.getPath("/lock"));
+
+            assertThatThrownBy(() -> Disk.real().lock(zip.getPath("/./lock")))
+                    .isInstanceOf(LogDirLockedException.class);
+            first.close();
+        }
+    }
+
     private boolean canAnotherProcessLock() throws IOException, InterruptedException {
+        return start(TryLock.class, folder.resolve("data").resolve(".lock")).waitFor() == 0;
+    }
+
+    private static Process start(Class<?> main, Path lock) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process process = new ProcessBuilder(
-                        java,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        TryLock.class.getName(),
-                        folder.resolve("data").resolve(".lock").toString())
+        return new ProcessBuilder(java, "-cp", System.getProperty("java.class.path"), main.getName(), lock.toString())
                 .start();
-        return process.waitFor() == 0;
+    }
+
+    /** Another process, that holds the lock until its input ends. */
+    static final class HoldLock {
+        static final int HELD = 1;
+
+        private HoldLock() {}
+
+        public static void main(String[] files) throws Exception {
+            AutoCloseable lock = Disk.real().lock(Path.of(files[0]));
+            System.out.write(HELD);
+            System.out.flush();
+            System.in.readAllBytes();
+            lock.close();
+        }
     }
 
     /** Another process, that exits with 0 if it gets the lock. */

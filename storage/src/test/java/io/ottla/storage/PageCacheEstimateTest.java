@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 
 class PageCacheEstimateTest {
@@ -59,5 +60,14 @@ class PageCacheEstimateTest {
 
         assertThat(pageCache.covers(end - 10, end, end)).isTrue();
         assertThat(pageCache.covers(end - 11, end, end)).isFalse();
+    }
+
+    @Test
+    void aQuarterOfTheHeapIsKeptWhereTheMachinesMemoryIsUnknown() {
+        PageCache guessed = PageCache.of(ManagementFactory.getRuntimeMXBean());
+        long quarter = Runtime.getRuntime().maxMemory() / 4;
+
+        assertThat(guessed.keeps(0, quarter)).isTrue();
+        assertThat(guessed.keeps(0, quarter + 1)).isFalse();
     }
 }

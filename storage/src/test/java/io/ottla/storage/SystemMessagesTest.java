@@ -2,7 +2,11 @@ package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.PlatformManagedObject;
+import java.lang.reflect.Proxy;
 import java.nio.file.FileSystemException;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
@@ -48,5 +52,30 @@ class SystemMessagesTest {
         assertThat(DiskErrors.isOutOfSpace(denied)).isFalse();
         assertThat(DiskErrors.isOutOfSpace(new IOException(DiskErrors.NO_SPACE_LEFT)))
                 .isTrue();
+    }
+
+    @Test
+    void understandsEnglishMessagesOnAnySystem() {
+        SystemMessages crowded = new SystemMessages("kein speicherplatz", () -> true);
+
+        assertThat(crowded.saysOutOfSpace("there is not enough space on the disk"))
+                .isTrue();
+        assertThat(crowded.saysTooManyOpenFiles("input/output error")).isFalse();
+    }
+
+    @Test
+    void comparesOpenFilesWithTheirLimitWhereTheSystemCountsThem() {
+        assertThat(SystemMessages.isNearLimitOfFiles(unixWithOpenFiles(95))).isTrue();
+        assertThat(SystemMessages.isNearLimitOfFiles(unixWithOpenFiles(94))).isFalse();
+        assertThat(SystemMessages.isNearLimitOfFiles(ManagementFactory.getRuntimeMXBean()))
+                .isFalse();
+    }
+
+    /** A system that allows 100 files. */
+    private static PlatformManagedObject unixWithOpenFiles(long open) {
+        return (PlatformManagedObject) Proxy.newProxyInstance(
+                SystemMessagesTest.class.getClassLoader(),
+                new Class<?>[] {UnixOperatingSystemMXBean.class},
+                (system, method, arguments) -> method.getName().equals("getOpenFileDescriptorCount") ? open : 100L);
     }
 }

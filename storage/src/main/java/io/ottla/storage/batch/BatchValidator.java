@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.TimestampType;
@@ -25,6 +26,16 @@ public final class BatchValidator {
     private final BufferSupplier buffers = BufferSupplier.create();
     private final RecordReader reader = new RecordReader();
     private final RecordWalk walk = new RecordWalk(reader);
+    private final Function<CompressionType, Optional<String>> codecProblems;
+
+    /** A validator that refuses the codecs that do not load in this process. */
+    public BatchValidator() {
+        this(Codecs::problem);
+    }
+
+    BatchValidator(Function<CompressionType, Optional<String>> codecProblems) {
+        this.codecProblems = codecProblems;
+    }
 
     /** Checks and prepares batches that will start at {@code nextOffset}. The buffer's content is changed also when they are refused. */
     public Validation validate(ByteBuffer records, AppendContext context, LogConfig config, long nextOffset) {
@@ -52,10 +63,10 @@ public final class BatchValidator {
         return assignOffsets(prepared, context, config, nextOffset);
     }
 
-    private static Optional<Rejected> checkCodecs(ByteBuffer records, int at, Optional<CompressionType> target) {
-        Optional<String> problem = Codecs.problem(CompressionType.forId(BatchHeader.compressionId(records, at)));
+    private Optional<Rejected> checkCodecs(ByteBuffer records, int at, Optional<CompressionType> target) {
+        Optional<String> problem = codecProblems.apply(CompressionType.forId(BatchHeader.compressionId(records, at)));
         if (problem.isEmpty() && !BatchHeader.isControl(records, at)) {
-            problem = target.flatMap(Codecs::problem);
+            problem = target.flatMap(codecProblems);
         }
         return problem.map(why -> new Rejected(Rejection.UNSUPPORTED_COMPRESSION_TYPE, why));
     }

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,8 +144,8 @@ final class RecordReader {
         if (buffer != null) {
             limit = Math.min(copyBytes, buffer.remaining());
             buffer.get(window, 0, limit);
-        } else if (stream != null) {
-            limit = Math.max(0, stream.read(window, 0, WINDOW_BYTES));
+        } else {
+            limit = Math.max(0, Objects.requireNonNull(stream).read(window, 0, WINDOW_BYTES));
         }
         refilled += limit;
         if (refilled > maxBytes) {

@@ -126,7 +126,8 @@ public final class OffsetMap {
         while (true) {
             int at = slot * slotLongs;
             boolean free = table[at + HASH_LONGS] == 0;
-            if (free || (table[at] == hash.high() && table[at + 1] == low)) {
+            long differingBits = (table[at] ^ hash.high()) | (table[at + 1] ^ low);
+            if (free || differingBits == 0) {
                 return at;
             }
             slot = slot + 1 == slots ? 0 : slot + 1;
