@@ -87,6 +87,8 @@
 
     <!-- Most tests end before the optimising compiler pays off. Modules with long simulations switch it on. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- Set by the profile "coverage". -->
+    <test.agent/>
     <scala.binary>2.13</scala.binary>
     <akka.version>2.8.5</akka.version>
     <akka-http.version>10.5.3</akka-http.version>
@@ -602,7 +604,7 @@
           <forkCount>${forkCount}</forkCount>
           <reuseForks>true</reuseForks>
           <!-- The common pool is that of a machine of two cores everywhere. -->
-          <argLine>${test.jit} -Xmx1g -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=1 --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</argLine>
+          <argLine>@{test.agent} ${test.jit} -Xmx1g -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=1 --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</argLine>
           <includes>
             <include>${tests.included}</include>
           </includes>
@@ -748,6 +750,40 @@
                 <phase>process-sources</phase>
                 <goals>
                   <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- -Pcoverage reports the branches that the tests of each module take. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.13</version>
+            <executions>
+              <execution>
+                <id>record</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>test.agent</propertyName>
+                  <includes>
+                    <include>io.ottla.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>report</goal>
                 </goals>
               </execution>
             </executions>
