@@ -51,8 +51,10 @@ public record NodeStatus(
         return new BootstrapView(self, pending, clusterId);
     }
 
-    /** Whether it is up in a cluster that does not have this incarnation. */
+    /** Whether it is up in a cluster that does not have this incarnation. A node that has just left lists no members, and says nothing. */
     boolean isUpWithout(MemberAt incarnation) {
-        return standing == Standing.UP && !members.contains(incarnation);
+        return standing == Standing.UP
+                && members.contains(new MemberAt(address(), uid))
+                && !members.contains(incarnation);
     }
 }
