@@ -195,7 +195,7 @@ final class Downing {
                 about.provenAtMs = about.provenAtMs == NOT_PROVEN ? now : about.provenAtMs;
                 // One change spreads faster than several; a second one would do no harm (M3).
                 if (isLowest(about.facts.subject()) || now - about.provenAtMs > LEAVE_IT_TO_OTHERS_MS) {
-                    down(about.facts.subject());
+                    down(about);
                 }
             }
             case REACHED_BY_OTHERS -> {
@@ -224,12 +224,17 @@ final class Downing {
                 || reachable.iterator().next().equals(core.self().address());
     }
 
-    private void down(MemberAt subject) {
+    private void down(Case about) {
+        MemberAt subject = about.facts.subject();
         cases.remove(subject);
         if (!core.members().contains(subject) || !downed.add(subject)) {
             return;
         }
-        core.context().getLog().warn("downing {}: a majority of the voters cannot reach it", subject.address());
+        String why =
+                about.gone ? "its ports are closed" : dependants.of(subject).why();
+        core.context()
+                .getLog()
+                .warn("downing {}: a majority of the voters cannot reach it, and {}", subject.address(), why);
         quarantine(subject);
         core.cluster().manager().tell(new Down(core.wire().addressOf(subject.address())));
     }

@@ -16,18 +16,25 @@ public record DowningPatience(long silenceMs) {
     /** What waits for a silent member, with the multiple of the silence that is borne then. */
     public enum Waiting {
         /** It runs the controller. */
-        CONTROLLER(1),
+        CONTROLLER(1, "it runs the controller"),
         /** The controller's node leaves or was downed, and Akka moves the controller only when all members have seen that. */
-        NEXT_CONTROLLER(2),
+        NEXT_CONTROLLER(2, "the controller cannot move while it is a member"),
         /** Another node joins or leaves. */
-        OTHER_NODE(7),
+        OTHER_NODE(7, "another node waits to join or leave"),
         /** Nothing does. */
-        NOTHING(20);
+        NOTHING(20, "it has been silent for too long");
 
         private final int factor;
+        private final String why;
 
-        Waiting(int factor) {
+        Waiting(int factor, String why) {
             this.factor = factor;
+            this.why = why;
+        }
+
+        /** Why the member is downed, for the log. */
+        public String why() {
+            return why;
         }
     }
 
