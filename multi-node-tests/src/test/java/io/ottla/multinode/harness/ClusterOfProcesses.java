@@ -60,9 +60,8 @@ public final class ClusterOfProcesses implements AutoCloseable {
     }
 
     private ClusterOfProcesses begin(Difference difference) {
-        String join = String.join(",", akka);
         for (int number = 1; number <= akka.size(); number++) {
-            launch(number, join, difference);
+            launch(number, difference);
         }
         try {
             nodes.forEach(OttlaProcess::awaitReady);
@@ -83,6 +82,26 @@ public final class ClusterOfProcesses implements AutoCloseable {
         nodes.add(added);
         added.awaitReady();
         return added;
+    }
+
+    /** Forgets the node that was added last, and deletes its folders. */
+    public void dismissLast() {
+        akka.remove(akka.size() - 1);
+        nodes.remove(nodes.size() - 1).closeAndForget();
+    }
+
+    /** The addresses of the n-th node. */
+    public Site site(int number) {
+        return new Site(node(number).addresses(), akka(number));
+    }
+
+    /** Gives the n-th node, which has ended, other addresses. Every node has them in {@code --join} at its next start. */
+    public void move(int number, Site site) {
+        node(number).moveTo(site.addresses());
+        akka.set(number - 1, site.akka());
+        for (int each = 1; each <= nodes.size(); each++) {
+            node(each).reconfigure(node(each).settings().inCluster(options(each)));
+        }
     }
 
     /** The n-th node, counted from 1. */
@@ -236,10 +255,12 @@ public final class ClusterOfProcesses implements AutoCloseable {
         nodes.forEach(OttlaProcess::closeAndForget);
     }
 
-    private void launch(int number, String join, Difference difference) {
-        List<String> options =
-                List.of("--node-id", String.valueOf(number), "--akka", akka.get(number - 1), "--join", join);
+    private void launch(int number, Difference difference) {
         NodeSettings own = difference.of(number, settings.renamed(settings.name() + "-" + number));
-        nodes.add(OttlaProcess.launch(own.inCluster(options)));
+        nodes.add(OttlaProcess.launch(own.inCluster(options(number))));
+    }
+
+    private List<String> options(int number) {
+        return List.of("--node-id", String.valueOf(number), "--akka", akka(number), "--join", String.join(",", akka));
     }
 }

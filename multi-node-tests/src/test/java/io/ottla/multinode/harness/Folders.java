@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /** Folders that tests make and files that processes write. */
 public final class Folders {
@@ -44,6 +47,41 @@ public final class Folders {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot list " + dir, e);
         }
+    }
+
+    /** Gives a file or folder another name. */
+    public static void move(Path from, Path to) {
+        try {
+            Files.move(from, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot move " + from + " to " + to, e);
+        }
+    }
+
+    /** Makes a folder, and those that it lies in. */
+    public static void make(Path dir) {
+        try {
+            Files.createDirectories(dir);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot make " + dir, e);
+        }
+    }
+
+    /** Every file under a folder with the checksum of its content, and every folder with 0. Nobody may write there. */
+    public static Map<Path, Long> checksums(Path dir) {
+        Map<Path, Long> checksums = new TreeMap<>();
+        try (Stream<Path> found = Files.walk(dir)) {
+            for (Path path : found.toList()) {
+                CRC32C checksum = new CRC32C();
+                if (Files.isRegularFile(path)) {
+                    checksum.update(Files.readAllBytes(path));
+                }
+                checksums.put(dir.relativize(path), checksum.getValue());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + dir, e);
+        }
+        return checksums;
     }
 
     /** A file's text; what is not UTF-8 in it is replaced. */

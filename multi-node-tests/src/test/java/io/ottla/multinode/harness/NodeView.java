@@ -6,8 +6,11 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -22,14 +25,31 @@ import org.apache.kafka.common.requests.ResponseHeader;
  *
  * @param brokers the ids of the brokers that are alive for it
  * @param topics the topics that it knows
+ * @param partitions the partitions of these topics
  */
-public record NodeView(Set<Integer> brokers, Set<String> topics) {
+public record NodeView(Set<Integer> brokers, Set<String> topics, Map<TopicPartition, Replicas> partitions) {
     private static final short VERSION = 12;
     private static final int ANSWER_WITHIN_MS = 20_000;
 
     public NodeView {
         brokers = Set.copyOf(brokers);
         topics = Set.copyOf(topics);
+        partitions = Map.copyOf(partitions);
+    }
+
+    /**
+     * The node ids of a partition's replicas.
+     *
+     * @param leader -1 if it has none
+     * @param assigned all of them
+     * @param inSync those in the ISR
+     */
+    public record Replicas(int leader, Set<Integer> assigned, Set<Integer> inSync) {}
+
+    /** The leader of a partition; -1 if it has none or is unknown. */
+    public int leader(TopicPartition partition) {
+        Replicas replicas = partitions.get(partition);
+        return replicas == null ? -1 : replicas.leader();
     }
 
     /** Asks the node at {@code host:port}. */
@@ -65,6 +85,22 @@ public record NodeView(Set<Integer> brokers, Set<String> topics) {
                 response.data().brokers().stream()
                         .map(broker -> broker.nodeId())
                         .collect(Collectors.toSet()),
-                response.data().topics().stream().map(topic -> topic.name()).collect(Collectors.toSet()));
+                response.data().topics().stream().map(topic -> topic.name()).collect(Collectors.toSet()),
+                partitions(response));
+    }
+
+    private static Map<TopicPartition, Replicas> partitions(MetadataResponse response) {
+        Map<TopicPartition, Replicas> partitions = new HashMap<>();
+        for (var topic : response.data().topics()) {
+            for (var partition : topic.partitions()) {
+                partitions.put(
+                        new TopicPartition(topic.name(), partition.partitionIndex()),
+                        new Replicas(
+                                partition.leaderId(),
+                                Set.copyOf(partition.replicaNodes()),
+                                Set.copyOf(partition.isrNodes())));
+            }
+        }
+        return partitions;
     }
 }

@@ -6,9 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
 
 /**
@@ -18,6 +22,8 @@ import org.awaitility.Awaitility;
 public final class OttlaProcess implements AutoCloseable {
     private static final Duration READY_WITHIN = Duration.ofSeconds(90);
     private static final Duration END_WITHIN = Duration.ofSeconds(90);
+
+    private static final String LOG_DIRS = "log.dirs";
 
     private NodeSettings settings;
     private final Path dir;
@@ -29,7 +35,7 @@ public final class OttlaProcess implements AutoCloseable {
         this.settings = settings;
         this.dir = Folders.fresh(Build.nodes(), settings.name());
         this.addresses = settings.place().addresses().reserved();
-        this.process = launch();
+        this.process = launch(List.of());
     }
 
     /** Starts a node and waits for its ready line. */
@@ -57,6 +63,21 @@ public final class OttlaProcess implements AutoCloseable {
     /** Its data folder. */
     public Path data() {
         return settings.data().orElse(dir.resolve("data"));
+    }
+
+    /** Its log directories. In the setting {@code log.dirs} of a test, a relative one lies in the data folder. */
+    public List<Path> logDirs() {
+        return Stream.of(settings.settings().getOrDefault(LOG_DIRS, "data").split(","))
+                .map(data()::resolve)
+                .toList();
+    }
+
+    /** The folder of its replica of a partition, if it has one. */
+    public Optional<Path> folderOf(TopicPartition partition) {
+        return logDirs().stream()
+                .map(logDir -> logDir.resolve(partition.toString()))
+                .filter(Files::isDirectory)
+                .findFirst();
     }
 
     /** The process's number, which is the JVM's: the launcher became it. */
@@ -106,7 +127,17 @@ public final class OttlaProcess implements AutoCloseable {
 
     /** Asks it to end, as Ctrl-C and service managers do, waits, and returns its exit code. */
     public int terminate() {
+        sigterm();
+        return awaitExit();
+    }
+
+    /** Asks it to end, and does not wait. */
+    public void sigterm() {
         process.destroy();
+    }
+
+    /** Waits until it has ended, and returns its exit code. */
+    public int awaitExit() {
         awaitEnd();
         return process.exitValue();
     }
@@ -129,8 +160,24 @@ public final class OttlaProcess implements AutoCloseable {
 
     /** Starts it again after its end, on the same data and ports. */
     public void relaunch() {
+        relaunchWith(List.of());
+    }
+
+    /** Starts it again after its end, with further options for this one start. */
+    public void relaunchWith(List<String> options) {
         requireEnded();
-        process = launch();
+        process = launch(options);
+    }
+
+    /** Chooses the settings of its next starts. */
+    public void reconfigure(NodeSettings other) {
+        settings = other;
+    }
+
+    /** Chooses where it listens, after its end. */
+    public void moveTo(NodeAddresses other) {
+        requireEnded();
+        addresses = other;
     }
 
     /** The settings of its next start. */
@@ -152,10 +199,12 @@ public final class OttlaProcess implements AutoCloseable {
 
     /** The status code of a health endpoint: {@code live}, {@code ready} or {@code stoppable}. 0 if the port does not answer. */
     public int health(String endpoint) {
-        String url = "http://" + addresses.http() + "/health/" + endpoint;
-        return Integer.parseInt(ClientProcess.command("curl", "-s", "-o", "/dev/null", "-w", "%{http_code}", url)
-                .run()
-                .out());
+        return Health.ask(addresses.http(), endpoint).status();
+    }
+
+    /** The whole answer of {@code /health/ready}. */
+    public Health readiness() {
+        return Health.ask(addresses.http(), "ready");
     }
 
     /** Waits until a health endpoint answers with this status code. */
@@ -201,15 +250,18 @@ public final class OttlaProcess implements AutoCloseable {
         Folders.delete(dir);
     }
 
-    private Process launch() {
+    private Process launch(List<String> options) {
         ClassArchive.makeOnce(settings.version());
         starts++;
         List<String> command = new ArrayList<>(settings.place().inside());
         command.add(settings.version().launcher().toString());
         command.addAll(settings.command());
+        command.addAll(options);
         command.addAll(List.of("--data", data().toString()));
         command.addAll(List.of("--kafka", addresses.kafka(), "--http", addresses.http()));
-        settings.settings().forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
+        Map<String, String> all = new HashMap<>(settings.settings());
+        all.replace(LOG_DIRS, logDirs().stream().map(Path::toString).collect(Collectors.joining(",")));
+        all.forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectOutput(output().toFile()).redirectError(errors().toFile());
         // The jar under test is the one the build made.

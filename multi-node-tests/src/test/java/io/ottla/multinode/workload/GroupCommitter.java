@@ -12,6 +12,7 @@ import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 
 /** A group's only member, on a thread of its own: reads, commits, and notes what it was told is committed. */
@@ -92,7 +93,7 @@ public final class GroupCommitter {
             }
             consumer.commitSync(positions);
             return positions;
-        } catch (CommitFailedException | RetriableException e) {
+        } catch (CommitFailedException | RebalanceInProgressException | RetriableException e) {
             return Map.of(); // The broker is away, or the group forms anew.
         }
     }

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.FileLogInputStream;
@@ -58,9 +59,9 @@ public final class ReplicaLogs {
         Map<Integer, List<Copied>> copies = new HashMap<>();
         List<OttlaProcess> nodes = cluster.nodes();
         for (int number = 1; number <= nodes.size(); number++) {
-            Path folder = nodes.get(number - 1).data().resolve("data").resolve(partition.toString());
-            if (Files.isDirectory(folder)) {
-                copies.put(number, batches(folder));
+            Optional<Path> folder = nodes.get(number - 1).folderOf(partition);
+            if (folder.isPresent()) {
+                copies.put(number, batches(folder.get()));
             }
         }
         return copies;

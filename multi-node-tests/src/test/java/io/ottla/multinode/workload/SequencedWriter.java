@@ -33,6 +33,9 @@ public final class SequencedWriter {
     private static final int MESSAGES_PER_TICK = Form.of(150, 40);
 
     private static final int TICK_MS = Form.of(100, 20);
+    /** Messages a second, unless a test asks for another rate. */
+    static final int USUAL_RATE = MESSAGES_PER_TICK * 1_000 / TICK_MS;
+
     private static final Map<String, Object> SETTINGS = Map.of(
             "enable.idempotence", true,
             "acks", "all",
@@ -47,13 +50,16 @@ public final class SequencedWriter {
     private final Producer<String, String> producer;
     private final Map<TopicPartition, Semaphore> inFlight;
     private final Map<TopicPartition, AtomicLong> acknowledged;
+    private final int messagesPerTick;
     private final Semaphore pace = new Semaphore(0);
     private final ScheduledExecutorService ticks = Executors.newSingleThreadScheduledExecutor();
     private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
     private final Thread thread;
     private volatile boolean stopping;
 
-    private SequencedWriter(String bootstrap, String name, List<TopicPartition> partitions, HistoryRecorder history) {
+    private SequencedWriter(
+            String bootstrap, String name, List<TopicPartition> partitions, HistoryRecorder history, int rate) {
+        this.messagesPerTick = Math.max(1, rate * TICK_MS / 1_000);
         this.name = name;
         this.history = history;
         this.partitions = partitions;
@@ -69,7 +75,13 @@ public final class SequencedWriter {
     /** Starts it. */
     public static SequencedWriter start(
             String bootstrap, String name, List<TopicPartition> partitions, HistoryRecorder history) {
-        SequencedWriter writer = new SequencedWriter(bootstrap, name, partitions, history);
+        return start(bootstrap, name, partitions, history, USUAL_RATE);
+    }
+
+    /** Starts one that sends at most so many messages a second. */
+    static SequencedWriter start(
+            String bootstrap, String name, List<TopicPartition> partitions, HistoryRecorder history, int rate) {
+        SequencedWriter writer = new SequencedWriter(bootstrap, name, partitions, history, rate);
         writer.ticks.scheduleAtFixedRate(writer::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
         writer.thread.start();
         return writer;
@@ -117,7 +129,7 @@ public final class SequencedWriter {
     }
 
     private void tick() {
-        pace.release(MESSAGES_PER_TICK - Math.min(MESSAGES_PER_TICK, pace.availablePermits()));
+        pace.release(messagesPerTick - Math.min(messagesPerTick, pace.availablePermits()));
     }
 
     private void run() {

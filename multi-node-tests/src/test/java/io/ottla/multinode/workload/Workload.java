@@ -41,14 +41,26 @@ public final class Workload implements AutoCloseable {
     private final AssignedReader reader;
     private final GroupCommitter committer;
 
-    private Workload(String bootstrap, String topic, List<TopicPartition> partitions, Optional<ReplicaLogs> replicas) {
+    /**
+     * How the clients reach and load the cluster.
+     *
+     * @param bootstrap their {@code bootstrap.servers}
+     * @param rate the most records a second of each idempotent writer; every record stays in memory until the end
+     */
+    public record Traffic(String bootstrap, int rate) {
+        private static Traffic usual(String bootstrap) {
+            return new Traffic(bootstrap, SequencedWriter.USUAL_RATE);
+        }
+    }
+
+    private Workload(Traffic traffic, String topic, List<TopicPartition> partitions, Optional<ReplicaLogs> replicas) {
         this.replicas = replicas;
-        this.bootstrap = bootstrap;
+        this.bootstrap = traffic.bootstrap();
         this.topic = topic;
         this.partitions = partitions;
         this.writers = List.of(
-                SequencedWriter.start(bootstrap, "a", partitions, history),
-                SequencedWriter.start(bootstrap, "b", partitions, history));
+                SequencedWriter.start(bootstrap, "a", partitions, history, traffic.rate()),
+                SequencedWriter.start(bootstrap, "b", partitions, history, traffic.rate()));
         this.transactions = TransactionalWriter.start(bootstrap, "t", partitions, history);
         this.reader = AssignedReader.start(bootstrap, "reader", partitions, history);
         this.committer = GroupCommitter.start(bootstrap, GROUP, topic, history);
@@ -56,19 +68,24 @@ public final class Workload implements AutoCloseable {
 
     /** Creates the topic with three copies, two of which must be in sync, and begins. */
     public static Workload replicated(ClusterOfProcesses cluster, String topic, int partitions) {
+        return replicated(cluster, topic, partitions, Traffic.usual(cluster.bootstrap()));
+    }
+
+    /** The same with other traffic. */
+    public static Workload replicated(ClusterOfProcesses cluster, String topic, int partitions, Traffic traffic) {
         create(cluster.bootstrap(), topic, partitions, 3, 2);
-        return begin(cluster.bootstrap(), topic, partitions, Optional.of(new ReplicaLogs(cluster)));
+        return begin(traffic, topic, partitions, Optional.of(new ReplicaLogs(cluster)));
     }
 
     /** Creates the topic with one copy, and begins. */
     public static Workload single(String bootstrap, String topic, int partitions) {
         create(bootstrap, topic, partitions, 1, 1);
-        return begin(bootstrap, topic, partitions, Optional.empty());
+        return begin(Traffic.usual(bootstrap), topic, partitions, Optional.empty());
     }
 
-    private static Workload begin(String bootstrap, String topic, int partitions, Optional<ReplicaLogs> replicas) {
+    private static Workload begin(Traffic traffic, String topic, int partitions, Optional<ReplicaLogs> replicas) {
         return new Workload(
-                bootstrap,
+                traffic,
                 topic,
                 IntStream.range(0, partitions)
                         .mapToObj(number -> new TopicPartition(topic, number))
@@ -205,6 +222,11 @@ public final class Workload implements AutoCloseable {
         transactions.abandon();
         reader.abandon();
         committer.abandon();
+    }
+
+    /** The partitions that the clients work on. */
+    public List<TopicPartition> partitions() {
+        return partitions;
     }
 
     /** How many records were acknowledged so far. */

@@ -1,0 +1,105 @@
+package io.ottla.multinode.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.NodeSettings;
+import io.ottla.multinode.harness.NodeView;
+import io.ottla.multinode.harness.OttlaProcess;
+import io.ottla.multinode.harness.Site;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+
+/** Acts that change who is at an address. Nodes keep their folders, and so their identities (safety rule M9). */
+final class AddressActs {
+    private static final String THEIRS = "theirs-";
+    /** In the log of a node that gets messages which are meant for another cluster. */
+    private static final String DROPS = "ignoring messages from cluster";
+
+    private AddressActs() {}
+
+    /** One node comes back at other addresses. */
+    static void moveOne(Scene scene) {
+        int victim = scene.anyOf(Scene.NODES);
+        scene.takeOut(victim);
+        scene.moveAway(victim);
+        scene.start(victim);
+    }
+
+    /** All nodes end, and come back at other addresses. */
+    static void moveAll(Scene scene) {
+        scene.end(Scene.NODES);
+        scene.shuffled(Scene.NODES).forEach(scene::moveAway);
+        scene.start(Scene.NODES);
+    }
+
+    /** Two nodes end, and each comes back at the addresses of the other. The third keeps running. */
+    static void swapTwo(Scene scene) {
+        List<Integer> two = scene.shuffled(Scene.NODES).subList(0, 2);
+        scene.end(two);
+        scene.note("swap " + two);
+        Site first = scene.cluster().site(two.get(0));
+        scene.cluster().move(two.get(0), scene.cluster().site(two.get(1)));
+        scene.cluster().move(two.get(1), first);
+        scene.start(two);
+    }
+
+    /**
+     * A cluster of one starts at the {@code --akka} address of a dead node. It has a Kafka port of its own, because a client that
+     * bootstraps there would rightly use it. The dead node returns elsewhere meanwhile, or to its address afterwards.
+     */
+    static void startStranger(Scene scene) {
+        int dead = scene.anyOf(Scene.NODES);
+        boolean returnsElsewhere = scene.random().nextBoolean();
+        Restarts restarts = new Restarts(scene.cluster());
+        scene.kill(dead);
+        String address = scene.cluster().akka(dead);
+        scene.note("start another cluster at " + address);
+        try (OttlaProcess stranger =
+                OttlaProcess.start(NodeSettings.named("stranger").inCluster(List.of("--akka", address)))) {
+            await("the stranger warns of the messages that it drops")
+                    .until(() -> stranger.log().contains(DROPS));
+            scene.goOnWithout(dead);
+            assertBothWork(scene, Scene.others(dead), stranger, "first");
+            restarts.assertOnlyOfController();
+            if (returnsElsewhere) {
+                scene.moveAway(dead);
+                scene.start(dead);
+                scene.awaitWhole();
+                assertBothWork(scene, Scene.NODES, stranger, "second");
+            }
+            assertThat(stranger.terminate()).isZero();
+            stranger.closeAndForget();
+        }
+        if (!returnsElsewhere) {
+            scene.start(dead);
+        }
+    }
+
+    /** Each cluster changes its metadata and takes records, and neither knows a broker or topic of the other. */
+    private static void assertBothWork(Scene scene, List<Integer> running, OttlaProcess stranger, String name) {
+        String bootstrap = scene.node(running.get(0)).bootstrap();
+        String ours = "ours-" + scene.round() + "-" + name;
+        JavaClients.createTopic(bootstrap, new NewTopic(ours, 1, (short) 2));
+        JavaClients.createTopic(stranger.bootstrap(), THEIRS + name, 1, Map.of());
+        JavaClients.produce(stranger.bootstrap(), THEIRS + name, 0, 10);
+        scene.workload().awaitProgress(Scene.SOME);
+
+        assertThat(JavaClients.readAll(stranger.bootstrap(), THEIRS + name)).hasSize(10);
+        NodeView theirs = NodeView.of(stranger.bootstrap());
+        assertThat(theirs.brokers()).isEqualTo(Set.of(1));
+        assertThat(theirs.topics())
+                .contains(THEIRS + name)
+                .doesNotContain(ours, scene.workload().partitions().get(0).topic());
+        for (int node : running) {
+            assertThat(scene.cluster().seenBy(node).topics()).noneMatch(topic -> topic.startsWith(THEIRS));
+        }
+        try (Admin admin = JavaClients.admin(bootstrap)) {
+            JavaClients.get(admin.deleteTopics(List.of(ours)).all());
+        }
+    }
+}

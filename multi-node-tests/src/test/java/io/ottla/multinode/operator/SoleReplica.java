@@ -1,0 +1,99 @@
+package io.ottla.multinode.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.NodeView;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * A topic with its only replica on the node that an act is about. No other node can hide what became of its log: it keeps all its
+ * records, or has no leader until the operator accepts the loss. Each of the two checks deletes the topic.
+ */
+final class SoleReplica {
+    private static final int RECORDS = 100;
+
+    private final Scene scene;
+    private final int node;
+    private final TopicPartition partition;
+
+    private SoleReplica(Scene scene, int node) {
+        this.scene = scene;
+        this.node = node;
+        this.partition = new TopicPartition("sole-" + scene.round(), 0);
+    }
+
+    /** Creates the topic on this node, and writes to it. */
+    static SoleReplica on(Scene scene, int node) {
+        SoleReplica sole = new SoleReplica(scene, node);
+        JavaClients.createTopic(sole.bootstrap(), new NewTopic(sole.partition.topic(), Map.of(0, List.of(node))));
+        sole.awaitLeader();
+        JavaClients.produce(sole.bootstrap(), sole.partition.topic(), 0, RECORDS);
+        return sole;
+    }
+
+    /** The folder of its log. */
+    Path folder() {
+        return scene.node(node).folderOf(partition).orElseThrow();
+    }
+
+    /** Its node serves without the log, and must not lead with an empty one. */
+    void assertOffline() {
+        NodeView view = await().until(
+                        () -> scene.cluster().seenBy(node),
+                        seen -> seen.brokers().contains(node));
+        assertThat(view.partitions()).containsKey(partition);
+        assertThat(view.leader(partition))
+                .as("leader of %s without its log", partition)
+                .isEqualTo(-1);
+    }
+
+    /** Its node has the log again. */
+    void assertKept() {
+        awaitLeader();
+        assertThat(JavaClients.readAll(bootstrap(), partition.topic()))
+                .as("records of %s", partition)
+                .hasSize(RECORDS);
+        delete();
+    }
+
+    /** Its log is gone for good. The unclean election of docs/clusters.md lets it begin anew. */
+    void acceptLoss() {
+        assertOffline();
+        scene.note("elect an unclean leader of " + partition);
+        try (Admin admin = JavaClients.admin(bootstrap())) {
+            JavaClients.get(
+                    admin.electLeaders(ElectionType.UNCLEAN, Set.of(partition)).all());
+        }
+        awaitLeader();
+        JavaClients.produce(bootstrap(), partition.topic(), 0, 1);
+        assertThat(JavaClients.ends(bootstrap(), partition.topic())).containsEntry(partition, 1L);
+        delete();
+    }
+
+    /** Clients may ask any node, so every node must know the leader. */
+    private void awaitLeader() {
+        await("node " + node + " leads " + partition)
+                .ignoreExceptions()
+                .until(() -> Scene.NODES.stream()
+                        .allMatch(asked -> scene.cluster().seenBy(asked).leader(partition) == node));
+    }
+
+    private void delete() {
+        try (Admin admin = JavaClients.admin(bootstrap())) {
+            JavaClients.get(admin.deleteTopics(List.of(partition.topic())).all());
+        }
+    }
+
+    private String bootstrap() {
+        return scene.cluster().bootstrap();
+    }
+}
