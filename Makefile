@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test lint test-system long compile peers simulate oracle multi-node operator soak twin scale bench format run dist
+.PHONY: help build install test lint test-system long compile peers simulate oracle multi-node operator starve soak twin scale bench format run dist
 .NOTPARALLEL:
 
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
@@ -46,6 +46,9 @@ multi-node:      ## the process tests of `make long`, IT=Name for some of them, 
 
 operator:        ## an operator's mistakes on three nodes under load: ROUNDS=n, SEED=n, ACTS=pause,move-all
 	$(PROCESSES) -Dottla.long=true -Dit.test=OperatorIT $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS)) $(if $(SEED),-Dottla.seed=$(SEED)) $(if $(ACTS),-Dottla.acts=$(ACTS))
+
+starve:          ## MINUTES=n of three nodes beside 15 CPU hogs a core: only the controller's node may restart
+	$(PROCESSES) -Dottla.long=true -Dit.test=StarvedIT -Dottla.starve.seconds=$$((60 * $(or $(MINUTES),10)))
 
 soak:            ## MINUTES=n of faults, compaction and retention under load: histories are checked, memory and open files must stay flat
 	$(PROCESSES) -Dit.test=SoakIT -Dottla.soak.minutes=$(or $(MINUTES),5)

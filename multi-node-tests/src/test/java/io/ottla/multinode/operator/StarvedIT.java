@@ -1,0 +1,44 @@
+package io.ottla.multinode.operator;
+
+import io.ottla.multinode.harness.ClusterExtension;
+import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.workload.Workload;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Three nodes beside CPU hogs, at a load of 15 for each core, for {@code -Dottla.starve.seconds=n}. {@code make starve} runs it. */
+@Tag("long")
+class StarvedIT {
+    private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("ottla.starve.seconds", 60));
+    /** The history of both writers fits into the tests' heap up to so many records each. A longer run writes more slowly. */
+    private static final long RECORDS_MAX = 300_000;
+
+    private static final long RECORDS_PER_SECOND_MAX = 1_000;
+
+    @RegisterExtension
+    static final ClusterExtension EXTENSION = ClusterExtension.of(3);
+
+    @Test
+    void restartsNoNodeButTheControllersAndLosesAndDoublesNothing() {
+        ClusterOfProcesses cluster = EXTENSION.cluster();
+        int rate = (int) Math.min(RECORDS_PER_SECOND_MAX, RECORDS_MAX / LENGTH.toSeconds());
+        try (Workload workload =
+                Workload.replicated(cluster, "starved", 3, new Workload.Traffic(cluster.bootstrap(), rate))) {
+            workload.awaitProgress(Scene.SOME);
+            Wholeness.await(cluster, Scene.NODES);
+            Restarts restarts = new Restarts(cluster);
+
+            Duration longestWait = ProcessActs.starve(workload, LENGTH);
+
+            Wholeness.await(cluster, Scene.NODES);
+            workload.awaitProgress(Scene.SOME);
+            workload.finish();
+            System.out.printf(
+                    "starved for %d s: %d records checked; longest wait for a write: %d ms%n",
+                    LENGTH.toSeconds(), workload.acknowledged(), longestWait.toMillis());
+            System.out.printf("restarts of the controller's node: %d%n", restarts.assertOnlyOfController());
+        }
+    }
+}
