@@ -47,6 +47,7 @@ final class ProduceExchange {
     private final Reply<ProduceResponseData> reply;
     private final List<TopicPart> topics = new ArrayList<>();
     private final AtomicBoolean replied = new AtomicBoolean();
+    private final RecordErrorBudget recordErrors = new RecordErrorBudget();
     private final Countdown missing;
     private final long deadlineMs;
     private volatile ClientConnection.@Nullable Cancellable timeout;
@@ -133,7 +134,7 @@ final class ProduceExchange {
 
         @Override
         public void complete(AppendReply answer) {
-            if (outcome.compareAndSet(null, answer)) {
+            if (outcome.compareAndSet(null, recordErrors.within(answer))) {
                 count(answer);
                 missing.came();
             }
