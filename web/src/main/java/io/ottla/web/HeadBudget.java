@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory of the large request heads of one port. A head counts while it arrives, and then until its connection ends or brings
- * the next, because the parser keeps it. When the memory is used up, the largest head goes, and of equal ones the oldest: those who
+ * The memory of the large request heads of one port. A head counts while it arrives, and then until its connection ends,
+ * because the parser keeps its buffers. When the memory is used up, the largest head goes, and of equal ones the oldest: those who
  * hoard cannot keep an ordinary client out. Thread-safe.
  */
 final class HeadBudget {

@@ -63,8 +63,10 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
         private int headBytes;
         private HeadBudget.@Nullable Holder holder;
 
-        /** Stands for the last head that the parser got, if that was large. */
-        private HeadBudget.@Nullable Holder parsed;
+        /** Stands for the largest head that the parser has got, because its buffers keep that size. */
+        private final HeadBudget.Holder parsed = newHolder();
+
+        private int parsedBytes = HeadBudget.FREE_BYTES;
 
         private @Nullable SSLSession session;
         /** What the parser gets next. */
@@ -156,12 +158,9 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
         }
 
         private void chargeParsed(int bytes) {
-            Optional.ofNullable(parsed).ifPresent(budget::release);
-            parsed = null;
-            if (bytes > HeadBudget.FREE_BYTES) {
-                HeadBudget.Holder next = newHolder();
-                parsed = next;
-                budget.hold(next, bytes);
+            if (bytes > parsedBytes) {
+                parsedBytes = bytes;
+                budget.hold(parsed, bytes);
             }
         }
 
@@ -264,7 +263,7 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
         @Override
         public void postStop() {
             dropHead();
-            chargeParsed(0);
+            budget.release(parsed);
         }
     }
 }

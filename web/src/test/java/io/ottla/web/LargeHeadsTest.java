@@ -109,7 +109,7 @@ public class LargeHeadsTest {
         }
     }
 
-    /** The parser keeps a connection's last head until the next one. */
+    /** The parser keeps the buffers of a large head, also when a small one follows. */
     @Test
     void closesIdleConnectionsWhoseAnsweredHeadsExceedTheBudget() throws IOException {
         List<Socket> kept = new ArrayList<>();
@@ -118,7 +118,8 @@ public class LargeHeadsTest {
             assertThat(status(ordinary)).contains(" 200 ");
             long before = front.refusedHeads();
             for (int i = 0; i <= HeadBudget.PORT_BYTES / (2 * POSITION.length()) + 1; i++) {
-                kept.add(sending(front, SocketFactory.getDefault(), START + POSITION + POSITION + "\r\n"));
+                kept.add(sending(
+                        front, SocketFactory.getDefault(), START + POSITION + POSITION + "\r\n" + START + "\r\n"));
                 status(kept.get(i));
             }
 
