@@ -78,7 +78,7 @@ final class KnownLogDirs {
                 ? "is another disk than at the last start"
                 : "is empty or missing, but this node has run before";
         return "the log directory " + dir + " " + state + ": mount its volume, or start once with --replaced-log-dir "
-                + dir + " to give its old logs up";
+                + dir + " to give its old logs up; partitions without another replica then need an unclean election";
     }
 
     /** Starts an empty list in a new folder, so that a first start that is cut short is not taken for a lost volume. */

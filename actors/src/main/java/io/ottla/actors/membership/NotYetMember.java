@@ -2,6 +2,7 @@ package io.ottla.actors.membership;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Receive;
+import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.membership.MembershipProtocol.Command;
 import io.ottla.actors.membership.state.Bootstrap;
 import io.ottla.actors.membership.state.BootstrapStep;
@@ -100,7 +101,22 @@ final class NotYetMember extends MembershipBehavior {
         List<String> named = heard.values().stream()
                 .flatMap(one -> one.status().clusterId().stream())
                 .toList();
-        if (!named.isEmpty() && !named.contains(clusterId) && heard.keySet().containsAll(core.othersToJoin())) {
+        int nodeId = core.wantedNodeId().orElseThrow();
+        boolean wasOnlyVoter = heard.values().stream()
+                .filter(one -> one.status().clusterId().equals(Optional.of(clusterId)))
+                .flatMap(one -> one.status().voters().stream())
+                .reduce(KnownVoters::orNewer)
+                .filter(newest ->
+                        newest.voters().size() == 1 && newest.voters().get(0).nodeId() == nodeId)
+                .isPresent();
+        if (wasOnlyVoter) {
+            core.outcome()
+                    .refuse(
+                            "the metadata journal " + core.settings().folder() + " is missing, and node " + nodeId
+                                    + " is the only voter, so there is no other copy: mount its volume, or restore it from a backup");
+        } else if (!named.isEmpty()
+                && !named.contains(clusterId)
+                && heard.keySet().containsAll(core.othersToJoin())) {
             core.outcome()
                     .refuse("the log directories belong to cluster " + clusterId
                             + ", but --join names nodes of cluster " + named.get(0)

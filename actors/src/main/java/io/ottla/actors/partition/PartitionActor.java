@@ -58,7 +58,7 @@ public final class PartitionActor {
     }
 
     /**
-     * A replica whose log is in a directory that is not there: it refuses everything, and reports that its disk failed. It is never opened.
+     * A replica whose log is lost, or in a directory that is not there: it refuses everything, and reports that its disk failed. It is never opened.
      *
      * @param nodeId the node it is on
      * @param handle where it would publish
@@ -73,7 +73,8 @@ public final class PartitionActor {
             Clock clock) {
         Replica replica =
                 new Replica(nodeId, handle, new Wanted(), new Replica.CurrentHome(any), replication, events, clock);
-        StorageException cause = new StorageException(handle.id() + ": its log directory is offline");
+        StorageException cause = new StorageException(handle.id()
+                + ": its log is missing; put its folder or volume back and restart, or run an unclean election");
         return Behaviors.setup(context -> new Offline(context, replica, cause, -1));
     }
 

@@ -155,6 +155,22 @@ class LostFoldersTest {
     }
 
     @Test
+    void theOnlyVoterWithoutItsJournalIsToldToRestoreIt() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 2)) {
+            nodes.start(1, 2);
+            int voter = nodes.quorum().voters().get(0).replicaId();
+            nodes.stop(voter);
+            Path journal = nodes.data(voter).resolve("quorum");
+            nodes.takeAway(journal);
+
+            assertThatThrownBy(() -> nodes.start(voter))
+                    .hasMessageContaining("the only voter")
+                    .hasMessageContaining("backup");
+            assertThat(journal.resolve("promise")).doesNotExist();
+        }
+    }
+
+    @Test
     void aTopicWhoseFilesAPowerFailureEmptiedBeforeTheirFirstFlushBeginsAnew() throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(root, 1)) {
             nodes.start(1);

@@ -54,6 +54,9 @@ final class ClusterLevelCommand implements Callable<Integer> {
                         .println(
                                 "There is no way back from a higher level. Once all nodes are upgraded, raise it with: "
                                         + cluster.command("cluster", "level", "--raise"));
+            } else if (raise && !behind && before.newestSupported() < Feature.OTTLA_VERSION.max()) {
+                throw new CommandFailure("a broker runs an older version, which reads only up to level "
+                        + before.newestSupported() + ": upgrade every node first");
             } else if (raise && !behind) {
                 console.err().println("Nothing was changed: the broker that answered supports no newer level.");
             }
