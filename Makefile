@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test lint test-system long compile peers simulate oracle multi-node operator starve soak twin scale bench format run dist
+.PHONY: help build install test lint test-system long coverage compile peers simulate oracle multi-node operator starve soak twin scale bench format run dist
 .NOTPARALLEL:
 
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
@@ -28,6 +28,9 @@ test-system: compile peers ## all seeds, faults, other clients, earlier releases
 
 long: compile peers ## every test in its long form, and those tagged "long"
 	$(VERIFY) -Dottla.long=true
+
+coverage:        ## the branches that tests take, in storage or MODULES=a,b; fails if storage has one that none takes
+	rm -f */target/jacoco.exec && mvn -B -q -Dquick -Pcoverage test -am -pl $(or $(MODULES),storage) && ls */target/site/jacoco/index.html
 
 compile:
 	mvn -B -q -T2 -Dquick test-compile
