@@ -19,7 +19,7 @@ final class RequestFraming {
     private static final int KEPT_LINE_CHARS = 64;
     private static final Pattern LENGTH = Pattern.compile("content-length:[ \t]*(\\d{1,18})[ \t]*\r?");
     private static final Pattern CHUNKED = Pattern.compile("transfer-encoding:[ \t]*chunked[ \t]*\r?");
-    private static final Pattern CHUNK_SIZE = Pattern.compile("(\\p{XDigit}{1,15})[ \t]*(;.*|\r)?", Pattern.DOTALL);
+    private static final Pattern CHUNK_SIZE = Pattern.compile("0*(\\p{XDigit}{1,15})[ \t]*(;.*|\r)?", Pattern.DOTALL);
 
     /** What the bytes of one {@link #read} are. After any of the last four, nothing more may be read. */
     enum Part {

@@ -78,7 +78,7 @@ public class LargeHeadsTest {
     void countsNeitherBodiesNorEarlierHeadsOfTheConnection() throws IOException {
         String body = "x".repeat(1 << 20);
         String requests = "POST / HTTP/1.1\r\nHost: localhost\r\ncontent-LENGTH: 1048576\r\n\r\n" + body + "\r\n"
-                + CHUNKED + "100000;a=b\r\n" + body + "\r\n1\r\nx\r\n0\r\nSum: 1\r\n\r\n"
+                + CHUNKED + "100000;a=b\r\n" + body + "\r\n0000000000000001\r\nx\r\n0\r\nSum: 1\r\n\r\n"
                 + (START + POSITION + "\r\n").repeat(3)
                 + START + "Connection: close\r\n\r\n";
         try (Socket socket = sending(front, SocketFactory.getDefault(), requests)) {
