@@ -58,9 +58,16 @@ public final class BatchValidator {
                     && !BatchHeader.isControl(records, at)
                     && BatchHeader.compressionId(records, at) != target.get().id;
         }
-        ByteBuffer prepared =
-                recompress ? Recompressor.recompress(records, config, target.orElseThrow(), buffers) : records;
-        return assignOffsets(prepared, context, config, nextOffset);
+        Optional<ByteBuffer> prepared = recompress
+                ? Recompressor.recompress(records, config, target.orElseThrow(), buffers)
+                : Optional.of(records);
+        if (prepared.isEmpty()) {
+            return new Invalid(
+                    new Rejected(
+                            Rejection.INVALID_TIMESTAMP,
+                            "a record with a time before 1970 cannot be recompressed: send it in the topic's compression.type"));
+        }
+        return assignOffsets(prepared.get(), context, config, nextOffset);
     }
 
     private Optional<Rejected> checkCodecs(ByteBuffer records, int at, Optional<CompressionType> target) {

@@ -2,6 +2,7 @@ package io.ottla.storage.batch;
 
 import io.ottla.storage.LogConfig;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
@@ -17,22 +18,24 @@ import org.apache.kafka.common.utils.internals.CloseableIterator;
 final class Recompressor {
     private Recompressor() {}
 
-    /** Batches with the same records, producers and timestamps in another codec. */
-    static ByteBuffer recompress(ByteBuffer records, LogConfig config, CompressionType type, BufferSupplier buffers) {
+    /** Batches with the same records, producers and timestamps in another codec; empty if a record's time is before 1970. */
+    static Optional<ByteBuffer> recompress(
+            ByteBuffer records, LogConfig config, CompressionType type, BufferSupplier buffers) {
         Compression compression = compression(type, config);
         ByteBufferOutputStream out = new ByteBufferOutputStream(Math.max(512, records.remaining()));
         for (MutableRecordBatch batch :
                 MemoryRecords.readableRecords(records.duplicate()).batches()) {
             if (batch.isControlBatch()) {
                 batch.writeTo(out);
-            } else {
-                rewrite(batch, compression, buffers, out);
+            } else if (!rewrite(batch, compression, buffers, out)) {
+                return Optional.empty();
             }
         }
-        return out.buffer().flip();
+        return Optional.of(out.buffer().flip());
     }
 
-    private static void rewrite(
+    /** Kafka's builder takes no negative time. Under an append time nobody reads it, so it is dropped; otherwise this returns false. */
+    private static boolean rewrite(
             MutableRecordBatch batch, Compression compression, BufferSupplier buffers, ByteBufferOutputStream out) {
         TimestampType timestampType = batch.timestampType();
         // Under an append time every record would be read with that time. As in Kafka, the bytes keep the producer's
@@ -53,7 +56,15 @@ final class Recompressor {
                         batch.partitionLeaderEpoch(),
                         Integer.MAX_VALUE);
                 CloseableIterator<Record> records = batch.streamingIterator(buffers)) {
-            records.forEachRemaining(record -> builder.appendWithOffset(record.offset(), record));
+            while (records.hasNext()) {
+                Record record = records.next();
+                if (record.timestamp() < BatchHeader.NONE && timestampType == TimestampType.CREATE_TIME) {
+                    return false;
+                }
+                long timestamp = Math.max(record.timestamp(), BatchHeader.NONE);
+                builder.appendWithOffset(record.offset(), timestamp, record.key(), record.value(), record.headers());
+            }
+            return true;
         }
     }
 
