@@ -2,11 +2,13 @@ package io.ottla.protocol.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.protocol.Sizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -15,6 +17,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FetchSessionsTest {
     private static final short BY_NAME = 12;
@@ -193,6 +197,36 @@ class FetchSessionsTest {
                 .as("in place of an unused one")
                 .isPositive();
         assertThat(error(open(second, 1, BY_NAME, LONG_AGO))).isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, 1})
+    void sessionsOpenAndGrowUpToTheLastByteOfTheBudget(int beyond) {
+        long budgetBytes = 10 * new FetchKey(Uuid.ZERO_UUID, "t", 0).sessionBytes() - beyond;
+        sessions = new FetchSessions(1000, budgetBytes, ids::incrementAndGet);
+        newSession(0, 6, 0);
+        assertThat(newSession(0, 4, 0) != 0).as("opened").isEqualTo(beyond <= 0);
+
+        sessions = new FetchSessions(1000, budgetBytes, ids::incrementAndGet);
+        newSession(0, 6, 0);
+        assertThat(error(open(newSession(0, 3, 0), 1, BY_NAME, 0, 3)))
+                .isEqualTo(beyond <= 0 ? Errors.NONE : Errors.FETCH_SESSION_ID_NOT_FOUND);
+        assertThat(sessions.size()).isEqualTo(beyond <= 0 ? 2 : 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, 1})
+    void oneSessionOpensAndGrowsUpToItsOwnLimit(int beyond) {
+        int most = Math.toIntExact(FetchSessions.MAX_SESSION_BYTES / Sizes.constant("fetch.FetchKey", "ENTRY_BYTES"));
+        int[] partitions = IntStream.range(0, most + beyond).toArray();
+        int large = answer(open(0, FetchMetadata.INITIAL_EPOCH, BY_ID, 0, partitions), 0)
+                .sessionId();
+        assertThat(large != 0).as("opened").isEqualTo(beyond <= 0);
+
+        int small = answer(open(0, FetchMetadata.INITIAL_EPOCH, BY_ID, 0, 0), 0).sessionId();
+        assertThat(small).isPositive();
+        assertThat(error(open(small, 1, BY_ID, 0, partitions)))
+                .isEqualTo(beyond <= 0 ? Errors.NONE : Errors.FETCH_SESSION_ID_NOT_FOUND);
     }
 
     private int newSession(long nowMs, int partitions, long highWatermark) {

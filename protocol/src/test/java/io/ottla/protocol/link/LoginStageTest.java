@@ -9,6 +9,7 @@ import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
+import io.ottla.protocol.Sizes;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -84,6 +85,21 @@ class LoginStageTest {
     }
 
     @Test
+    void takesLoginResponsesUpToTheLimit() throws Exception {
+        Sizes.ofLimit("link.LoginStage", "MAX_LOGIN_BYTES", (bytes, within) -> {
+            seen.clear();
+            if (within) {
+                sendTwoRequests(broker(0, bytes), "secret", Duration.ofMinutes(1));
+                assertThat(seen).endsWith("SaslAuthenticate0", "Metadata4", "Metadata4");
+            } else {
+                assertThatThrownBy(() -> sendTwoRequests(broker(0, bytes), "secret", Duration.ofMinutes(1)))
+                        .hasMessageContaining("not a Kafka response");
+                assertThat(seen).containsExactly("ApiVersions0");
+            }
+        });
+    }
+
+    @Test
     void refusesBadSettingsWithoutQuotingSecrets() {
         assertThatThrownBy(() -> KafkaConnector.of(Map.of("security.protocol", "SASL_PLAINTEXT")))
                 .hasMessageContaining("GSSAPI is not supported");
@@ -116,8 +132,12 @@ class LoginStageTest {
         }
     }
 
-    /** Sessions last 1,000 ms and a Metadata request takes 900 ms. Responses are split inside their length. */
     private Flow<ByteString, ByteString, NotUsed> broker(int authenticateVersion) {
+        return broker(authenticateVersion, 0);
+    }
+
+    /** Sessions last 1,000 ms and a Metadata request takes 900 ms. Responses are padded with zeros and split inside their length. */
+    private Flow<ByteString, ByteString, NotUsed> broker(int authenticateVersion, int leastBytes) {
         return Flow.of(ByteString.class).<ByteString>mapConcat(request -> {
             RequestHeader header = RequestHeader.parse(request.drop(4).toByteBuffer());
             seen.add(header.apiKey().name + header.apiVersion());
@@ -126,10 +146,9 @@ class LoginStageTest {
                     (short) 0,
                     answer(header.apiKey(), request, authenticateVersion),
                     header.apiVersion());
-            ByteString frame = ByteString.fromArray(ByteBuffer.allocate(4 + body.remaining())
-                    .putInt(body.remaining())
-                    .put(body)
-                    .array());
+            int length = Math.max(leastBytes, body.remaining());
+            ByteString frame = ByteString.fromArray(
+                    ByteBuffer.allocate(4 + length).putInt(length).put(body).array());
             return List.of(frame.take(3), frame.drop(3));
         });
     }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ottla.protocol.Sizes;
 import io.ottla.protocol.fetch.SliceRecords;
 import io.ottla.storage.LogSlice;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -15,8 +17,11 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backpressure, memory budgets and failed allocations. */
 class ConnectionMemoryTest extends ConnectionFixture {
@@ -37,6 +42,32 @@ class ConnectionMemoryTest extends ConnectionFixture {
             channel.runPendingTasks();
         }
         assertThat(channel.config().isAutoRead()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, 1})
+    void stopsReadingOnceUnansweredRequestsReachTheirBytes(int beyond) {
+        int bytes = Sizes.constant("net.Connection", "MIN_BYTES_IN_FLIGHT") + beyond;
+        send(produceOf(bytes - Frames.request(produceOf(0), 7, 1).remaining()), 7, 1);
+        send(produceOf(0), 7, 2);
+        assertThat(produce.count()).isEqualTo(beyond < 0 ? 2 : 1);
+        assertThat(channel.config().isAutoRead()).isFalse();
+
+        produce.asked(0).reply().complete(new ProduceResponseData());
+        channel.runPendingTasks();
+
+        assertThat(produce.count()).isEqualTo(2);
+        assertThat(channel.config().isAutoRead()).isTrue();
+    }
+
+    private static ProduceRequestData produceOf(int recordBytes) {
+        var topic = new ProduceRequestData.TopicProduceData().setName("orders");
+        topic.partitionData()
+                .add(new ProduceRequestData.PartitionProduceData()
+                        .setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(recordBytes))));
+        ProduceRequestData request = new ProduceRequestData().setAcks((short) 1);
+        request.topicData().add(topic);
+        return request;
     }
 
     @Test

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.protocol.Sizes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +52,23 @@ class TlsFilesTest {
 
         assertThat(keys(Map.of("ssl.keystore.location", file.toString())).certificates())
                 .hasSize(1);
+    }
+
+    @Test
+    void readsAFileUpToTheLimit() throws Exception {
+        String name = folder.resolve("large.pem").toString();
+        Sizes.ofLimit("tls.TlsFiles", "MAX_FILE_BYTES", (bytes, within) -> {
+            try (RandomAccessFile file = new RandomAccessFile(name, "rw")) {
+                file.setLength(bytes);
+            }
+            if (within) {
+                assertThat(TlsFiles.read(name).length).isEqualTo(bytes);
+            } else {
+                assertThatThrownBy(() -> TlsFiles.read(name))
+                        .isInstanceOf(IOException.class)
+                        .hasMessageContaining("at most 16 MiB");
+            }
+        });
     }
 
     @ParameterizedTest
