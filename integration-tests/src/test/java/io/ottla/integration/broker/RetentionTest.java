@@ -118,6 +118,15 @@ class RetentionTest {
         assertThat(delete(log, 5)).isEqualTo(5);
     }
 
+    @Test
+    void recordsOfATopicWithoutACleanupPolicyAreDeletedByOffset() throws Exception {
+        TableOfRecords log = TableOfRecords.create(cluster, "no-policy", Map.of("cleanup.policy", ""));
+        log.write(10, 10, System.currentTimeMillis());
+
+        assertThat(delete(log, 5)).isEqualTo(5);
+        assertThat(log.start()).isEqualTo(5);
+    }
+
     private static long delete(TableOfRecords log, long offset) throws Exception {
         try (Admin admin = log.admin()) {
             return admin.deleteRecords(Map.of(log.partition(), RecordsToDelete.beforeOffset(offset)))

@@ -11,6 +11,7 @@ import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.protocol.partition.Replicas;
+import io.ottla.storage.LogConfig;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -93,12 +94,13 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
         if (Topic.isInternal(name)) {
             return Errors.INVALID_TOPIC_EXCEPTION;
         }
-        return deletesByPolicy(name) ? Errors.NONE : Errors.POLICY_VIOLATION;
+        return isOnlyCompacted(name) ? Errors.POLICY_VIOLATION : Errors.NONE;
     }
 
     /** A log that is only compacted keeps the last record of every key, whoever asks. */
-    private boolean deletesByPolicy(String topic) {
+    private boolean isOnlyCompacted(String topic) {
         Map<String, String> own = broker.metadata().image().config(ConfigResource.topic(topic));
-        return TopicSettings.toLogConfig(own, broker.settings().get()).isDeleted();
+        LogConfig config = TopicSettings.toLogConfig(own, broker.settings().get());
+        return config.isCompacted() && !config.isDeleted();
     }
 }
