@@ -1,6 +1,7 @@
 package io.ottla.protocol.api;
 
 import java.util.concurrent.Executor;
+import org.apache.kafka.common.TopicPartition;
 
 /** The connection of a request, as far as handlers may know it. */
 public interface ClientConnection {
@@ -32,6 +33,9 @@ public interface ClientConnection {
 
     /** Reads no further request for this long, because the client is over a quota. Any thread may call it. */
     default void mute(long delayMs) {}
+
+    /** Notes that the client asked for a partition that another node leads. Any thread may call it. */
+    default void askedWrongLeader(TopicPartition partition, int leader, int leaderEpoch) {}
 
     /** Closes the connection after what is already answered (an error to a request that takes no response). */
     void closeAfterReplies();

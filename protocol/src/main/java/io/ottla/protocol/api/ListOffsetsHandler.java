@@ -103,6 +103,9 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
                                         ? failed(partition, twice ? Errors.INVALID_REQUEST : refusal)
                                         : find(context, request, image.topics().topic(topic.name()), partition));
             }
+            answer.partitions()
+                    .forEach(found -> WrongLeader.report(
+                            broker, context, found.errorCode(), topic.name(), found.partitionIndex()));
         }
         return response;
     }

@@ -161,6 +161,14 @@ final class PendingFetch {
         } else {
             reads.forEach(this::count);
         }
+        for (PartitionRead read : answer.partitions()) {
+            WrongLeader.report(
+                    broker,
+                    context,
+                    read.data().errorCode(),
+                    read.topic(),
+                    read.key().partition());
+        }
         reply.complete(new FetchResponses(broker.metadata().image(), context).of(answer));
     }
 

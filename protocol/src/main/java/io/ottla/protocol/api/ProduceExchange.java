@@ -189,6 +189,7 @@ final class ProduceExchange {
             topic.parts.forEach(part -> {
                 PartitionProduceResponse partition = response(part, hints);
                 traffic.produceErrors().add(partition.errorCode());
+                WrongLeader.report(broker, context, partition.errorCode(), part.topic, part.partition);
                 answer.partitionResponses().add(partition);
             });
             response.responses().add(answer);

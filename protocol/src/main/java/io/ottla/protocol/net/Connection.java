@@ -7,9 +7,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
 import io.ottla.actors.access.Caller;
+import io.ottla.actors.partition.Uptime;
 import io.ottla.protocol.api.ClientConnection;
 import java.io.IOException;
 import java.util.concurrent.Executor;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +59,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     private final Motion motion;
     private final long maxBytesInFlight;
     private final UnreadBytes unread;
+    private final Misrouting misrouting = new Misrouting();
 
     private Caller caller;
     private @Nullable Authentication authentication;
@@ -137,6 +140,17 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     @Override
     public void closeAfterReplies() {
         tasks.onEventLoop(() -> enter(Phase.CLOSING));
+    }
+
+    @Override
+    public void askedWrongLeader(TopicPartition partition, int leader, int leaderEpoch) {
+        if (misrouting.refused(partition, leaderEpoch, Uptime.ms())) {
+            String reason = "its client keeps asking for " + partition + ", which node " + leader + " leads";
+            tasks.onEventLoop(() -> {
+                port.warnings().warn(System.nanoTime(), "closing connection " + id + ": " + reason);
+                enter(Phase.DRAINING);
+            });
+        }
     }
 
     /** Reads no more requests and closes when all those under way are answered. */

@@ -1,0 +1,127 @@
+package io.ottla.integration.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A client that connected while two nodes swapped addresses sends one node's requests to the other. */
+class MisroutedClientTest {
+
+    private static final TopicPartition PARTITION = new TopicPartition(OperatedNodes.TOPIC, 0);
+
+    @TempDir
+    Path root;
+
+    @Test
+    void aNodeClosesConnectionsThatKeepAskingForAnotherNodesPartition() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 2)) {
+            nodes.start(1, 2);
+            nodes.fill(1, 1);
+            Map<Integer, org.apache.kafka.common.Node> brokers = new HashMap<>();
+            try (Admin admin = nodes.admin()) {
+                admin.describeCluster().nodes().get().forEach(broker -> brokers.put(broker.id(), broker));
+            }
+            try (Socket right = connect(brokers.get(1));
+                    Socket producer = connect(brokers.get(2));
+                    Socket consumer = connect(brokers.get(2));
+                    Socket seeker = connect(brokers.get(2))) {
+                Map<Socket, AbstractRequest> open =
+                        new HashMap<>(Map.of(producer, produce(), consumer, fetch(), seeker, listOffsets()));
+                open.forEach((socket, request) -> await().untilAsserted(
+                                () -> assertThat(errors(socket, request)).contains(Errors.NOT_LEADER_OR_FOLLOWER)));
+
+                await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+                    assertThat(errors(right, listOffsets())).containsOnly(Errors.NONE);
+                    open.entrySet()
+                            .removeIf(asking ->
+                                    errors(asking.getKey(), asking.getValue()).isEmpty());
+                    assertThat(open.values())
+                            .extracting(AbstractRequest::apiKey)
+                            .isEmpty();
+                });
+
+                assertThat(errors(right, produce())).containsOnly(Errors.NONE);
+            }
+        }
+    }
+
+    private static Socket connect(org.apache.kafka.common.Node broker) throws IOException {
+        return new Socket(broker.host(), broker.port());
+    }
+
+    /** The errors of the response, or none at all if the node has closed the connection. */
+    private static Set<Errors> errors(Socket socket, AbstractRequest request) {
+        RequestHeader header = new RequestHeader(request.apiKey(), request.version(), "misrouted", 1);
+        byte[] bytes = Utils.toArray(request.serializeWithHeader(header));
+        try {
+            socket.getOutputStream()
+                    .write(ByteBuffer.allocate(Integer.BYTES + bytes.length)
+                            .putInt(bytes.length)
+                            .put(bytes)
+                            .array());
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            return AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), header)
+                    .errorCounts()
+                    .keySet();
+        } catch (IOException closed) {
+            return Set.of();
+        }
+    }
+
+    private static AbstractRequest produce() {
+        ProduceRequestData data = new ProduceRequestData().setAcks((short) 1).setTimeoutMs(10_000);
+        data.topicData()
+                .add(new ProduceRequestData.TopicProduceData()
+                        .setName(PARTITION.topic())
+                        .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData()
+                                .setRecords(
+                                        MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1]))))));
+        return ProduceRequest.builder(data).build((short) 9);
+    }
+
+    private static AbstractRequest fetch() {
+        var wanted = new FetchRequest.PartitionData(Uuid.ZERO_UUID, 0, 0, 1_024, Optional.empty());
+        return FetchRequest.Builder.forConsumer((short) 12, 0, 1, Map.of(PARTITION, wanted))
+                .build();
+    }
+
+    private static AbstractRequest listOffsets() {
+        var latest =
+                new ListOffsetsRequestData.ListOffsetsPartition().setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP);
+        return ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_UNCOMMITTED)
+                .setTargetTimes(List.of(new ListOffsetsRequestData.ListOffsetsTopic()
+                        .setName(PARTITION.topic())
+                        .setPartitions(List.of(latest))))
+                .build();
+    }
+}

@@ -1,0 +1,27 @@
+package io.ottla.protocol.api;
+
+import io.ottla.actors.Broker;
+import io.ottla.actors.metadata.PartitionImage;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Reports to a connection that its client asked this node for a partition that another node leads. */
+final class WrongLeader {
+
+    private WrongLeader() {}
+
+    /** Reports the partition, if the error and the metadata both say that another node leads it. */
+    static void report(Broker broker, RequestContext context, short error, String topic, int partition) {
+        if (error != Errors.NOT_LEADER_OR_FOLLOWER.code()) {
+            return;
+        }
+        broker.metadata()
+                .image()
+                .topics()
+                .topic(topic)
+                .flatMap(known -> known.partition(partition))
+                .filter(known -> known.leader() != PartitionImage.NO_LEADER && known.leader() != broker.nodeId())
+                .ifPresent(known -> context.connection()
+                        .askedWrongLeader(new TopicPartition(topic, partition), known.leader(), known.leaderEpoch()));
+    }
+}

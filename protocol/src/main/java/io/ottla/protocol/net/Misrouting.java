@@ -1,0 +1,33 @@
+package io.ottla.protocol.net;
+
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells from a connection's refusals that its client takes this node for another one.
+ *
+ * <p>A client that connects while nodes swap addresses keeps that connection, whatever the metadata says later. It sends the other
+ * node's requests here for ever. A client at the right node follows the first refusal. So one partition is watched at a time, and
+ * the client is misrouted if it keeps asking for it under one leader.
+ */
+final class Misrouting {
+
+    /** How long a client may keep asking for a partition that another node leads. */
+    static final long TOLERATED_MS = 5_000;
+
+    private @Nullable Watched watched;
+
+    private record Watched(TopicPartition partition, int leaderEpoch, long firstMs) {}
+
+    /** Notes a refusal, and returns whether the client is misrouted. Any thread may call it. */
+    synchronized boolean refused(TopicPartition partition, int leaderEpoch, long nowMs) {
+        Watched before = watched;
+        if (before != null && before.partition().equals(partition) && before.leaderEpoch() == leaderEpoch) {
+            return nowMs - before.firstMs() >= TOLERATED_MS;
+        }
+        if (before == null || nowMs - before.firstMs() >= 2 * TOLERATED_MS) {
+            watched = new Watched(partition, leaderEpoch, nowMs);
+        }
+        return false;
+    }
+}
