@@ -95,7 +95,8 @@ final class Admissions {
                 .map(BrokerDirectory.Entry::control)
                 .filter(address -> view.members().contains(address)
                         && !view.unreachable().contains(address)
-                        && !address.equals(core.self().address()))
+                        && !address.equals(core.self().address())
+                        && !owners.isTakenOver(address, nodeId))
                 .findFirst();
     }
 

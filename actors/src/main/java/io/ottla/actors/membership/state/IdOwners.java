@@ -56,6 +56,16 @@ public final class IdOwners {
         owners.put(nodeId, new Owner(node, nowMs));
     }
 
+    /**
+     * Whether the node that last spoke from this address has another id. The metadata cannot tell: it keeps a broker's former address
+     * until the controller has stored the change.
+     */
+    public boolean isTakenOver(NodeAddress address, int nodeId) {
+        return owners.entrySet().stream()
+                .anyMatch(owner -> owner.getKey() != nodeId
+                        && owner.getValue().node().address().equals(address));
+    }
+
     /** A node asks for any id. It gets none of these. */
     public Admit any(Claimant asking, Set<Integer> taken, long nowMs) {
         Set<Integer> all = new HashSet<>(taken);
@@ -77,6 +87,7 @@ public final class IdOwners {
                         known.map(owner -> owner.node().address()).stream(),
                         Stream.ofNullable(view.registered().get(nodeId)))
                 .filter(address -> view.members().contains(address) && !address.equals(asking.address()))
+                .filter(address -> !isTakenOver(address, nodeId))
                 .findFirst();
         if (member.isPresent() && !view.unreachable().contains(member.get())) {
             long sinceMs = contestedSinceMs.computeIfAbsent(asking.directoryId(), folder -> nowMs);

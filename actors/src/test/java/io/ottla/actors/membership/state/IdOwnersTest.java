@@ -54,6 +54,20 @@ class IdOwnersTest {
     }
 
     @Test
+    void anAddressIsTakenOverOnceAnotherNodeSpeaksFromIt() {
+        assertThat(owners.isTakenOver(OWNER.address(), 3)).isFalse();
+        assertThat(owners.isTakenOver(REPLACEMENT.address(), 3)).isFalse();
+
+        owners.heard(5, new IdOwners.Claimant(OWNER.address(), Nodes.directory(5)), LATER);
+
+        assertThat(owners.isTakenOver(OWNER.address(), 3)).isTrue();
+        assertThat(owners.isTakenOver(OWNER.address(), 5)).isFalse();
+        assertThat(ask(OWNER_ALONE, Set.of(), LATER))
+                .as("although the metadata still names the address")
+                .isEqualTo(new IdOwners.Admit(3));
+    }
+
+    @Test
     void aNodeThatWantsNoIdGetsTheLowestFreeOneEachTimeItAsks() {
         assertThat(owners.any(REPLACEMENT, Set.of(1, 2), LATER)).isEqualTo(new IdOwners.Admit(4));
         assertThat(owners.any(REPLACEMENT, Set.of(1, 2), LATER)).isEqualTo(new IdOwners.Admit(4));
