@@ -1,5 +1,6 @@
 package io.ottla.multinode.twin;
 
+import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.IsolationLevel;
@@ -61,6 +62,16 @@ final class KafkaFaults {
     static void unblockAfterOldBatch(Producers producers, Producer producer) {
         if (producer.writer == Writer.OLD_TRANSACTIONAL) {
             producers.restart(producer.writer);
+        }
+    }
+
+    /**
+     * If only a marker is left of a producer, Kafka expects sequence 0 after a restart and refuses the right one. Only the old
+     * transaction protocol goes on counting after a marker. The producer gets a new epoch.
+     */
+    static void unblockAfterRestart(Producers producers, Collection<Topic> topics) {
+        if (topics.stream().anyMatch(KafkaFaults::mayHaveForgottenProducers)) {
+            producers.all().forEach(producer -> unblockAfterOldBatch(producers, producer));
         }
     }
 

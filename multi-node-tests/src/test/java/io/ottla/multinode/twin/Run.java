@@ -68,6 +68,7 @@ final class Run {
             topic.restartedShort = topic.shortened;
             topics.awaitLeaders(topic.all());
         }
+        KafkaFaults.unblockAfterRestart(producers, topics.all());
     }
 
     void deleteTopic(Operation.DeleteTopic delete) {
