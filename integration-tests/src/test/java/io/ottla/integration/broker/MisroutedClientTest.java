@@ -19,15 +19,19 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.DeleteRecordsRequest;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.requests.OffsetsForLeaderEpochRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.Utils;
@@ -54,9 +58,20 @@ class MisroutedClientTest {
             try (Socket right = connect(brokers.get(1));
                     Socket producer = connect(brokers.get(2));
                     Socket consumer = connect(brokers.get(2));
-                    Socket seeker = connect(brokers.get(2))) {
-                Map<Socket, AbstractRequest> open =
-                        new HashMap<>(Map.of(producer, produce(), consumer, fetch(), seeker, listOffsets()));
+                    Socket seeker = connect(brokers.get(2));
+                    Socket validator = connect(brokers.get(2));
+                    Socket deleter = connect(brokers.get(2))) {
+                Map<Socket, AbstractRequest> open = new HashMap<>(Map.of(
+                        producer,
+                        produce(),
+                        consumer,
+                        fetch(),
+                        seeker,
+                        listOffsets(),
+                        validator,
+                        endOfEpoch(),
+                        deleter,
+                        deleteRecords()));
                 open.forEach((socket, request) -> await().untilAsserted(
                                 () -> assertThat(errors(socket, request)).contains(Errors.NOT_LEADER_OR_FOLLOWER)));
 
@@ -123,5 +138,20 @@ class MisroutedClientTest {
                         .setName(PARTITION.topic())
                         .setPartitions(List.of(latest))))
                 .build();
+    }
+
+    private static AbstractRequest endOfEpoch() {
+        var topics = new OffsetForLeaderEpochRequestData.OffsetForLeaderTopicCollection();
+        topics.add(new OffsetForLeaderEpochRequestData.OffsetForLeaderTopic()
+                .setTopic(PARTITION.topic())
+                .setPartitions(List.of(new OffsetForLeaderEpochRequestData.OffsetForLeaderPartition())));
+        return OffsetsForLeaderEpochRequest.Builder.forConsumer(topics).build();
+    }
+
+    private static AbstractRequest deleteRecords() {
+        var topic = new DeleteRecordsRequestData.DeleteRecordsTopic()
+                .setName(PARTITION.topic())
+                .setPartitions(List.of(new DeleteRecordsRequestData.DeleteRecordsPartition()));
+        return new DeleteRecordsRequest.Builder(new DeleteRecordsRequestData().setTopics(List.of(topic))).build();
     }
 }

@@ -60,6 +60,7 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
                 answer.partitions().add(result);
                 delete(access, Duration.ofMillis(request.timeoutMs()), topic.name(), partition, deleted -> {
                     result.setErrorCode(deleted.error().code()).setLowWatermark(deleted.lowWatermark());
+                    WrongLeader.report(broker, context, result.errorCode(), topic.name(), result.partitionIndex());
                     missing.came();
                 });
             }

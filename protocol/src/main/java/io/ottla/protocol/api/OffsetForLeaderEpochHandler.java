@@ -53,6 +53,9 @@ final class OffsetForLeaderEpochHandler
                                         ? find(topic.topic(), partition)
                                         : failed(partition, Errors.TOPIC_AUTHORIZATION_FAILED));
             }
+            answer.partitions()
+                    .forEach(found ->
+                            WrongLeader.report(broker, context, found.errorCode(), topic.topic(), found.partition()));
             response.topics().add(answer);
         }
         reply.complete(response);

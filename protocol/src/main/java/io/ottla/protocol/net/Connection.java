@@ -147,8 +147,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
         if (misrouting.refused(partition, leaderEpoch, Uptime.ms())) {
             String reason = "its client keeps asking for " + partition + ", which node " + leader + " leads";
             tasks.onEventLoop(() -> {
-                port.warnings().warn(System.nanoTime(), "closing connection " + id + ": " + reason);
-                enter(Phase.DRAINING);
+                if (phase == Phase.SERVING) {
+                    port.warnings().warn(System.nanoTime(), "closing connection " + id + ": " + reason);
+                    enter(Phase.DRAINING);
+                }
             });
         }
     }

@@ -7,26 +7,30 @@ import org.jspecify.annotations.Nullable;
  * Tells from a connection's refusals that its client takes this node for another one.
  *
  * <p>A client that connects while nodes swap addresses keeps that connection, whatever the metadata says later. It sends the other
- * node's requests here for ever. A client at the right node follows the first refusal. So one partition is watched at a time, and
- * the client is misrouted if it keeps asking for it under one leader.
+ * node's requests here for ever. The check of KIP-1242 does not prevent that: a refused client connects again without naming a node.
+ * So one partition is watched at a time, and the client is misrouted if it keeps asking for it under one leader.
  */
 final class Misrouting {
 
     /** How long a client may keep asking for a partition that another node leads. */
     static final long TOLERATED_MS = 5_000;
 
+    /** A producer may have five requests in flight before it learns of the first refusal. */
+    static final int TOLERATED_REFUSALS = 5;
+
     private @Nullable Watched watched;
 
-    private record Watched(TopicPartition partition, int leaderEpoch, long firstMs) {}
+    private record Watched(TopicPartition partition, int leaderEpoch, long firstMs, long lastMs, long refusals) {}
 
     /** Notes a refusal, and returns whether the client is misrouted. Any thread may call it. */
     synchronized boolean refused(TopicPartition partition, int leaderEpoch, long nowMs) {
         Watched before = watched;
         if (before != null && before.partition().equals(partition) && before.leaderEpoch() == leaderEpoch) {
-            return nowMs - before.firstMs() >= TOLERATED_MS;
+            watched = new Watched(partition, leaderEpoch, before.firstMs(), nowMs, before.refusals() + 1);
+            return before.refusals() >= TOLERATED_REFUSALS && nowMs - before.firstMs() >= TOLERATED_MS;
         }
-        if (before == null || nowMs - before.firstMs() >= 2 * TOLERATED_MS) {
-            watched = new Watched(partition, leaderEpoch, nowMs);
+        if (before == null || nowMs - before.lastMs() >= TOLERATED_MS) {
+            watched = new Watched(partition, leaderEpoch, nowMs, nowMs, 1);
         }
         return false;
     }

@@ -14,7 +14,7 @@ class MisroutingTest {
 
     @Test
     void aClientThatKeepsAskingForOnePartitionIsMisrouted() {
-        assertThat(misrouting.refused(FIRST, 3, 100)).isFalse();
+        refuseRequestsInFlight(FIRST, 100);
         assertThat(misrouting.refused(SECOND, 3, 200)).isFalse();
         assertThat(misrouting.refused(FIRST, 3, 99 + Misrouting.TOLERATED_MS)).isFalse();
         assertThat(misrouting.refused(FIRST, 3, 100 + Misrouting.TOLERATED_MS)).isTrue();
@@ -33,7 +33,22 @@ class MisroutingTest {
     void anEarlierRefusalDoesNotHideAMisroutedClient() {
         assertThat(misrouting.refused(FIRST, 3, 0)).isFalse();
 
-        assertThat(misrouting.refused(SECOND, 7, 2 * Misrouting.TOLERATED_MS)).isFalse();
-        assertThat(misrouting.refused(SECOND, 7, 3 * Misrouting.TOLERATED_MS)).isTrue();
+        refuseRequestsInFlight(SECOND, Misrouting.TOLERATED_MS);
+        assertThat(misrouting.refused(SECOND, 3, 2 * Misrouting.TOLERATED_MS)).isTrue();
+    }
+
+    @Test
+    void aSlowClientIsMisroutedOnlyAfterMoreRefusalsThanItHasRequestsInFlight() {
+        for (int minute = 0; minute < Misrouting.TOLERATED_REFUSALS; minute++) {
+            assertThat(misrouting.refused(FIRST, 3, minute * 60_000L)).isFalse();
+        }
+
+        assertThat(misrouting.refused(FIRST, 3, 600_000)).isTrue();
+    }
+
+    private void refuseRequestsInFlight(TopicPartition partition, long nowMs) {
+        for (int request = 0; request < Misrouting.TOLERATED_REFUSALS; request++) {
+            assertThat(misrouting.refused(partition, 3, nowMs)).isFalse();
+        }
     }
 }
