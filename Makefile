@@ -7,6 +7,7 @@ VERIFY = mvn -B -Dquick -Dmaven.compiler.useIncrementalCompilation=false verify
 # Chosen tests, which run as long as their caller asks.
 SOME = mvn -B -Dquick verify -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest.timeout=7d
 PROCESSES = $(SOME) -pl multi-node-tests -Dtest=NoUnitTests
+TARGETS = */target platform/*/target
 
 help:            ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' Makefile
@@ -21,7 +22,7 @@ test: compile    ## modules, clusters in the JVM and the built jar; needs only a
 	$(VERIFY) -Pfast
 
 lint:            ## format, compiler warnings, Error Prone and NullAway; compiles everything anew
-	rm -rf */target/classes */target/test-classes && mvn -B -q -T2 test-compile
+	rm -rf $(TARGETS:=/classes) $(TARGETS:=/test-classes) && mvn -B -q -T2 test-compile
 
 test-system: compile peers ## all seeds, faults, other clients, earlier releases, the distribution and the browser
 	$(VERIFY) -Psystem
@@ -30,7 +31,7 @@ long: compile peers ## every test in its long form, and those tagged "long"
 	$(VERIFY) -Dottla.long=true
 
 coverage:        ## the branches that tests take, in storage or MODULES=a,b; fails if storage has one that none takes
-	rm -f */target/jacoco.exec && mvn -B -q -Dquick -Pcoverage test -am -pl $(or $(MODULES),storage) && ls */target/site/jacoco/index.html
+	rm -f $(TARGETS:=/jacoco.exec) && mvn -B -q -Dquick -Pcoverage test -am -pl $(or $(MODULES),storage) && find . -path "*/target/site/jacoco/index.html"
 
 compile:
 	mvn -B -q -T2 -Dquick test-compile

@@ -21,15 +21,15 @@
   </developers>
 
   <modules>
-    <module>text</module>
+    <module>platform/text</module>
     <module>storage</module>
     <module>actors</module>
     <module>protocol</module>
-    <module>clients</module>
-    <module>web</module>
-    <module>schemas</module>
+    <module>platform/clients</module>
+    <module>platform/web</module>
+    <module>platform/schemas</module>
     <module>serdes</module>
-    <module>parts</module>
+    <module>platform/parts</module>
     <module>streams</module>
     <module>streams-node</module>
     <module>registry</module>
@@ -355,21 +355,6 @@
         <groupId>com.typesafe.akka</groupId>
         <artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId>
         <version>${akka.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-persistence-testkit_${scala.binary}</artifactId>
-        <version>${akka.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-stream-testkit_${scala.binary}</artifactId>
-        <version>${akka.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-http-testkit_${scala.binary}</artifactId>
-        <version>${akka-http.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe</groupId>

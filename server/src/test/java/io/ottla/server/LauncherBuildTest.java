@@ -8,10 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher in a source checkout, with a stand-in for Maven. */
 class LauncherBuildTest {
@@ -66,6 +69,18 @@ class LauncherBuildTest {
         assertThat(builds()).hasSize(1);
 
         box.run("start");
+        assertThat(builds()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"storage/src/main/A.java", "platform/web/src/main/A.java", "platform/web/pom.xml"})
+    void rebuildsAfterAModuleHasChanged(String source) throws Exception {
+        box.run("dev");
+        Instant built = Files.getLastModifiedTime(dir.resolve(JAR)).toInstant();
+        Files.setLastModifiedTime(box.write(source, ""), FileTime.from(built.plusSeconds(1)));
+
+        box.run("dev");
+
         assertThat(builds()).hasSize(2);
     }
 

@@ -48,9 +48,11 @@ record UserProject(Path folder) {
         Path own = folder.resolve("repository");
         Path home = Build.launcher().getParent();
         install(own, "ottla", home.resolve("pom.xml"), ".pom");
-        for (String module : List.of("schemas", "serdes", "testkit")) {
-            install(own, module, home.resolve(module + "/pom.xml"), ".pom");
-            install(own, module, home.resolve(module + "/target/" + module + "-" + VERSION + ".jar"), ".jar");
+        for (String module : List.of("platform/schemas", "serdes", "testkit")) {
+            Path sources = home.resolve(module);
+            String artifact = sources.getFileName().toString();
+            install(own, artifact, sources.resolve("pom.xml"), ".pom");
+            install(own, artifact, sources.resolve("target/" + artifact + "-" + VERSION + ".jar"), ".jar");
         }
         linkMissing(users, own);
         linkMissing(users.resolve("io"), own.resolve("io"));

@@ -6,18 +6,9 @@
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
     <version>0.2.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>parts</artifactId>
-  <name>Ottla :: parts</name>
-  <description>What a part of the platform is to the node, and the worker processes of parts.</description>
-  <dependencies>
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>clients</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>web</artifactId>
-    </dependency>
-  </dependencies>
+  <artifactId>text</artifactId>
+  <name>Ottla :: text</name>
+  <description>Decodes the text files that users provide.</description>
 </project>

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** The monitoring page and the alert rules match what a scrape shows. */
 class MonitoringDocsTest {
-    private static final Path PAGE = Path.of("../docs/monitoring.md");
-    private static final Path ALERTS = Path.of("../docs/alerts.yml");
+    private static final Path PAGE = Path.of("../../docs/monitoring.md");
+    private static final Path ALERTS = Path.of("../../docs/alerts.yml");
 
     private final List<String> names = NodeMetrics.registry(FixedStats.ofActiveController(1), SeriesLimits.defaults())
             .scrape()

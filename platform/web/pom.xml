@@ -6,6 +6,7 @@
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
     <version>0.2.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>web</artifactId>
   <name>Ottla :: web</name>

@@ -6,24 +6,19 @@
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
     <version>0.2.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>clients</artifactId>
-  <name>Ottla :: clients</name>
-  <description>Kafka clients inside a node, and state that is kept in a compacted topic.</description>
+  <artifactId>parts</artifactId>
+  <name>Ottla :: parts</name>
+  <description>What a part of the platform is to the node, and the worker processes of parts.</description>
   <dependencies>
     <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.lz4</groupId>
-          <artifactId>lz4-java</artifactId>
-        </exclusion>
-      </exclusions>
+      <groupId>io.ottla</groupId>
+      <artifactId>clients</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
+      <groupId>io.ottla</groupId>
+      <artifactId>web</artifactId>
     </dependency>
   </dependencies>
 </project>
