@@ -35,7 +35,7 @@ class DependencyTest {
     @ArchTest
     static final ArchRule linksDoNotReadTheWallClock = noClasses()
             .that()
-            .resideInAPackage("io.ottla.protocol.link..")
+            .resideInAPackage("io.ottla.protocol.outbound..")
             .should()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()

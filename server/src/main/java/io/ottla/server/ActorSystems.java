@@ -8,7 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.ottla.actors.node.NodeConfig;
 import io.ottla.actors.remote.NodeActors;
-import io.ottla.protocol.link.ClusterTls;
+import io.ottla.protocol.outbound.ClusterTls;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -1,7 +1,7 @@
 package io.ottla.server;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.protocol.link.ClusterTls;
+import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.server.certificates.JoinToken;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,0 +1,111 @@
+package io.ottla.protocol.outbound;
+
+import akka.NotUsed;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import akka.io.Inet;
+import akka.io.TcpSO;
+import akka.stream.TLSClosing;
+import akka.stream.javadsl.BidiFlow;
+import akka.stream.javadsl.Flow;
+import akka.stream.javadsl.Tcp;
+import akka.util.ByteString;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens connections to Kafka brokers (2.1 or newer) as Akka Streams flows, with TLS and SASL. Thread-safe.
+ *
+ * <p>A flow carries length-prefixed requests and responses. It holds requests back until the login is complete, and
+ * re-authenticates before a session expires (KIP-368). Every request must have a response, so acks=0 is not supported.
+ */
+public final class KafkaConnector implements AutoCloseable {
+    private final @Nullable BiFunction<String, Integer, SSLEngine> tls;
+    private final @Nullable SaslMechanism sasl;
+    private final Duration connectTimeout;
+    private final Duration loginTimeout;
+
+    KafkaConnector(
+            @Nullable BiFunction<String, Integer, SSLEngine> tls,
+            @Nullable SaslMechanism sasl,
+            Duration connectTimeout,
+            Duration loginTimeout) {
+        this.tls = tls;
+        this.sasl = sasl;
+        this.connectTimeout = connectTimeout;
+        this.loginTimeout = loginTimeout;
+    }
+
+    /**
+     * Reads Kafka's client settings and the key stores that they name, so it may block on the disk. It uses {@code
+     * security.protocol}, {@code ssl.*}, {@code sasl.*}, {@code socket.connection.setup.timeout.ms} for TCP and {@code
+     * request.timeout.ms} for the login, and ignores other settings.
+     *
+     * @throws IllegalArgumentException if a setting or file is unusable; the message holds no secret
+     */
+    public static KafkaConnector of(Map<String, ?> settings) {
+        return ConnectorSettings.read(settings);
+    }
+
+    /**
+     * A flow that connects each time it is run. It fails with Kafka's {@code AuthenticationException} if the login is
+     * refused, and with an {@code SSLException} if the broker's certificate or host name is not trusted.
+     */
+    public Flow<ByteString, ByteString, NotUsed> connection(ActorSystem<?> system, String host, int port) {
+        Flow<ByteString, ByteString, NotUsed> transport = transport(system, host, port);
+        return tls == null && sasl == null ? transport : login(system, null).join(transport);
+    }
+
+    /** The same to a node of this cluster. It fails with a {@link MisdirectedException} if another broker answers. */
+    Flow<ByteString, ByteString, NotUsed> connection(ActorSystem<?> system, Destination node) {
+        return login(system, node)
+                .join(transport(system, node.address().host(), node.address().port()));
+    }
+
+    private BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> login(
+            ActorSystem<?> system, @Nullable Destination node) {
+        Executor blocking = Runnable::run;
+        if (sasl != null) {
+            blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+        }
+        return BidiFlow.fromGraph(new LoginStage(sasl, node, loginTimeout, blocking, System::nanoTime));
+    }
+
+    private Flow<ByteString, ByteString, NotUsed> transport(ActorSystem<?> system, String host, int port) {
+        InetSocketAddress address = InetSocketAddress.createUnresolved(host, port);
+        List<Inet.SocketOption> options = List.of(TcpSO.tcpNoDelay(true));
+        Optional<Duration> timeout = Optional.of(connectTimeout);
+        BiFunction<String, Integer, SSLEngine> engines = tls;
+        if (engines == null) {
+            return Tcp.get(system)
+                    .outgoingConnection(address, Optional.empty(), options, true, timeout, Optional.empty())
+                    .mapMaterializedValue(connected -> NotUsed.getInstance());
+        }
+        return Tcp.get(system)
+                .outgoingConnectionWithTls(
+                        address,
+                        () -> engines.apply(host, port),
+                        Optional.empty(),
+                        options,
+                        timeout,
+                        Optional.empty(),
+                        verifiedByEngine -> Optional.empty(),
+                        TLSClosing.eagerClose())
+                .mapMaterializedValue(connected -> NotUsed.getInstance());
+    }
+
+    /** Stops refreshing tokens; it may wait for a token request. Open connections stay open. */
+    @Override
+    public void close() {
+        if (sasl != null) {
+            sasl.close();
+        }
+    }
+}

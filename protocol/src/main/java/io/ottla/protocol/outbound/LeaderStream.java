@@ -1,0 +1,193 @@
+package io.ottla.protocol.outbound;
+
+import akka.actor.CoordinatedShutdown;
+import io.ottla.actors.Backoff;
+import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.partition.FetchTrouble;
+import io.ottla.actors.partition.LeaderLink;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.protocol.fetch.Follower;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The stream of fetches from this node to one other. Connects when something there is to be followed, again after a pause when the
+ * connection breaks, and lets go of it when nothing is left to follow.
+ *
+ * <p>The plan belongs to the connection of the moment, and goes from one to the next.
+ */
+final class LeaderStream extends NodeStream {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderStream.class);
+    private static final long MEMORY_WARNING_MS = 30_000;
+    private static final Backoff BACKOFF = new Backoff(50, 1_000);
+
+    private final FetchPlan plan;
+    private final FrameBuffers buffers;
+    private final Queue<FollowedPartition> wishes = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean called = new AtomicBoolean();
+    private volatile @Nullable FetchTrouble trouble;
+    private long pauseMs;
+    private long warnOfMemoryAtMs = Long.MAX_VALUE;
+
+    LeaderStream(LinkContext context, int leader, Brake brake, FrameBuffers buffers) {
+        super(context, leader);
+        this.plan = new FetchPlan(brake);
+        this.buffers = buffers;
+    }
+
+    /** A place in this stream for a follower. */
+    LeaderLink open(int leaderEpoch, PartitionHandle follower) {
+        long openedMs = nowMs();
+        return new FollowedPartition(this::wished, () -> troubleSince(openedMs), follower, leaderEpoch);
+    }
+
+    private Optional<FetchTrouble> troubleSince(long openedMs) {
+        return Optional.ofNullable(trouble)
+                .map(found -> new FetchTrouble(Math.max(openedMs, found.sinceMs()), found.reason()));
+    }
+
+    /** Notes what keeps all followers of this node from fetching, until its next answer. */
+    private void noteTrouble(long sinceMs, String reason) {
+        trouble = FetchTrouble.continuing(trouble, sinceMs, reason);
+    }
+
+    /** The leader's node has owed an answer since then. Of the connection's thread. */
+    void silent(long sinceMs) {
+        noteTrouble(sinceMs, "no answer from the leader's node");
+    }
+
+    /** A follower has left a wish. Any thread. */
+    private void wished(FollowedPartition place) {
+        wishes.add(place);
+        if (called.compareAndSet(false, true)) {
+            wake();
+        }
+    }
+
+    @Override
+    void connect() {
+        if (CoordinatedShutdown.get(context.system()).getShutdownReason().isPresent()) {
+            // The actor system ends, and what was set for later with it.
+            return;
+        }
+        if (!NodeConnections.open(context, node, new FetchLoop(this))) {
+            // Its registration is on the way, or it is gone for good: what followers leave must not wait for it.
+            noteTrouble(nowMs(), "the leader's node is not registered");
+            takeWishes(limits().pauseMs());
+            if (keepRunning()) {
+                again();
+            }
+        }
+    }
+
+    /** Takes in what followers wish. Of the connection's thread. */
+    void takeWishes(long longestPauseMs) {
+        called.set(false);
+        for (FollowedPartition place = wishes.poll(); place != null; place = wishes.poll()) {
+            FollowedPartition from = place;
+            place.takeWish().ifPresent(wish -> plan.take(from, wish, nowMs(), longestPauseMs));
+        }
+    }
+
+    /** The leader's node has answered. Of the connection's thread. */
+    void answered() {
+        if (trouble != null) {
+            trouble = null;
+        }
+    }
+
+    @Override
+    void served() {
+        super.served();
+        if (pauseMs > 0) {
+            LOG.info("node {} is reachable again", node);
+            pauseMs = 0;
+        }
+    }
+
+    /** Warns at intervals while a response finds no memory. Runs on the connection's thread. */
+    void noteMemory(boolean available) {
+        if (available) {
+            warnOfMemoryAtMs = Long.MAX_VALUE;
+        } else if (warnOfMemoryAtMs == Long.MAX_VALUE) {
+            warnOfMemoryAtMs = nowMs() + MEMORY_WARNING_MS;
+            noteTrouble(nowMs(), "earlier fetch responses wait to be appended");
+        } else if (nowMs() >= warnOfMemoryAtMs) {
+            warnOfMemoryAtMs = nowMs() + MEMORY_WARNING_MS;
+            LOG.warn(
+                    "replication from node {} is stalled: {} bytes of fetch responses wait to be appended; check this node's disks",
+                    node,
+                    buffers.usedBytes());
+        }
+    }
+
+    /** The connection has ended: because nothing is left to follow, or it broke. Of its thread. */
+    void ended(Optional<Throwable> cause) {
+        detach();
+        // Whoever has called this connection last may not have been heard any more, and the next one must not rely on
+        // it.
+        called.set(false);
+        if (keepRunning()) {
+            cause.ifPresent(this::lost);
+            again();
+        }
+    }
+
+    @Override
+    boolean hasWork() {
+        return !plan.isEmpty() || !wishes.isEmpty();
+    }
+
+    private void lost(Throwable cause) {
+        broke(cause);
+        String message = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+        noteTrouble(nowMs(), "the connection failed: " + message);
+        if (pauseMs == 0 && !(cause instanceof MisdirectedException)) {
+            LOG.info("lost the connection to node {}, retrying: {}", node, cause.toString());
+        }
+    }
+
+    private void again() {
+        pauseMs = BACKOFF.nextMs(pauseMs);
+        try {
+            context.system()
+                    .scheduler()
+                    .scheduleOnce(
+                            Duration.ofMillis(pauseMs),
+                            this::connect,
+                            context.system().executionContext());
+        } catch (IllegalStateException schedulerStopped) {
+            LOG.debug("not reconnecting to node {}: this node is stopping", node);
+        }
+    }
+
+    FetchPlan plan() {
+        return plan;
+    }
+
+    FrameBuffers buffers() {
+        return buffers;
+    }
+
+    LinkLimits limits() {
+        return LinkLimits.of(context.settings().get(), buffers.ordinaryBytes());
+    }
+
+    /** This node as the leader's node knows it. */
+    Follower self() {
+        BrokerImage self = context.metadata().image().brokers().get(context.nodeId());
+        return new Follower(context.nodeId(), self == null ? -1 : self.epoch());
+    }
+
+    String clientId() {
+        return "ottla-replica-" + context.nodeId();
+    }
+}

@@ -1,0 +1,140 @@
+package io.ottla.protocol.outbound;
+
+import akka.NotUsed;
+import akka.stream.Attributes;
+import akka.stream.stage.AsyncCallback;
+import akka.stream.stage.GraphStageLogic;
+import akka.util.ByteString;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Questions and answers on one connection, any number at a time; answers come in the order of the questions. */
+final class RequestLoop extends NodeLoop {
+    /** Each answer is done with before the next is taken in, so that there is room for one always. */
+    private static final int KEPT_BYTES = 1024 * 1024;
+
+    private static final long ANSWER_TIMEOUT_MS = 30_000;
+    private static final long IDLE_MS = 60_000;
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+
+    private final RequestStream stream;
+
+    RequestLoop(RequestStream stream) {
+        this.stream = stream;
+    }
+
+    @Override
+    public GraphStageLogic createLogic(Attributes inheritedAttributes) {
+        return new Loop();
+    }
+
+    /** A question that was sent. */
+    private record Asked(int correlationId, Call call, long sentMs) {}
+
+    private final class Loop extends Logic {
+        private final FrameAssembler frames =
+                new FrameAssembler(new FrameBuffers(KEPT_BYTES), this::answersOldest, this::onResponse);
+        private final Deque<Asked> asked = new ArrayDeque<>();
+        private final ErrorStreak errors = new ErrorStreak();
+        private int lastCorrelationId;
+        private long usedMs = stream.nowMs();
+
+        @Override
+        void onBytes(ByteString arrived) {
+            try {
+                frames.feed(arrived);
+                pull(in);
+            } catch (RuntimeException | OutOfMemoryError failure) {
+                fail(failure);
+            }
+        }
+
+        @Override
+        void onWritable() {
+            send();
+        }
+
+        @Override
+        public void preStart() {
+            AsyncCallback<NotUsed> called = createAsyncCallback(some -> send());
+            stream.attach(called);
+            scheduleWithFixedDelay("look", LOOK_EVERY, LOOK_EVERY);
+            pull(in);
+        }
+
+        @Override
+        public void postStop() {
+            frames.close();
+            Throwable failure = failureCause().orElseGet(() -> new IOException("the connection was closed"));
+            asked.forEach(each -> each.call().answer().completeExceptionally(failure));
+            stream.ended(failureCause());
+        }
+
+        /** Everything that waits goes in one write. */
+        private void send() {
+            if (!isAvailable(out)) {
+                return;
+            }
+            ByteString bytes = ByteString.emptyByteString();
+            for (Call call = stream.next(); call != null; call = stream.next()) {
+                lastCorrelationId++;
+                asked.add(new Asked(lastCorrelationId, call, stream.nowMs()));
+                bytes = bytes.concat(call.codec().encode(stream.clientId(), lastCorrelationId, call.request()));
+            }
+            if (!bytes.isEmpty()) {
+                usedMs = stream.nowMs();
+                push(out, bytes);
+            }
+        }
+
+        private boolean answersOldest(int correlationId) {
+            Asked oldest = asked.peek();
+            return oldest != null && oldest.correlationId() == correlationId;
+        }
+
+        private void onResponse(Frame frame) {
+            Asked oldest = asked.poll();
+            if (oldest == null) {
+                throw new IllegalStateException("an answer to no question");
+            }
+            try {
+                WireCodec.Response response = oldest.call().codec().decode(frame.buffer());
+                if (response.correlationId() != oldest.correlationId()) {
+                    throw new IllegalStateException("answer " + response.correlationId() + " instead of " + oldest);
+                }
+                oldest.call().answer().complete(response.body());
+                judge(response.body());
+            } catch (RuntimeException failure) {
+                oldest.call().answer().completeExceptionally(failure);
+                throw failure;
+            }
+        }
+
+        private void judge(ApiMessage response) {
+            Optional<Errors> error = RoutingErrors.ofAll(response);
+            if (error.isPresent()) {
+                errors.failed("the node answers " + error.get(), stream.nowMs());
+            } else {
+                errors.succeeded();
+                stream.served();
+            }
+        }
+
+        @Override
+        public void onTimer(Object timer) {
+            long now = stream.nowMs();
+            Asked oldest = asked.peek();
+            if (oldest != null && now - oldest.sentMs() > ANSWER_TIMEOUT_MS) {
+                fail(new TimeoutException("no answer for " + ANSWER_TIMEOUT_MS + " ms"));
+            } else if (oldest == null && now - usedMs > IDLE_MS) {
+                completeStage();
+            }
+        }
+    }
+}

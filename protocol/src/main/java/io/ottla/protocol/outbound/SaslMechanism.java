@@ -1,0 +1,21 @@
+package io.ottla.protocol.outbound;
+
+import java.util.Optional;
+
+/** The client side of a SASL mechanism, with its credentials. Thread-safe; its methods may block. */
+interface SaslMechanism {
+    /** The name in the SaslHandshake request. */
+    String name();
+
+    /** Starts one login. */
+    Responder begin();
+
+    /** Releases the credentials. */
+    default void close() {}
+
+    /** The client's messages of one login. */
+    interface Responder {
+        /** The response to a challenge, or empty when the login is complete. The first challenge has no bytes. */
+        Optional<byte[]> respond(byte[] challenge);
+    }
+}

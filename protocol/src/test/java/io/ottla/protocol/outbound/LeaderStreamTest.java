@@ -1,0 +1,37 @@
+package io.ottla.protocol.outbound;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.ConfigFactory;
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.metadata.MetadataCache;
+import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.partition.FetchFrom;
+import io.ottla.actors.partition.LeaderLink;
+import io.ottla.actors.partition.PartitionHandle;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+
+class LeaderStreamTest {
+    @Test
+    void doesNotFailAfterTheActorSystemHasTerminated() throws Exception {
+        ActorSystem<Void> system = ActorSystem.create(
+                Behaviors.empty(),
+                "stopped",
+                ConfigFactory.parseString("akka.coordinated-shutdown.run-by-actor-system-terminate = off,"
+                        + " akka.logger-startup-timeout = 60s"));
+        LinkContext context = new LinkContext(
+                system, "cluster-id", 2, new MetadataCache(), () -> BrokerSettings.of(Map.of()), lost -> {}, () -> 0);
+        LeaderLink link = new LeaderStream(context, 1, Brake.NONE, new FrameBuffers(1_000_000))
+                .open(0, new PartitionHandle(new TopicIdPartition(new Uuid(5, 5), 0, "orders")));
+        system.terminate();
+        system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
+
+        assertThatCode(() -> link.fetch(new FetchFrom(10, 3, 0))).doesNotThrowAnyException();
+    }
+}
