@@ -20,8 +20,17 @@ final class WrongLeader {
                 .topics()
                 .topic(topic)
                 .flatMap(known -> known.partition(partition))
-                .filter(known -> known.leader() != PartitionImage.NO_LEADER && known.leader() != broker.nodeId())
-                .ifPresent(known -> context.connection()
-                        .askedWrongLeader(new TopicPartition(topic, partition), known.leader(), known.leaderEpoch()));
+                .ifPresent(known -> report(broker, context, topic, known));
+    }
+
+    /** Reports the partition, if another node leads it. */
+    static void report(Broker broker, RequestContext context, String topic, PartitionImage partition) {
+        if (partition.leader() != PartitionImage.NO_LEADER && partition.leader() != broker.nodeId()) {
+            context.connection()
+                    .askedWrongLeader(
+                            new TopicPartition(topic, partition.partition()),
+                            partition.leader(),
+                            partition.leaderEpoch());
+        }
     }
 }

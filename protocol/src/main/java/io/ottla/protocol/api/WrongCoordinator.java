@@ -1,0 +1,114 @@
+package io.ottla.protocol.api;
+
+import io.ottla.actors.Broker;
+import io.ottla.actors.Reply;
+import java.util.List;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeTransactionsRequestData;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wraps a handler, and reports to the connection when its client asks for a transaction or a group that another node coordinates.
+ *
+ * <p>After NOT_COORDINATOR, Java's producer and admin client look the coordinator up again, but keep their connection. A consumer
+ * connects anew, so heartbeats, joins and syncs need no report. A client batches only ids of one coordinator, so the first one decides.
+ */
+record WrongCoordinator<Q extends ApiMessage, S extends ApiMessage>(Broker broker, ApiHandler<Q, S> handler)
+        implements ApiHandler<Q, S> {
+
+    /** The handler, wrapped if its API is one of those below. */
+    static ApiHandler<?, ?> watch(Broker broker, ApiHandler<?, ?> handler) {
+        return switch (handler.versions().api()) {
+            case INIT_PRODUCER_ID,
+                    ADD_PARTITIONS_TO_TXN,
+                    ADD_OFFSETS_TO_TXN,
+                    END_TXN,
+                    DESCRIBE_TRANSACTIONS,
+                    TXN_OFFSET_COMMIT,
+                    OFFSET_COMMIT,
+                    OFFSET_FETCH,
+                    OFFSET_DELETE,
+                    LEAVE_GROUP,
+                    DELETE_GROUPS,
+                    DESCRIBE_GROUPS,
+                    CONSUMER_GROUP_DESCRIBE -> new WrongCoordinator<>(broker, handler);
+            default -> handler;
+        };
+    }
+
+    @Override
+    public ApiVersionRange versions() {
+        return handler.versions();
+    }
+
+    @Override
+    public void handle(RequestContext context, Q request, Reply<S> reply) {
+        String transaction = transactionalId(request);
+        if (transaction != null && !transaction.isEmpty()) {
+            broker.transactions()
+                    .partitionOf(transaction)
+                    .ifPresent(partition ->
+                            WrongLeader.report(broker, context, Topic.TRANSACTION_STATE_TOPIC_NAME, partition));
+        }
+        String group = groupId(request);
+        if (group != null) {
+            broker.groups()
+                    .partitionOf(group)
+                    .ifPresent(partition ->
+                            WrongLeader.report(broker, context, Topic.GROUP_METADATA_TOPIC_NAME, partition));
+        }
+        handler.handle(context, request, reply);
+    }
+
+    /** Empty in the versions of AddPartitionsToTxn that only nodes send. */
+    private static @Nullable String transactionalId(ApiMessage request) {
+        if (request instanceof InitProducerIdRequestData init) {
+            return init.transactionalId();
+        } else if (request instanceof AddPartitionsToTxnRequestData add) {
+            return add.v3AndBelowTransactionalId();
+        } else if (request instanceof AddOffsetsToTxnRequestData add) {
+            return add.transactionalId();
+        } else if (request instanceof EndTxnRequestData end) {
+            return end.transactionalId();
+        }
+        return request instanceof DescribeTransactionsRequestData describe ? first(describe.transactionalIds()) : null;
+    }
+
+    private static @Nullable String groupId(ApiMessage request) {
+        if (request instanceof TxnOffsetCommitRequestData commit) {
+            return commit.groupId();
+        } else if (request instanceof OffsetCommitRequestData commit) {
+            return commit.groupId();
+        } else if (request instanceof OffsetFetchRequestData fetch) {
+            return fetch.groups().isEmpty()
+                    ? fetch.groupId()
+                    : fetch.groups().get(0).groupId();
+        } else if (request instanceof OffsetDeleteRequestData delete) {
+            return delete.groupId();
+        } else if (request instanceof LeaveGroupRequestData leave) {
+            return leave.groupId();
+        } else if (request instanceof DeleteGroupsRequestData delete) {
+            return first(delete.groupsNames());
+        } else if (request instanceof DescribeGroupsRequestData describe) {
+            return first(describe.groups());
+        }
+        return request instanceof ConsumerGroupDescribeRequestData describe ? first(describe.groupIds()) : null;
+    }
+
+    private static @Nullable String first(List<String> ids) {
+        return ids.isEmpty() ? null : ids.get(0);
+    }
+}
