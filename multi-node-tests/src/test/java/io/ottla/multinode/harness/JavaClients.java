@@ -129,9 +129,7 @@ public final class JavaClients {
     private static Map<String, Object> all(String bootstrap, Map<String, ?> settings) {
         Map<String, Object> all = plus(settings, "bootstrap.servers", bootstrap);
         all.putAll(TlsPorts.settings(bootstrap));
-        // When a node fails this check, kafka-clients 4.4.0 can throw in its poll and lose the requests in flight to
-        // other nodes.
-        all.putIfAbsent("metadata.cluster.check.enable", "false");
+
         return all;
     }
 }

@@ -58,7 +58,8 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
             return new ApiVersionsResponseData().setErrorCode(Errors.INVALID_REQUEST.code());
         }
         if (version >= FIRST_WITH_DESTINATION && isMisrouted(request)) {
-            return new ApiVersionsResponseData().setErrorCode(Errors.REBOOTSTRAP_REQUIRED.code());
+            return new ApiVersionsResponseData()
+                    .setErrorCode(misroutedError(request).code());
         }
         ApiVersionsResponseData response = new ApiVersionsResponseData();
         for (ApiVersionRange range : served) {
@@ -75,6 +76,19 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
     private boolean isMisrouted(ApiVersionsRequestData request) {
         return request.clusterId() != null
                 && (!request.clusterId().equals(broker.clusterId()) || request.nodeId() != broker.nodeId());
+    }
+
+    /**
+     * On REBOOTSTRAP_REQUIRED, kafka-clients 4.4 closes all its connections in the middle of a poll. A response from another node in
+     * that poll then throws, and the requests in flight never complete. Any other error closes only this connection and refreshes the
+     * metadata, which is enough for a client that means another node of this cluster.
+     */
+    private Errors misroutedError(ApiVersionsRequestData request) {
+        boolean losesRequests = request.clientSoftwareName().equals("apache-kafka-java")
+                && request.clientSoftwareVersion().startsWith("4.4.");
+        boolean meansKnownNode = broker.clusterId().equals(request.clusterId())
+                && broker.metadata().image().brokers().containsKey(request.nodeId());
+        return losesRequests && meansKnownNode ? Errors.BROKER_NOT_AVAILABLE : Errors.REBOOTSTRAP_REQUIRED;
     }
 
     private void addFeatures(short version, ApiVersionsResponseData response) {

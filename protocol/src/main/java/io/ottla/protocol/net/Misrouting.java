@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Tells from a connection's refusals that its client takes this node for another one.
  *
  * <p>A client that connects while nodes swap addresses keeps that connection, whatever the metadata says later. It sends the other
- * node's requests here for ever. The check of KIP-1242 does not prevent that: a refused client connects again without naming a node.
+ * node's requests here for ever. The check of KIP-1242 prevents that only for clients that name the node that they mean.
  * So one partition is watched at a time, and the client is misrouted if it keeps asking for it under one leader.
  */
 final class Misrouting {

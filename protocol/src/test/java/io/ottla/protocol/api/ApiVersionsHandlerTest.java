@@ -91,6 +91,16 @@ class ApiVersionsHandlerTest {
     }
 
     @Test
+    void aJavaClientThatMeansAnotherNodeOfThisClusterLosesOnlyThisConnection() {
+        ApiVersionsRequestData java =
+                named().setClientSoftwareName("apache-kafka-java").setClientSoftwareVersion("4.4.0");
+
+        assertThat(error(5, java.setClusterId("cluster-id").setNodeId(2))).isEqualTo(Errors.BROKER_NOT_AVAILABLE);
+        assertThat(error(5, java.setClusterId("cluster-id").setNodeId(99))).isEqualTo(Errors.REBOOTSTRAP_REQUIRED);
+        assertThat(error(5, java.setClusterId("another").setNodeId(2))).isEqualTo(Errors.REBOOTSTRAP_REQUIRED);
+    }
+
+    @Test
     void isNeverServedTwice() {
         assertThatThrownBy(() -> ApiHandlers.of(List.of(handler, handler)))
                 .isInstanceOf(IllegalArgumentException.class)
