@@ -1,9 +1,9 @@
 package io.ottla.connect.node;
 
+import io.ottla.clients.Backoff;
 import io.ottla.connect.link.Message;
 import io.ottla.connect.link.Threads;
 import io.ottla.connect.state.Assignment;
-import io.ottla.connect.state.Backoff;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
 import java.util.HashMap;

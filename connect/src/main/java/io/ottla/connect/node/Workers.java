@@ -1,11 +1,11 @@
 package io.ottla.connect.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.clients.Backoff;
 import io.ottla.connect.link.Link;
 import io.ottla.connect.link.Message;
 import io.ottla.connect.link.Threads;
 import io.ottla.connect.state.Assignment;
-import io.ottla.connect.state.Backoff;
 import io.ottla.connect.state.Json;
 import io.ottla.connect.state.Unit;
 import io.ottla.web.endpoint.HttpError;

@@ -1,5 +1,6 @@
 package io.ottla.connect.pipeline;
 
+import io.ottla.clients.Backoff;
 import io.ottla.connect.definition.Component;
 import io.ottla.connect.plugin.Loaded;
 import io.ottla.connect.run.ControlledRun;
@@ -39,19 +40,21 @@ record Step<T>(TaskScope scope, RecordFailure.Stage stage, Loaded<T> plugin) {
     /** The call's result; a {@link RecordFailure} is thrown if it keeps failing. */
     <R> R call(Function<T, R> call) {
         long firstFailureMs = 0;
-        for (int attempt = 0; ; attempt++) {
+        Backoff backoff = null;
+        while (true) {
             try {
                 return plugin.call(call);
             } catch (Exception e) {
-                if (attempt == 0) {
+                if (backoff == null) {
+                    backoff = new Backoff(FIRST_DELAY_MS, scope.connector().number("errors.retry.delay.max.ms"));
                     firstFailureMs = PluginTimer.nowMs();
                 }
-                backOff(e, attempt, PluginTimer.nowMs() - firstFailureMs);
+                backOff(e, backoff, PluginTimer.nowMs() - firstFailureMs);
             }
         }
     }
 
-    private void backOff(Exception error, int attempt, long elapsedMs) {
+    private void backOff(Exception error, Backoff backoff, long elapsedMs) {
         scope.meter().add(TaskMeter.Measure.FAILURES, 1);
         scope.meter().error(error);
         long timeout = scope.connector().number("errors.retry.timeout");
@@ -61,9 +64,7 @@ record Step<T>(TaskScope scope, RecordFailure.Stage stage, Loaded<T> plugin) {
                     ? unavailable
                     : new RecordFailure(stage, plugin.instance().getClass(), error);
         }
-        long delay = Math.min(
-                FIRST_DELAY_MS << Math.min(attempt, 20), scope.connector().number("errors.retry.delay.max.ms"));
-        scope.control().await(Math.min(left, delay));
+        scope.control().await(Math.min(left, backoff.nextMs()));
         if (scope.control().isStopping()) {
             throw new ControlledRun.Stopped();
         }

@@ -56,18 +56,19 @@ public final class ExistingTopic {
     }
 
     static <T> CompletionStage<T> retry(Supplier<CompletionStage<T>> call, Predicate<T> isCurrent, Duration time) {
-        return retryUntil(call, isCurrent, System.nanoTime() + time.toNanos(), FIRST_BACKOFF_MS);
+        return retryUntil(
+                call, isCurrent, System.nanoTime() + time.toNanos(), new Backoff(FIRST_BACKOFF_MS, MAX_BACKOFF_MS));
     }
 
     private static <T> CompletionStage<T> retryUntil(
-            Supplier<CompletionStage<T>> call, Predicate<T> isCurrent, long deadlineNanos, long backoffMs) {
+            Supplier<CompletionStage<T>> call, Predicate<T> isCurrent, long deadlineNanos, Backoff backoff) {
         CompletionStage<T> result = call.get();
         return result.handle((value, failure) -> failure == null ? !isCurrent.test(value) : isUnknownTopic(failure))
                 .thenCompose(stale -> stale && System.nanoTime() - deadlineNanos < 0
-                        ? CompletableFuture.completedFuture(Math.min(2 * backoffMs, MAX_BACKOFF_MS))
+                        ? CompletableFuture.completedFuture(backoff)
                                 .thenComposeAsync(
                                         next -> retryUntil(call, isCurrent, deadlineNanos, next),
-                                        CompletableFuture.delayedExecutor(backoffMs, TimeUnit.MILLISECONDS))
+                                        CompletableFuture.delayedExecutor(backoff.nextMs(), TimeUnit.MILLISECONDS))
                         : result);
     }
 

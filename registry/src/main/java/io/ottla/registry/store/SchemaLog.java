@@ -1,5 +1,6 @@
 package io.ottla.registry.store;
 
+import io.ottla.clients.Backoff;
 import io.ottla.clients.CompactedTopic;
 import io.ottla.clients.TopicState;
 import io.ottla.registry.Outcome;
@@ -173,7 +174,7 @@ public final class SchemaLog implements AutoCloseable {
     /** Tries until it succeeds or time is up; another registry's fence and a broker that moves are over soon. */
     private void attempt(List<Object> round, List<PendingWrite<?>> writes) throws InterruptedException {
         long deadline = System.nanoTime() + settings.timeout().toNanos();
-        long pause = FIRST_PAUSE_MS;
+        Backoff backoff = new Backoff(FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
         while (true) {
             try {
                 answerReads(round);
@@ -186,8 +187,8 @@ public final class SchemaLog implements AutoCloseable {
                 }
                 log.debug("the registry's log: trying again", e);
             }
+            long pause = backoff.nextMs();
             TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));
-            pause = Math.min(2 * pause, LONGEST_PAUSE_MS);
         }
     }
 
