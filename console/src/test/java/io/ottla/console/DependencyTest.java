@@ -1,8 +1,13 @@
 package io.ottla.console;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -31,4 +36,12 @@ class DependencyTest {
     @ArchTest
     static final ArchRule packagesFormNoCycle =
             slices().matching("io.ottla.console.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule onlyFormatsHaveAJsonMapper = noClasses()
+            .that()
+            .haveNameNotMatching(".*[.](ConsoleJson)")
+            .should()
+            .callCodeUnitWhere(
+                    target(owner(assignableTo(ObjectMapper.class))).and(target(nameMatching("<init>|builder"))));
 }

@@ -7,6 +7,7 @@ import io.ottla.streamsnode.host.ApplicationHost;
 import io.ottla.streamsnode.wire.Registration;
 import io.ottla.streamsnode.wire.Wire;
 import io.ottla.testkit.OttlaCluster;
+import io.ottla.web.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -139,7 +140,7 @@ class HostedApplicationTest {
             assertThat(lines.next()).isEmpty();
             write("e", "f");
             String first = await().until(lines::next, line -> !line.isEmpty());
-            JsonNode change = Wire.JSON.readTree(first);
+            JsonNode change = Json.mapper().readTree(first);
             assertThat(change.path("key").asText()).isEqualTo("f");
             assertThat(change.path("value").asLong()).isPositive();
             assertThat(change.at("/window/start").asLong()).isEqualTo(MINUTE);
@@ -161,7 +162,7 @@ class HostedApplicationTest {
         start(counter());
         await().untilAsserted(() -> {
             JsonNode result =
-                    Wire.JSON.readTree(send("GET", url("/stores/counts")).body());
+                    Json.mapper().readTree(send("GET", url("/stores/counts")).body());
             assertThat(result.findValuesAsText("key")).containsExactly("a", "b", "c", "d");
             assertThat(result.path("stale").asBoolean()).isTrue();
         });
@@ -310,7 +311,7 @@ class HostedApplicationTest {
         await().untilAsserted(() -> {
             var response = send("GET", url(path));
             assertThat(response.statusCode()).as("%s", response.body()).isEqualTo(200);
-            assertThat(Wire.JSON.readTree(response.body()).findValuesAsText(field))
+            assertThat(Json.mapper().readTree(response.body()).findValuesAsText(field))
                     .isEqualTo(List.of(values));
         });
     }

@@ -1,8 +1,13 @@
 package io.ottla.mirror;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -39,4 +44,10 @@ class DependencyTest {
     @ArchTest
     static final ArchRule packagesFormNoCycle =
             slices().matching("io.ottla.mirror.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule usesTheSharedJsonMapper = noClasses()
+            .should()
+            .callCodeUnitWhere(
+                    target(owner(assignableTo(ObjectMapper.class))).and(target(nameMatching("<init>|builder"))));
 }

@@ -4,7 +4,7 @@ import static io.ottla.clients.KafkaResults.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.connect.state.Json;
+import io.ottla.connect.state.ConnectJson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +45,7 @@ public final class Link {
 
     /** The bytes of a message. The first line break separates it from any output of native code. */
     public static byte[] encode(Message message) {
-        return ("\n" + Json.tree(message) + "\n").getBytes(UTF_8);
+        return ("\n" + ConnectJson.tree(message) + "\n").getBytes(UTF_8);
     }
 
     /** Queues a message. Does not block. */
@@ -86,9 +86,9 @@ public final class Link {
     public void read(InputStream in, Consumer<Message> receiver) {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(in, UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                JsonNode json = Json.parse(line);
+                JsonNode json = ConnectJson.parse(line);
                 if (json.has("@class")) {
-                    dispatch(Json.bind(json, Message.class), receiver);
+                    dispatch(ConnectJson.bind(json, Message.class), receiver);
                 } else if (!line.isBlank()) {
                     log.info("Connect worker output: {}", line);
                 }
@@ -128,6 +128,6 @@ public final class Link {
     }
 
     private static Message.Reply failure(String message) {
-        return new Message.Reply(0, 500, Json.tree(message));
+        return new Message.Reply(0, 500, ConnectJson.tree(message));
     }
 }

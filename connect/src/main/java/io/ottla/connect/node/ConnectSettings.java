@@ -3,7 +3,7 @@ package io.ottla.connect.node;
 import io.ottla.clients.ClusterClients;
 import io.ottla.connect.definition.Secrets;
 import io.ottla.connect.link.Message;
-import io.ottla.connect.state.Json;
+import io.ottla.connect.state.ConnectJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -189,8 +189,9 @@ public final class ConnectSettings {
         worker.putIfAbsent("sasl.mechanism", "PLAIN");
         String module =
                 worker("sasl.mechanism").startsWith("SCRAM") ? "scram.ScramLoginModule" : "plain.PlainLoginModule";
-        String login = "org.apache.kafka.common.security." + module + " required username=" + Json.tree(own("user"))
-                + " password=" + Json.tree(ConnectSettingGroup.password(own)) + ";";
+        String login =
+                "org.apache.kafka.common.security." + module + " required username=" + ConnectJson.tree(own("user"))
+                        + " password=" + ConnectJson.tree(ConnectSettingGroup.password(own)) + ";";
         require(
                 "security.protocol",
                 worker("security.protocol"),

@@ -4,7 +4,7 @@ import io.ottla.connect.link.Link;
 import io.ottla.connect.link.Message;
 import io.ottla.connect.link.Threads;
 import io.ottla.connect.state.Assignment;
-import io.ottla.connect.state.Json;
+import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Leases;
 import io.ottla.connect.state.Placement;
 import io.ottla.connect.state.Status;
@@ -194,7 +194,7 @@ public final class Coordinator {
                     .flatMap(this::assignments)
                     .anyMatch(request.assignment()::continues);
         } finally {
-            worker.send(new Message.Reply(request.id(), 200, Json.tree(owner)));
+            worker.send(new Message.Reply(request.id(), 200, ConnectJson.tree(owner)));
         }
     }
 

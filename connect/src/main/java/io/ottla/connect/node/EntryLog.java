@@ -9,8 +9,8 @@ import io.ottla.clients.ExistingTopic;
 import io.ottla.clients.OffsetBarrier;
 import io.ottla.clients.TopicState;
 import io.ottla.connect.link.Threads;
+import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Entry;
-import io.ottla.connect.state.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -117,7 +117,7 @@ final class EntryLog {
     }
 
     private void apply(ConsumerRecord<byte[], byte[]> record, Reader reader) {
-        JsonNode value = record.value() == null ? null : Json.parse(new String(record.value(), UTF_8));
+        JsonNode value = record.value() == null ? null : ConnectJson.parse(new String(record.value(), UTF_8));
         if (record.key() == null || (value != null && !value.isObject())) {
             log.warn("skipped the malformed record at offset {} of {}-{}", record.offset(), topic, record.partition());
         } else {

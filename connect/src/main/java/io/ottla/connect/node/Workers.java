@@ -6,7 +6,7 @@ import io.ottla.connect.link.Link;
 import io.ottla.connect.link.Message;
 import io.ottla.connect.link.Threads;
 import io.ottla.connect.state.Assignment;
-import io.ottla.connect.state.Json;
+import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Unit;
 import io.ottla.web.endpoint.HttpError;
 import java.util.HashMap;
@@ -50,7 +50,7 @@ public final class Workers {
         // Validation shows the settings to the plugin and to the caller, and needs no login.
         Map<String, String> sent = operation == Message.Operation.VALIDATE ? config : owners.withLogin(name, config);
         Message.Reply reply =
-                sharedLink().ask(id -> new Message.Invoke(id, operation, name, sent, Json.tree(argument)));
+                sharedLink().ask(id -> new Message.Invoke(id, operation, name, sent, ConnectJson.tree(argument)));
         if (reply.status() != 200) {
             throw HttpError.of(reply.status(), reply.body().asText());
         }

@@ -2,6 +2,7 @@ package io.ottla.connect.rest;
 
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
+import akka.util.ByteString;
 import io.ottla.connect.link.Threads;
 import io.ottla.connect.node.ConnectNode;
 import io.ottla.connect.state.Target;
@@ -133,7 +134,7 @@ public final class ConnectApi {
     }
 
     private Handler read(Function<Request, HttpResponse> handler) {
-        return call -> submit(reads, handler, new Request(call, "", node.get()));
+        return call -> submit(reads, handler, new Request(call, ByteString.emptyByteString(), node.get()));
     }
 
     private Handler change(Function<Request, HttpResponse> handler) {
@@ -152,7 +153,7 @@ public final class ConnectApi {
                                 .isPresent()) {
                     throw HttpError.of(415, "Send the body with Content-Type: application/json");
                 }
-                return submit(changes, handler, new Request(call, body.utf8String(), node.get()));
+                return submit(changes, handler, new Request(call, body, node.get()));
             });
         };
     }

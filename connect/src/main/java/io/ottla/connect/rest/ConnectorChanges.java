@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.link.Message;
 import io.ottla.connect.state.ConfigRecords;
-import io.ottla.connect.state.Json;
+import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Target;
@@ -146,7 +146,7 @@ final class ConnectorChanges {
             throw HttpError.of(
                     400,
                     "Connector configuration is invalid and contains the following " + errors.size() + " error(s):\n"
-                            + String.join("\n", Json.bind(errors, String[].class)));
+                            + String.join("\n", ConnectJson.bind(errors, String[].class)));
         }
         return request.node().owners().ownedBy(request.call().rights(), name, config);
     }

@@ -4,7 +4,7 @@ import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.connect.definition.OwnerLogin;
-import io.ottla.connect.state.Json;
+import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.web.endpoint.AclResource;
 import java.util.List;
@@ -27,7 +27,7 @@ final class ConnectorReads {
         if (expand.isEmpty()) {
             return Responses.ok(connectors.stream().map(StoredConnector::name).toList());
         }
-        ObjectNode all = Json.object();
+        ObjectNode all = ConnectJson.object();
         for (StoredConnector connector : connectors) {
             ObjectNode one = all.putObject(connector.name());
             if (expand.contains("status")) {

@@ -1,12 +1,14 @@
 package io.ottla.connect.rest;
 
+import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.node.ConnectNode;
 import io.ottla.connect.node.Stores;
+import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Entry;
-import io.ottla.connect.state.Json;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Unit;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import java.util.List;
@@ -14,7 +16,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** A call of the REST API with its body. Its methods may block. */
-record Request(Call call, String body, ConnectNode node) {
+record Request(Call call, ByteString body, ConnectNode node) {
     String name() {
         return call.parameter("connector");
     }
@@ -24,11 +26,9 @@ record Request(Call call, String body, ConnectNode node) {
     }
 
     JsonNode json() {
-        JsonNode json = Json.parse(body);
-        if (!json.isObject()) {
-            throw HttpError.of(400, "The request body must be a JSON object");
-        }
-        return json;
+        return Json.parse(body)
+                .filter(JsonNode::isObject)
+                .orElseThrow(() -> HttpError.of(400, "The request body must be a JSON object"));
     }
 
     Stores stores() {
@@ -64,7 +64,7 @@ record Request(Call call, String body, ConnectNode node) {
                                 + " must be a string; separate the items of a list with commas");
             }
         });
-        return Json.strings(json);
+        return ConnectJson.strings(json);
     }
 
     private HttpError notFound() {

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.connect.definition.OwnerLogin;
-import io.ottla.connect.state.Json;
+import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.StatusState;
 import io.ottla.connect.state.StoredConnector;
@@ -20,7 +20,8 @@ final class Responses {
 
     static HttpResponse ok(Object body) {
         return HttpResponse.create()
-                .withEntity(ContentTypes.APPLICATION_JSON, Json.tree(body).toString());
+                .withEntity(
+                        ContentTypes.APPLICATION_JSON, ConnectJson.tree(body).toString());
     }
 
     static HttpResponse empty(int status) {
@@ -28,14 +29,14 @@ final class Responses {
     }
 
     static JsonNode info(Request request, String name, Map<String, String> config, List<Unit> tasks) {
-        ObjectNode info = Json.object().put("name", name);
-        info.set("config", Json.tree(OwnerLogin.strip(config)));
-        info.set("tasks", Json.tree(tasks));
+        ObjectNode info = ConnectJson.object().put("name", name);
+        info.set("config", ConnectJson.tree(OwnerLogin.strip(config)));
+        info.set("tasks", ConnectJson.tree(tasks));
         return info.put("type", request.node().plugins().type(config));
     }
 
     static JsonNode status(Request request, StoredConnector connector, List<Unit> restarting) {
-        ObjectNode status = Json.object().put("name", connector.name());
+        ObjectNode status = ConnectJson.object().put("name", connector.name());
         Unit own = Unit.of(connector.name());
         status.set("connector", unitStatus(request, own, restarting.contains(own)));
         ArrayNode tasks = status.putArray("tasks");
@@ -46,7 +47,7 @@ final class Responses {
     /** Progress is shown only on request, because strict clients reject unknown fields. */
     static JsonNode unitStatus(Request request, Unit unit, boolean restarting) {
         StatusState.Stored stored = request.stores().status(unit);
-        ObjectNode json = unit.hasTask() ? Json.object().put("id", unit.task()) : Json.object();
+        ObjectNode json = unit.hasTask() ? ConnectJson.object().put("id", unit.task()) : ConnectJson.object();
         json.setAll(stored.status().json(stored.worker()));
         if (restarting) {
             json.put("state", Status.State.RESTARTING.name()).remove("trace");
@@ -54,8 +55,8 @@ final class Responses {
         if (request.flag("progress")) {
             stored.status()
                     .progress()
-                    .forEach((name, value) ->
-                            json.set(name, value.matches("[0-9]+") ? Json.parse(value) : Json.tree(value)));
+                    .forEach((name, value) -> json.set(
+                            name, value.matches("[0-9]+") ? ConnectJson.parse(value) : ConnectJson.tree(value)));
         }
         return json;
     }

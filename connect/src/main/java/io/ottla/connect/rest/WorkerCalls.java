@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.connect.link.Message;
 import io.ottla.connect.plugin.PluginKind;
 import io.ottla.connect.state.ConfigRecords;
-import io.ottla.connect.state.Json;
+import io.ottla.connect.state.ConnectJson;
 import io.ottla.web.endpoint.HttpError;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +38,7 @@ final class WorkerCalls {
                 .filter(plugin ->
                         plugin.kind() != PluginKind.CONFIG_PROVIDER && plugin.kind() != PluginKind.OVERRIDE_POLICY)
                 .filter(plugin -> !connectorsOnly || plugin.kind().isConnector())
-                .map(plugin -> Json.object()
+                .map(plugin -> ConnectJson.object()
                         .put("class", plugin.className())
                         .put("type", plugin.kind().restName())
                         .put("version", plugin.version()))
@@ -105,7 +105,7 @@ final class WorkerCalls {
     }
 
     private static JsonNode levels(Request request) {
-        ObjectNode levels = Json.object();
+        ObjectNode levels = ConnectJson.object();
         request.node()
                 .logLevels()
                 .all()

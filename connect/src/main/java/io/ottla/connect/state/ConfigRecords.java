@@ -57,26 +57,27 @@ public final class ConfigRecords {
                 ? List.of()
                 : List.of(new Entry(
                         FENCING + connector.name(),
-                        Json.object()
+                        ConnectJson.object()
                                 .put("task-count", connector.tasks().configs().size())));
     }
 
     /** Sets a log level on all running workers. */
     public static List<Entry> logLevel(String logger, String level) {
-        return List.of(new Entry(LOGGER + logger, Json.object().put("level", level)));
+        return List.of(new Entry(LOGGER + logger, ConnectJson.object().put("level", level)));
     }
 
     private static Entry properties(Unit unit, Map<String, String> config) {
-        return new Entry(unit.key(), Json.tree(Map.of("properties", config)));
+        return new Entry(unit.key(), ConnectJson.tree(Map.of("properties", config)));
     }
 
     private static Entry commit(String name, int tasks) {
-        return new Entry(COMMIT + name, Json.object().put("tasks", tasks));
+        return new Entry(COMMIT + name, ConnectJson.object().put("tasks", tasks));
     }
 
     private static Entry targetState(String name, Target target) {
         Target forOldWorkers = target == Target.STOPPED ? Target.PAUSED : target;
         return new Entry(
-                TARGET + name, Json.object().put("state", forOldWorkers.name()).put("state.v2", target.name()));
+                TARGET + name,
+                ConnectJson.object().put("state", forOldWorkers.name()).put("state.v2", target.name()));
     }
 }

@@ -39,7 +39,7 @@ public final class ConfigState {
                     key.substring(ConfigRecords.FENCING.length()),
                     new StoredConnector.Fencing(offset, value.path("task-count").asInt()));
         } else if (value.path("properties").isObject()) {
-            Map<String, String> config = Json.strings(value.path("properties"));
+            Map<String, String> config = ConnectJson.strings(value.path("properties"));
             Unit.parse("", key).ifPresent(unit -> configure(unit, offset, config));
         }
     }

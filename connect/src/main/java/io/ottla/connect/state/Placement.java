@@ -40,7 +40,7 @@ public final class Placement {
 
     /** This node's heartbeat. */
     public Entry heartbeat() {
-        return new Entry(NODE + self, Json.object());
+        return new Entry(NODE + self, ConnectJson.object());
     }
 
     /** Releases this node's units without waiting for its session to expire. */
@@ -50,7 +50,7 @@ public final class Placement {
 
     /** Makes the owner restart a unit. */
     public static Entry restart(Unit unit) {
-        return new Entry(RESTART + unit.key(), Json.object());
+        return new Entry(RESTART + unit.key(), ConnectJson.object());
     }
 
     /** Applies the next record. */
@@ -185,6 +185,7 @@ public final class Placement {
     }
 
     private static Entry assign(Unit unit, String node, String next) {
-        return new Entry(OWNER + unit.key(), Json.object().put("node", node).put("next", next));
+        return new Entry(
+                OWNER + unit.key(), ConnectJson.object().put("node", node).put("next", next));
     }
 }

@@ -27,7 +27,7 @@ public record Status(State state, @Nullable String trace, String version, Map<St
 
     /** The status as the REST API shows it. */
     public ObjectNode json(String worker) {
-        ObjectNode json = Json.object()
+        ObjectNode json = ConnectJson.object()
                 .put("state", state.name())
                 .put("worker_id", worker)
                 .put("version", version);

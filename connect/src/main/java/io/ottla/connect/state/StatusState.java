@@ -59,7 +59,7 @@ public final class StatusState {
                 // Generation 0 lets every status of a Kafka worker replace this one.
                 ObjectNode value =
                         status.json(self).put("trace", status.trace()).put("generation", 0);
-                value.set("progress", Json.tree(status.progress()));
+                value.set("progress", ConnectJson.tree(status.progress()));
                 entries.add(new Entry(STATUS + unit.key(), value));
             }
         });
@@ -88,7 +88,7 @@ public final class StatusState {
 
     /** The record that adds a topic to a connector's list. */
     public static Entry topicUsed(Unit task, String topic, long nowMs) {
-        ObjectNode value = Json.object();
+        ObjectNode value = ConnectJson.object();
         value.putObject("topic")
                 .put("name", topic)
                 .put("connector", task.connector())
@@ -108,6 +108,6 @@ public final class StatusState {
                         state,
                         value.path("trace").textValue(),
                         value.path("version").asText(),
-                        Json.strings(value.path("progress"))));
+                        ConnectJson.strings(value.path("progress"))));
     }
 }

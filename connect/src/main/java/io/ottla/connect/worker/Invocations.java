@@ -6,7 +6,7 @@ import io.ottla.connect.link.Link;
 import io.ottla.connect.link.Message;
 import io.ottla.connect.link.Threads;
 import io.ottla.connect.offsets.OffsetEntry;
-import io.ottla.connect.state.Json;
+import io.ottla.connect.state.ConnectJson;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,13 +35,13 @@ final class Invocations {
             CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS).execute(() -> call.cancel(true));
         } catch (RejectedExecutionException full) {
             node.send(new Message.Reply(
-                    request.id(), 503, Json.tree("Too many plugin calls are in progress; retry later")));
+                    request.id(), 503, ConnectJson.tree("Too many plugin calls are in progress; retry later")));
         }
     }
 
     private Message.Reply reply(Message.Invoke request) {
         try {
-            return new Message.Reply(request.id(), 200, Json.tree(invoke(request)));
+            return new Message.Reply(request.id(), 200, ConnectJson.tree(invoke(request)));
         } catch (Throwable failure) {
             int status =
                     switch (request.operation()) {
@@ -53,7 +53,7 @@ final class Invocations {
             return new Message.Reply(
                     request.id(),
                     status,
-                    Json.tree(message == null || failure instanceof Error ? failure.toString() : message));
+                    ConnectJson.tree(message == null || failure instanceof Error ? failure.toString() : message));
         }
     }
 
@@ -66,7 +66,9 @@ final class Invocations {
             case DESCRIBE -> host.describe(name, argument.asText().isEmpty() ? null : argument.asText());
             case READ_OFFSETS -> Map.of("offsets", host.offsets(name, config));
             case ALTER_OFFSETS ->
-                Map.of("message", host.alterOffsets(name, config, List.of(Json.bind(argument, OffsetEntry[].class))));
+                Map.of(
+                        "message",
+                        host.alterOffsets(name, config, List.of(ConnectJson.bind(argument, OffsetEntry[].class))));
             case RESET_OFFSETS -> Map.of("message", host.resetOffsets(name, config));
             case FENCE -> {
                 host.fenceTasks(name, config, argument.asInt());

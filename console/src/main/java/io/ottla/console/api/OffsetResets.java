@@ -1,8 +1,8 @@
 package io.ottla.console.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.http.rest.Json;
 import io.ottla.parts.ClusterFacts;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;

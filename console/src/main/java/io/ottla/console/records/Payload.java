@@ -2,7 +2,7 @@ package io.ottla.console.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.ottla.http.rest.Json;
+import io.ottla.web.Json;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.HexFormat;

@@ -1,8 +1,8 @@
 package io.ottla.console.records;
 
-import io.ottla.http.rest.Json;
 import io.ottla.http.rest.format.SchemaFormats.Written;
 import io.ottla.http.rest.schema.RegistryFormats;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

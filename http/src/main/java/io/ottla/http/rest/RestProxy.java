@@ -10,6 +10,7 @@ import io.ottla.http.rest.stream.RecordStreams;
 import io.ottla.http.rest.v2.V2Endpoints;
 import io.ottla.http.rest.v3.ProduceThrottle;
 import io.ottla.http.rest.v3.V3Endpoints;
+import io.ottla.web.Json;
 import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.ApiDescriptions;
 import io.ottla.web.endpoint.CallObserver;

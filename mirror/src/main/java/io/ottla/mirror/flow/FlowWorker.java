@@ -3,10 +3,10 @@ package io.ottla.mirror.flow;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.mirror.job.Sample;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.worker.WorkerProcess;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.io.IOException;
 import java.util.Arrays;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /** The node's side of the worker process that runs flows. */
 public final class FlowWorker {
     private static final Logger LOG = LoggerFactory.getLogger(FlowWorker.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
+
     private static final int SCRAPE_TIMEOUT_MS = 2000;
     private static final long MAX_REPORT_BYTES = 32L << 20;
 
@@ -53,7 +53,7 @@ public final class FlowWorker {
                     .get(SCRAPE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                     .getData()
                     .toArray();
-            return Arrays.stream(JSON.readValue(body, FlowReport[].class))
+            return Arrays.stream(Json.mapper().readValue(body, FlowReport[].class))
                     .flatMap(flow -> flow.metrics().stream())
                     .toList();
         } catch (InterruptedException e) {

@@ -3,7 +3,7 @@ package io.ottla.mirror.flow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ottla.web.Json;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
@@ -17,7 +17,6 @@ import org.apache.kafka.common.TopicPartition;
  */
 record Progress(long offset, int epoch, TopicIds ids, String clusterId) {
     static final String CONNECTOR = "MirrorSourceConnector";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Where copying continues, and a warning unless that is the next offset. With an epoch the consumer detects truncation. */
     record Resume(long offset, Optional<Integer> epoch, Optional<String> warning) {
@@ -68,7 +67,7 @@ record Progress(long offset, int epoch, TopicIds ids, String clusterId) {
 
     /** Connect looks keys up by their bytes, so the order of the fields matters. */
     static String key(String alias, TopicPartition partition) {
-        var key = JSON.createArrayNode().add(CONNECTOR);
+        var key = Json.mapper().createArrayNode().add(CONNECTOR);
         key.addObject()
                 .put("cluster", alias)
                 .put("partition", partition.partition())
@@ -77,7 +76,7 @@ record Progress(long offset, int epoch, TopicIds ids, String clusterId) {
     }
 
     byte[] value() {
-        return JSON.createObjectNode()
+        return Json.object()
                 .put("offset", offset)
                 .put("leaderEpoch", epoch)
                 .put("topicId", ids.original())
@@ -90,7 +89,7 @@ record Progress(long offset, int epoch, TopicIds ids, String clusterId) {
     static Progress parse(byte[] value) {
         String advice = "the progress record has no offset: overwrite it in the offsets topic";
         try {
-            JsonNode json = JSON.readTree(value);
+            JsonNode json = Json.mapper().readTree(value);
             if (!json.path("offset").isIntegralNumber()) {
                 throw new KafkaException(advice);
             }

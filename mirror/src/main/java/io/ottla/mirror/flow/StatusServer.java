@@ -2,9 +2,8 @@ package io.ottla.mirror.flow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
+import io.ottla.web.Json;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.function.Supplier;
 
 /** Serves the status and the metrics of a mirror process. */
 final class StatusServer implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpServer server;
 
@@ -22,8 +20,8 @@ final class StatusServer implements AutoCloseable {
     }
 
     void start(Supplier<?> status, Supplier<List<FlowReport>> flows, Supplier<String> metrics) {
-        serve("/mirror/status", "application/json", () -> JSON.<JsonNode>valueToTree(status.get()) + "\n");
-        serve("/mirror/flows", "application/json", () -> JSON.<JsonNode>valueToTree(flows.get()) + "\n");
+        serve("/mirror/status", "application/json", () -> Json.text(status.get()) + "\n");
+        serve("/mirror/flows", "application/json", () -> Json.text(flows.get()) + "\n");
         serve("/mirror/metrics", "text/plain; version=0.0.4; charset=utf-8", metrics);
         server.start();
     }

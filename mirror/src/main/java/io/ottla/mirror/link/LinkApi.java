@@ -6,9 +6,9 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.server.Route;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.clients.ClusterClients;
 import io.ottla.parts.PartContext;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.Endpoints;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves the HTTP API of links on threads of its own. Thread-safe. */
 public final class LinkApi implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
+
     private static final int THREADS = 8;
     private static final int QUEUED_CALLS = 32;
 
@@ -121,7 +121,7 @@ public final class LinkApi implements AutoCloseable {
     /** The parser's message is left out, because it can quote a secret. */
     private static JsonNode parse(String body) {
         try {
-            return JSON.readTree(body);
+            return Json.mapper().readTree(body);
         } catch (JsonProcessingException e) {
             throw HttpError.of(400, "The request body is not valid JSON");
         }

@@ -1,7 +1,12 @@
 package io.ottla.web;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -32,4 +37,12 @@ class DependencyTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.ottla.web.*..");
+
+    @ArchTest
+    static final ArchRule onlyFormatsHaveAJsonMapper = noClasses()
+            .that()
+            .haveNameNotMatching(".*[.](Json)")
+            .should()
+            .callCodeUnitWhere(
+                    target(owner(assignableTo(ObjectMapper.class))).and(target(nameMatching("<init>|builder"))));
 }

@@ -3,7 +3,7 @@ package io.ottla.streamsnode.host;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.streams.runtime.HostedInstance;
-import io.ottla.streamsnode.wire.Wire;
+import io.ottla.web.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,8 +18,7 @@ final class InstanceJson {
 
     static JsonNode status(HostedInstance instance) {
         List<HostedInstance.TaskStatus> tasks = instance.tasks();
-        return Wire.JSON
-                .createObjectNode()
+        return Json.object()
                 .put("application", instance.applicationId())
                 .put("state", instance.state().name())
                 .put("reason", instance.reason())
@@ -42,15 +41,14 @@ final class InstanceJson {
     }
 
     private static JsonNode part(int id, boolean global, Stream<TopologyDescription.Node> nodes) {
-        return Wire.JSON
-                .createObjectNode()
+        return Json.object()
                 .put("id", id)
                 .put("global", global)
                 .putPOJO("nodes", nodes.map(InstanceJson::node).toList());
     }
 
     private static JsonNode node(TopologyDescription.Node node) {
-        ObjectNode json = Wire.JSON.createObjectNode().put("name", node.name());
+        ObjectNode json = Json.object().put("name", node.name());
         if (node instanceof TopologyDescription.Source source) {
             json.put("type", "source").putPOJO("topics", Objects.requireNonNullElse(source.topicSet(), Set.of()));
             Optional.ofNullable(source.topicPattern()).ifPresent(pattern -> json.put("pattern", pattern.pattern()));

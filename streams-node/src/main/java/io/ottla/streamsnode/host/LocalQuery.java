@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.streams.runtime.HostedInstance;
 import io.ottla.streams.store.StoreReader;
 import io.ottla.streamsnode.wire.StoreQuery;
-import io.ottla.streamsnode.wire.Wire;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class LocalQuery {
     }
 
     static JsonNode answer(HostedInstance instance, String name, StoreQuery query) {
-        ObjectNode answer = Wire.JSON.createObjectNode();
+        ObjectNode answer = Json.object();
         try {
             HostedInstance.Store store = instance.store(name)
                     .orElseThrow(() ->
@@ -50,8 +50,7 @@ final class LocalQuery {
 
     /** Empty if the task has closed meanwhile. */
     private Optional<JsonNode> read(HostedInstance.Copy copy) {
-        ObjectNode json = Wire.JSON
-                .createObjectNode()
+        ObjectNode json = Json.object()
                 .put("partition", copy.partition())
                 .put("active", copy.active())
                 .put("position", copy.position());

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.streams.store.StoreReader;
-import io.ottla.streamsnode.wire.Wire;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.io.IOException;
 import java.util.Base64;
@@ -79,7 +79,7 @@ record RowCodec(StateSerdes<?, ?> serdes, boolean base64, boolean threadSafeSerd
     }
 
     ObjectNode json(StoreReader.Row row, int partition) {
-        ObjectNode json = Wire.JSON.createObjectNode();
+        ObjectNode json = Json.object();
         json.set("key", datum(row.key(), serdes.keyDeserializer()));
         json.set("value", datum(row.value(), serdes.valueDeserializer()));
         Window window = row.window();
@@ -97,8 +97,8 @@ record RowCodec(StateSerdes<?, ?> serdes, boolean base64, boolean threadSafeSerd
             return NullNode.getInstance();
         }
         Optional<JsonNode> decoded = base64 ? Optional.empty() : decode(bytes.get(), deserializer);
-        return decoded.orElseGet(() ->
-                Wire.JSON.createObjectNode().put("base64", Base64.getEncoder().encodeToString(bytes.get())));
+        return decoded.orElseGet(
+                () -> Json.object().put("base64", Base64.getEncoder().encodeToString(bytes.get())));
     }
 
     private Optional<JsonNode> decode(byte[] bytes, Deserializer<?> deserializer) {
@@ -111,7 +111,7 @@ record RowCodec(StateSerdes<?, ?> serdes, boolean base64, boolean threadSafeSerd
                     || value instanceof Number
                     || value instanceof Boolean
                     || value instanceof UUID) {
-                return Optional.of(Wire.JSON.<JsonNode>valueToTree(value));
+                return Optional.of(Json.mapper().<JsonNode>valueToTree(value));
             }
             // Avro records and JSON trees print themselves as JSON.
             return parse(new String(bytes, UTF_8)).or(() -> parse(String.valueOf(value)));
@@ -122,7 +122,7 @@ record RowCodec(StateSerdes<?, ?> serdes, boolean base64, boolean threadSafeSerd
 
     private static Optional<JsonNode> parse(String text) {
         try {
-            return Optional.of(Wire.JSON.readTree(text)).filter(JsonNode::isContainerNode);
+            return Optional.of(Json.mapper().readTree(text)).filter(JsonNode::isContainerNode);
         } catch (IOException notJson) {
             return Optional.empty();
         }

@@ -3,7 +3,7 @@ package io.ottla.streamsnode.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.streamsnode.wire.Wire;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,7 +48,7 @@ record Applications(List<JsonNode> answers) {
                                 instance.path("application").asText(), id -> new ArrayList<>())
                         .add(instance));
         byId.keySet().removeIf(visible.negate());
-        ObjectNode json = Wire.JSON.createObjectNode();
+        ObjectNode json = Json.object();
         ArrayNode applications = json.putArray("applications");
         byId.forEach((id, instances) -> applications.add(summary(id, instances)));
         return json.putPOJO("unreachable", unreachable());
@@ -75,8 +75,7 @@ record Applications(List<JsonNode> answers) {
                                 STATES.indexOf(instance.path("state").asText()))
                         .thenComparing(
                                 instance -> instance.path("reason").asText().isEmpty()));
-        ObjectNode json = Wire.JSON
-                .createObjectNode()
+        ObjectNode json = Json.object()
                 .put("id", id)
                 .put("state", worst.path("state").asText())
                 .put("reason", worst.path("reason").asText());

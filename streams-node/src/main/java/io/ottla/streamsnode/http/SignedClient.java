@@ -16,6 +16,7 @@ import io.ottla.parts.PartContext;
 import io.ottla.streamsnode.wire.Registration;
 import io.ottla.streamsnode.wire.Wire;
 import io.ottla.web.AkkaStages;
+import io.ottla.web.Json;
 import io.ottla.web.peer.NodeKey;
 import io.ottla.web.peer.PassedCall;
 import java.io.IOException;
@@ -99,13 +100,13 @@ final class SignedClient {
             return status == 404 ? List.of() : unreachable(target + " answered with status " + status);
         }
         try {
-            return List.<JsonNode>of(Wire.JSON.readValue(body.toArray(), ObjectNode[].class));
+            return List.<JsonNode>of(Json.mapper().readValue(body.toArray(), ObjectNode[].class));
         } catch (IOException e) {
             return unreachable(target + " sent an unreadable answer");
         }
     }
 
     private static List<JsonNode> unreachable(String reason) {
-        return List.of(Wire.JSON.createObjectNode().put("unreachable", reason));
+        return List.of(Json.object().put("unreachable", reason));
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.streamsnode.wire.StoreQuery;
-import io.ottla.streamsnode.wire.Wire;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,7 +61,7 @@ final class StoreResult {
             throw failure();
         }
         entries.sort(ORDER);
-        ObjectNode json = Wire.JSON.createObjectNode();
+        ObjectNode json = Json.object();
         ArrayNode shown = json.putArray("entries");
         entries.stream()
                 .limit(query.limit())

@@ -2,6 +2,7 @@ package io.ottla.streamsnode.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.web.Json;
 import io.ottla.web.peer.NodeKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,7 +40,8 @@ public record Registration(long pid, int port, String secret) {
 
     /** Returns the file, which the process closes when it ends. */
     public LockedFile write(Path dataDirectory) throws IOException {
-        return new LockedFile(folder(dataDirectory), port + SUFFIX, Wire.JSON.writeValueAsBytes(this));
+        return new LockedFile(
+                folder(dataDirectory), port + SUFFIX, Json.mapper().writeValueAsBytes(this));
     }
 
     /** The processes beside a node. Deletes the files of killed ones. */
@@ -59,7 +61,7 @@ public record Registration(long pid, int port, String secret) {
     private static Optional<Registration> read(Path file) {
         try {
             if (!LockedFile.isAbandoned(file)) {
-                return Optional.of(Wire.JSON.readValue(Files.readAllBytes(file), Registration.class));
+                return Optional.of(Json.mapper().readValue(Files.readAllBytes(file), Registration.class));
             }
             Files.delete(file);
         } catch (NoSuchFileException e) {

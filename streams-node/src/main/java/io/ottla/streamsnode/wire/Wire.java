@@ -2,10 +2,8 @@ package io.ottla.streamsnode.wire;
 
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpResponse;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.Handler;
@@ -27,10 +25,6 @@ public final class Wire {
     public static final String CHANGES = "/streams/internal/changes";
     public static final String STOP = "/streams/internal/stop";
     public static final String LOOPBACK = "127.0.0.1";
-    public static final ObjectMapper JSON = new ObjectMapper()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
 
     private Wire() {}
 
@@ -63,6 +57,7 @@ public final class Wire {
     }
 
     public static HttpResponse response(Object body) {
-        return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, JSON.<JsonNode>valueToTree(body) + "\n");
+        return HttpResponse.create()
+                .withEntity(ContentTypes.APPLICATION_JSON, Json.mapper().<JsonNode>valueToTree(body) + "\n");
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.streamsnode.wire.StoreQuery;
-import io.ottla.streamsnode.wire.Wire;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Rights;
 import java.net.InetAddress;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class StoreResultTest {
     /** An instance that has one of two partitions, with one entry whose value is its position. */
     private static JsonNode answer(int partition, boolean active, int position, String key) {
-        ObjectNode answer = Wire.JSON.createObjectNode().put("partitions", 2);
+        ObjectNode answer = Json.object().put("partitions", 2);
         answer.putArray("topics").add("changelog");
         ObjectNode copy = answer.putArray("copies").addObject();
         copy.put("partition", partition).put("active", active).put("position", position);

@@ -2,6 +2,7 @@ package io.ottla.streamsnode.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.web.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,9 @@ class RegistrationTest {
         LockedFile held = inAnotherContainer.write(data);
         Path reusedPid = Files.write(
                 Registration.folder(data).resolve("2.json"),
-                Wire.JSON.writeValueAsBytes(
-                        new Registration(ProcessHandle.current().pid(), 2, "secret")));
+                Json.mapper()
+                        .writeValueAsBytes(
+                                new Registration(ProcessHandle.current().pid(), 2, "secret")));
         assertThat(Registration.readAll(data)).containsExactly(inAnotherContainer);
         assertThat(reusedPid).doesNotExist();
         held.close();

@@ -3,8 +3,8 @@ package io.ottla.http.rest.format;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.http.rest.format.SchemaFormats.Written;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import java.io.ByteArrayOutputStream;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param value the format of values, likewise
  */
 public record RecordJson(Optional<Chosen> key, Optional<Chosen> value) {
-    private static final ObjectMapper TREES = new ObjectMapper();
+
     private static final JsonFactory FACTORY = new JsonFactory().disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
     private static final int UNDECODABLE = 40801;
     private static final Set<String> SCHEMA_FORMATS = Set.of("AVRO", "JSONSCHEMA", "PROTOBUF");
@@ -140,7 +140,7 @@ public record RecordJson(Optional<Chosen> key, Optional<Chosen> value) {
         if (told.data().isPresent()) {
             json.writeStringField("type", told.format());
             json.writeFieldName("data");
-            TREES.writeTree(json, told.data().get());
+            Json.mapper().writeTree(json, told.data().get());
         } else {
             json.writeNumberField("error_code", UNDECODABLE);
             json.writeStringField("message", "The data is not of the format " + told.format());

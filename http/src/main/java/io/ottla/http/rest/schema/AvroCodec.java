@@ -1,8 +1,8 @@
 package io.ottla.http.rest.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.http.rest.Json;
 import io.ottla.http.rest.schema.DataCodec.UnfitData;
+import io.ottla.web.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

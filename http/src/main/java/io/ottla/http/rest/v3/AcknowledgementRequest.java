@@ -2,8 +2,8 @@ package io.ottla.http.rest.v3;
 
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.http.rest.Json;
 import io.ottla.http.rest.member.ShareMember.Place;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.Json;
 import io.ottla.http.rest.format.RecordJson;
+import io.ottla.web.Json;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

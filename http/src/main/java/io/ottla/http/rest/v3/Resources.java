@@ -1,7 +1,7 @@
 package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.Json;
+import io.ottla.web.Json;
 import java.util.Collection;
 
 /** The common shape of all resources and lists of version 3. */

@@ -1,9 +1,10 @@
 package io.ottla.web.endpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.web.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,7 +13,6 @@ import java.util.Locale;
 
 /** Describes endpoints as OpenAPI 3.1 does: the paths are the endpoints' own, the schemas come from a resource. */
 public final class OpenApi {
-    private static final JsonMapper MAPPER = new JsonMapper();
 
     private OpenApi() {}
 
@@ -22,7 +22,7 @@ public final class OpenApi {
      * @param schemas a JSON object of schemas by name, on the class path beside this class's loader
      */
     public static ObjectNode describe(String title, Collection<Endpoint> endpoints, String schemas) {
-        ObjectNode document = MAPPER.createObjectNode().put("openapi", "3.1.0");
+        ObjectNode document = Json.object().put("openapi", "3.1.0");
         document.putObject("info").put("title", title).put("version", "1");
         ObjectNode paths = document.putObject("paths");
         for (Endpoint endpoint : endpoints) {
@@ -85,7 +85,8 @@ public final class OpenApi {
 
     private static ObjectNode read(String resource) {
         try (InputStream in = OpenApi.class.getResourceAsStream(resource)) {
-            JsonNode schemas = in == null ? MAPPER.missingNode() : MAPPER.readTree(in);
+            JsonNode schemas =
+                    in == null ? MissingNode.getInstance() : Json.mapper().readTree(in);
             if (!(schemas instanceof ObjectNode object)) {
                 throw new IllegalStateException("there are no schemas in " + resource);
             }

@@ -1,4 +1,4 @@
-package io.ottla.http.rest;
+package io.ottla.web;
 
 import akka.http.javadsl.model.ContentType;
 import akka.http.javadsl.model.ContentTypes;
@@ -11,6 +11,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -21,7 +22,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** JSON as the REST proxy reads and writes it. Numbers keep their digits; nesting and lengths are bounded. */
+/**
+ * The JSON of HTTP requests and responses, for all parts. Numbers keep their digits; nesting and lengths are bounded. Only a
+ * format with other rules has a mapper of its own.
+ */
 public final class Json {
     private static final int MAX_DEPTH = 500;
     private static final int MAX_TEXT = 64 << 20;
@@ -41,6 +45,11 @@ public final class Json {
     private static final ObjectWriter WRITER = MAPPER.writer();
 
     private Json() {}
+
+    /** The shared mapper, for binding to classes. Do not configure it: derive a reader or a writer. */
+    public static ObjectMapper mapper() {
+        return MAPPER;
+    }
 
     /** A new empty object. */
     public static ObjectNode object() {
@@ -67,18 +76,18 @@ public final class Json {
         return parse(bytes.toArrayUnsafe());
     }
 
-    /** The document as UTF-8. */
-    public static byte[] bytes(JsonNode node) {
+    /** A tree, record, map or list as UTF-8. */
+    public static byte[] bytes(Object value) {
         try {
-            return WRITER.writeValueAsBytes(node);
+            return WRITER.writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException("JSON could not be written to memory", e);
         }
     }
 
-    /** The document as text. */
-    public static String text(JsonNode node) {
-        return new String(bytes(node), StandardCharsets.UTF_8);
+    /** A tree, record, map or list as text. */
+    public static String text(Object value) {
+        return new String(bytes(value), StandardCharsets.UTF_8);
     }
 
     /** An answer with this document as {@code application/json}. */

@@ -9,14 +9,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Reads and writes the JSON of internal topics, worker messages and the REST API. */
-public final class Json {
+/** The JSON of Connect's topics and offsets. As in Kafka Connect, whole numbers are longs and all others are doubles. */
+public final class ConnectJson {
     private static final ObjectMapper MAPPER = new ObjectMapper()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.USE_LONG_FOR_INTS);
 
-    private Json() {}
+    private ConnectJson() {}
 
     /** A new empty object. */
     public static ObjectNode object() {

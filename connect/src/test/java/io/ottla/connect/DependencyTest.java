@@ -1,14 +1,19 @@
 package io.ottla.connect;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 @AnalyzeClasses(packages = "io.ottla.connect", importOptions = ImportOption.DoNotIncludeTests.class)
-class ArchitectureTest {
+class DependencyTest {
     @ArchTest
     static final ArchRule usesOnlyLowerModules = noClasses()
             .should()
@@ -31,4 +36,12 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.ottla.connect.host", "io.ottla.connect.run", "io.ottla.connect.worker");
+
+    @ArchTest
+    static final ArchRule onlyFormatsHaveAJsonMapper = noClasses()
+            .that()
+            .haveNameNotMatching(".*[.](ConnectJson|JsonSchemaConverter)")
+            .should()
+            .callCodeUnitWhere(
+                    target(owner(assignableTo(ObjectMapper.class))).and(target(nameMatching("<init>|builder"))));
 }
