@@ -2,7 +2,7 @@ package io.ottla.actors;
 
 import io.ottla.actors.access.Authorizer;
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.controller.ControllerClient;
+import io.ottla.actors.controller.client.ControllerClient;
 import io.ottla.actors.group.GroupCoordinators;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.partition.PartitionRegistry;

@@ -2,12 +2,15 @@ package io.ottla.actors;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.Serializable;
+import java.util.stream.Stream;
 
 /** Which way dependencies point, and what the rules of safety may touch. */
 @AnalyzeClasses(packages = "io.ottla.actors", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -67,4 +70,48 @@ class ArchitectureTest {
             .should()
             .notBeAssignableTo(Serializable.class)
             .because("messages that leave the JVM are CBOR");
+
+    @ArchTest
+    static final ArchRule PACKAGES_FORM_NO_CYCLE =
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
+
+    /** The module's three subjects. The node, which starts all of them, lies above the coordinators. */
+    @ArchTest
+    static final ArchRule SUBJECTS_ARE_LAYERS = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .ensureAllClassesAreContainedInArchitecture()
+            .layer("node")
+            .definedBy("io.ottla.actors", "io.ottla.actors.node..")
+            .layer("coordinators")
+            .definedBy(packages("coordinator", "group", "transaction"))
+            .layer("controller and partitions")
+            .definedBy(packages(
+                    "access",
+                    "cleaning",
+                    "config",
+                    "controller",
+                    "health",
+                    "marker",
+                    "metadata",
+                    "mirror",
+                    "partition",
+                    "producer"))
+            .layer("journal and membership")
+            .definedBy(packages("journal", "membership"))
+            .layer("messages and time")
+            .definedBy(packages("remote", "reply", "time"))
+            .whereLayer("node")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("coordinators")
+            .mayOnlyAccessLayers("controller and partitions", "messages and time")
+            .whereLayer("controller and partitions")
+            .mayOnlyAccessLayers("journal and membership", "messages and time")
+            .whereLayer("journal and membership")
+            .mayOnlyAccessLayers("messages and time")
+            .whereLayer("messages and time")
+            .mayNotAccessAnyLayer();
+
+    private static String[] packages(String... names) {
+        return Stream.of(names).map(name -> "io.ottla.actors." + name + "..").toArray(String[]::new);
+    }
 }

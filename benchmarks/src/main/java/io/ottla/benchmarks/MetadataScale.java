@@ -9,7 +9,7 @@ import io.ottla.actors.controller.BrokerLink;
 import io.ottla.actors.controller.BrokerLink.MetadataPart;
 import io.ottla.actors.controller.BrokerLink.ToNode;
 import io.ottla.actors.controller.Controller;
-import io.ottla.actors.controller.ControllerGuardian;
+import io.ottla.actors.controller.singleton.ControllerGuardian;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
 import io.ottla.actors.journal.QuorumFolder;

@@ -44,5 +44,5 @@ class DependencyTest {
 
     @ArchTest
     static final ArchRule packagesFormNoCycle =
-            slices().matching("io.ottla.protocol.(*)..").should().beFreeOfCycles();
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 }

@@ -17,7 +17,7 @@ public final class Sizes {
     private static final int FIRST_CAPACITY = constant("net.FrameDecoder", "MIN_CAPACITY_BYTES");
     private static final int SMALL_REQUEST = constant("net.RequestBudgets", "SMALL_BYTES");
     private static final int SMALLEST_REQUEST = constant("net.FrameDecoder", "MIN_FRAME_BYTES");
-    private static final int SMALLEST_BUFFER = constant("link.FrameBuffers", "SMALLEST_BYTES");
+    private static final int SMALLEST_BUFFER = constant("outbound.FrameBuffers", "SMALLEST_BYTES");
 
     /** Bytes of a request, without its length. */
     public static final Sizes REQUESTS = around(
@@ -42,12 +42,12 @@ public final class Sizes {
 
     /** Bytes of another node's response, without its length. */
     public static final Sizes RESPONSES = around(
-            SMALLEST_BUFFER / constant("link.FrameBuffers", "MOST_WASTE"),
+            SMALLEST_BUFFER / constant("outbound.FrameBuffers", "MOST_WASTE"),
             SMALLEST_BUFFER,
             2 * SMALLEST_BUFFER,
-            constant("link.FrameBuffers", "STEP_BYTES"),
-            2 * constant("link.FrameBuffers", "STEP_BYTES"),
-            constant("link.RequestLoop", "KEPT_BYTES"));
+            constant("outbound.FrameBuffers", "STEP_BYTES"),
+            2 * constant("outbound.FrameBuffers", "STEP_BYTES"),
+            constant("outbound.RequestLoop", "KEPT_BYTES"));
 
     private final int[] edges;
 

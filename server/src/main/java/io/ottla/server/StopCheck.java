@@ -2,9 +2,9 @@ package io.ottla.server;
 
 import io.ottla.actors.Broker;
 import io.ottla.actors.controller.state.PartitionRules;
-import io.ottla.actors.health.WarningKind;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.health.state.VoterCount;
+import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.RestartSafety;
 import io.ottla.actors.node.BrokerNode;

@@ -1,10 +1,10 @@
 package io.ottla.actors.cleaning;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.health.Finding;
-import io.ottla.actors.health.WarningKind;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.WorkWatch;
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.PartitionView;

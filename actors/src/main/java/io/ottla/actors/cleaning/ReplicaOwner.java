@@ -1,8 +1,8 @@
 package io.ottla.actors.cleaning;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.reply.Reply;
 import io.ottla.storage.CompactedSegment;
 import io.ottla.storage.CompactionOwner;
 import io.ottla.storage.LogCompaction;

@@ -113,7 +113,7 @@ public final class BrokerLink {
     }
 
     /** A registered broker as the addressee of a message from this cluster. */
-    static Optional<Addressee> addressee(ClusterGate cluster, BrokerImage broker) {
+    public static Optional<Addressee> addressee(ClusterGate cluster, BrokerImage broker) {
         return cluster.clusterId().map(id -> new Addressee(id, broker.id(), broker.incarnation()));
     }
 }

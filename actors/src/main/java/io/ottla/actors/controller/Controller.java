@@ -35,15 +35,8 @@ public final class Controller {
     /** What is told the controller without waiting for an answer; whoever needs the effect tells it again. */
     public sealed interface Notice extends Command, ControlMessage {}
 
-    /** What the controller tells itself. */
-    sealed interface Internal extends Command
-            permits ControllerGuardian.TookOver,
-                    ControllerGuardian.TakeOverFailed,
-                    ControllerGuardian.WriterIsFree,
-                    ControllerGuardian.TakeOverAgain,
-                    ControllerGuardian.SessionEnded,
-                    ControllerGuardian.JournalTooNew,
-                    ControllerGuardian.MayTakeOver {}
+    /** What the controller tells itself; never leaves its node. */
+    public non-sealed interface Internal extends Command {}
 
     /**
      * A piece of a request that is larger than one message: {@code bytes} of the pieces, put together in order, are the

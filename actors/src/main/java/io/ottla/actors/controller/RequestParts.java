@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Requests that are larger than one message: cut by the sender, put together by the controller. */
-final class RequestParts {
+public final class RequestParts {
     /** Requests that are put together at the same time; of more the oldest is forgotten, and its sender asks again. */
     private static final int MAX_REQUESTS = 32;
 
@@ -24,12 +24,13 @@ final class RequestParts {
     private final Serialization serialization;
     private final Map<UUID, List<byte[]>> collected = new LinkedHashMap<>();
 
-    RequestParts(ActorSystem<?> system) {
+    /** Serializes requests as this actor system does. */
+    public RequestParts(ActorSystem<?> system) {
         serialization = SerializationExtension.get(system.classicSystem());
     }
 
     /** The pieces of a request, in order. */
-    List<Controller.RequestPart> cut(Controller.Request request) {
+    public List<Controller.RequestPart> cut(Controller.Request request) {
         SerializerWithStringManifest serializer = serializer();
         String manifest = serializer.manifest(request);
         List<byte[]> pieces = Parts.of(serializer.toBinary(request));
@@ -45,7 +46,7 @@ final class RequestParts {
     }
 
     /** The request, when this was its last piece. One that lacks a piece is never put together: its sender asks again. */
-    Optional<Controller.Request> add(Controller.RequestPart part) {
+    public Optional<Controller.Request> add(Controller.RequestPart part) {
         List<byte[]> parts = collected.computeIfAbsent(part.request(), unused -> new ArrayList<>());
         if (part.number() != parts.size() || part.count() > MAX_PARTS) {
             collected.remove(part.request());

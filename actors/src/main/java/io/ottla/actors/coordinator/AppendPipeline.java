@@ -2,7 +2,8 @@ package io.ottla.actors.coordinator;
 
 import akka.actor.typed.ActorRef;
 import io.ottla.actors.coordinator.state.CoordinatorRecord;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.MarkerBatch;
+import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.partition.Partition;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -4,7 +4,7 @@ import io.ottla.actors.coordinator.format.MalformedRecordException;
 import io.ottla.actors.coordinator.state.CoordinatorCommand;
 import io.ottla.actors.coordinator.state.CoordinatorRecord;
 import io.ottla.actors.coordinator.state.Entity;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;

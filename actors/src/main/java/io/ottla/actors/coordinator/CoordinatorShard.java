@@ -2,12 +2,12 @@ package io.ottla.actors.coordinator;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import io.ottla.actors.Reply;
 import io.ottla.actors.coordinator.state.CoordinatorCommand;
 import io.ottla.actors.coordinator.state.CoordinatorRecord;
 import io.ottla.actors.coordinator.state.EntityListing;
-import io.ottla.actors.coordinator.state.TransactionEnd;
+import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.partition.AppendReply;
+import io.ottla.actors.reply.Reply;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

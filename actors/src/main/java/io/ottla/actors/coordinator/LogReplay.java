@@ -3,7 +3,7 @@ package io.ottla.actors.coordinator;
 import io.ottla.actors.coordinator.format.MalformedRecordException;
 import io.ottla.actors.coordinator.state.CoordinatorRecord;
 import io.ottla.actors.coordinator.state.Entity;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.ReadResult;

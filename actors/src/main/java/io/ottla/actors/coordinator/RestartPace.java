@@ -1,6 +1,6 @@
 package io.ottla.actors.coordinator;
 
-import io.ottla.actors.Backoff;
+import io.ottla.actors.time.Backoff;
 
 /**
  * The backoff before a failed shard restarts, so that repeated failures do not keep the disk busy with replays. It

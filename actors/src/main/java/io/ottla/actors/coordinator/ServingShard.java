@@ -12,7 +12,7 @@ import io.ottla.actors.coordinator.state.CoordinatorCommand;
 import io.ottla.actors.coordinator.state.CoordinatorRecord;
 import io.ottla.actors.coordinator.state.Entity;
 import io.ottla.actors.coordinator.state.EntityListing;
-import io.ottla.actors.coordinator.state.TransactionEnd;
+import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.partition.AppendReply;
 import java.util.HashMap;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.ottla.actors.group;
 
 import akka.actor.typed.ActorSystem;
-import io.ottla.actors.Reply;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.TopicBatchLimit;
 import io.ottla.actors.coordinator.Coordinators;
 import io.ottla.actors.coordinator.EntityList;
-import io.ottla.actors.coordinator.state.TransactionEnd;
 import io.ottla.actors.group.state.GroupCommand;
 import io.ottla.actors.group.state.GroupListing;
+import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.reply.Reply;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.ottla.actors.health;
 
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.WarningKind;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 

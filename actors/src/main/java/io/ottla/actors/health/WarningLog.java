@@ -1,5 +1,8 @@
 package io.ottla.actors.health;
 
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.Warning;
+import io.ottla.actors.health.state.WarningKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;

@@ -1,6 +1,8 @@
 package io.ottla.actors.health;
 
-import io.ottla.actors.partition.Uptime;
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.WarningKind;
+import io.ottla.actors.time.Uptime;
 import io.ottla.storage.StorageException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;

@@ -23,6 +23,9 @@ public record MirroredPartition(
         int closingEpoch,
         Optional<End> end,
         Frozen frozen) {
+    /** How far the partition's epoch is raised above the source's (safety rule L4). */
+    public static final int EPOCH_LEAD = 10;
+
     /** A partition that has not reached its source yet. */
     public static final MirroredPartition NEW =
             new MirroredPartition(0, 0, Optional.empty(), Optional.empty(), -1, Optional.empty(), Frozen.NO);

@@ -1,4 +1,4 @@
-/** The broker's side of links between clusters: their settings, and how mirrors reach the source and the controller. */
+/** Links between clusters as the metadata holds them: their settings, secrets and descriptions. */
 @NullMarked
 package io.ottla.actors.mirror;
 

@@ -1,10 +1,10 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.health.Finding;
-import io.ottla.actors.health.WarningKind;
 import io.ottla.actors.health.WarningSource;
+import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.VoterCount;
+import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.metadata.MetadataImage;

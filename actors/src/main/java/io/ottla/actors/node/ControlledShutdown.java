@@ -1,10 +1,10 @@
 package io.ottla.actors.node;
 
 import akka.actor.typed.ActorRef;
-import io.ottla.actors.Reply;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.Controller.ShutDownProgress;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.reply.Reply;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -3,8 +3,8 @@ package io.ottla.actors.node;
 import io.ottla.actors.controller.BrokerLink.Addressee;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.MetadataPart;
-import io.ottla.actors.partition.Uptime;
 import io.ottla.actors.remote.ClusterGate;
+import io.ottla.actors.time.Uptime;
 import java.util.Optional;
 import java.util.UUID;
 

@@ -1,9 +1,9 @@
 package io.ottla.actors.node;
 
-import io.ottla.actors.health.Finding;
-import io.ottla.actors.health.WarningKind;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.WorkWatch;
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.WarningKind;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.LogDirectory;
 import java.nio.file.NoSuchFileException;

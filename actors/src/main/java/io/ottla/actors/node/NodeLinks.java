@@ -1,7 +1,7 @@
 package io.ottla.actors.node;
 
-import io.ottla.actors.mirror.SourceFeeds;
 import io.ottla.actors.partition.LeaderLinks;
+import io.ottla.actors.partition.SourceFeeds;
 import io.ottla.actors.transaction.RemoteTransactions;
 
 /**

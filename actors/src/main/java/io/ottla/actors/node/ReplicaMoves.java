@@ -1,10 +1,10 @@
 package io.ottla.actors.node;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.MovePace;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.reply.Reply;
 import io.ottla.storage.FoundFuture;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.ottla.actors.node;
 
-import io.ottla.actors.health.Finding;
-import io.ottla.actors.health.WarningKind;
 import io.ottla.actors.health.WarningSource;
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.StalledFollower;

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Why a follower's fetches do not succeed.
  *
- * @param sinceMs the {@link Uptime} of the first failure in a row
+ * @param sinceMs the {@code Uptime} of the first failure in a row
  * @param reason the latest cause, in one line
  */
 public record FetchTrouble(long sinceMs, String reason) {

@@ -38,7 +38,7 @@ public final class FullDisks {
                 .toList();
     }
 
-    /** Measures each full disk on its own thread. To be called about once a second, with the {@link Uptime}. */
+    /** Measures each full disk on its own thread. To be called about once a second, with the {@code Uptime}. */
     public void measure(long nowMs) {
         for (Watched disk : disks.values()) {
             if (disk.full && disk.measuring.compareAndSet(false, true)) {

@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.partition.state.FetchFrom;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,7 @@
 package io.ottla.actors.partition;
 
 import io.ottla.actors.partition.state.ByteRate;
+import io.ottla.actors.time.Uptime;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;

@@ -4,6 +4,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Receive;
+import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogDirectory;
 import java.time.Duration;
 import java.util.Optional;

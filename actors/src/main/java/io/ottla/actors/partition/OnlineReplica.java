@@ -5,7 +5,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.ReceiveBuilder;
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import org.apache.kafka.common.protocol.Errors;
 
 /** What leaders and followers have in common: commands that concern only the log, and going offline when its disk fails. */

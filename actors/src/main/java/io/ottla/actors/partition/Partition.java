@@ -1,13 +1,12 @@
 package io.ottla.actors.partition;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.PartitionImage;
-import io.ottla.actors.mirror.SourceFeed;
-import io.ottla.actors.mirror.state.SourceAnswer;
 import io.ottla.actors.partition.state.FollowerFetch;
 import io.ottla.actors.partition.state.IsrChange;
 import io.ottla.actors.partition.state.TransactionCheck;
+import io.ottla.actors.partition.state.mirror.SourceAnswer;
+import io.ottla.actors.reply.Reply;
 import io.ottla.storage.AppendOrigin;
 import io.ottla.storage.CompactedSegment;
 import io.ottla.storage.EpochEndOffset;
@@ -79,7 +78,7 @@ public final class Partition {
      * @param origin who wrote it
      * @param leaderEpoch the epoch the writer believes in, or -1 for any (safety rule G1)
      * @param check how to find out whether the transaction of a client's batch is open; null for no transaction, or to believe it
-     * @param deadlineMs the {@link Uptime} at which the writer's request times out; {@link #NO_DEADLINE} for a writer that waits
+     * @param deadlineMs the {@code Uptime} at which the writer's request times out; {@link #NO_DEADLINE} for a writer that waits
      * @param reply takes the answer, always given, also for acks=0
      */
     public record Append(

@@ -1,6 +1,6 @@
 package io.ottla.actors.partition;
 
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;

@@ -5,7 +5,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import java.time.Duration;
 import org.apache.kafka.common.protocol.Errors;
 

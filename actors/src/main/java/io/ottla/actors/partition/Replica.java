@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.time.Uptime;
 import io.ottla.storage.AppendResult;
 import io.ottla.storage.LogConfig;
 import io.ottla.storage.LogDirectory;

@@ -2,10 +2,11 @@ package io.ottla.actors.partition;
 
 import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.health.WorkWatch;
-import io.ottla.actors.mirror.state.MirrorLog;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.TransactionCheck;
+import io.ottla.actors.partition.state.mirror.MirrorLog;
+import io.ottla.actors.time.Uptime;
 import io.ottla.storage.AppendContext;
 import io.ottla.storage.AppendOrigin;
 import io.ottla.storage.AppendResult;

@@ -1,7 +1,6 @@
 package io.ottla.actors.partition;
 
 import io.ottla.actors.controller.Controller.MirrorReport;
-import io.ottla.actors.mirror.SourceFeeds;
 import io.ottla.actors.partition.state.Brokers;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package io.ottla.actors.producer;
 
 import io.ottla.actors.controller.Controller;
-import io.ottla.actors.controller.ControllerClient;
+import io.ottla.actors.controller.client.ControllerClient;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

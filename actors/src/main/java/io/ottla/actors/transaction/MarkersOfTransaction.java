@@ -1,6 +1,6 @@
 package io.ottla.actors.transaction;
 
-import io.ottla.actors.coordinator.state.TransactionEnd;
+import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.transaction.state.MarkersDue;
 import io.ottla.actors.transaction.state.TransactionCommand;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.ottla.actors.transaction;
 
-import io.ottla.actors.Reply;
-import io.ottla.actors.coordinator.state.TransactionEnd;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionEnd;
+import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.transaction.state.PartitionsAnswer;
 import java.util.Set;
 import java.util.function.BiConsumer;

@@ -1,13 +1,13 @@
 package io.ottla.actors.transaction;
 
 import akka.actor.typed.ActorSystem;
-import io.ottla.actors.Reply;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.TopicBatchLimit;
 import io.ottla.actors.coordinator.Coordinators;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.transaction.state.MarkersDue;
 import io.ottla.actors.transaction.state.PartitionsAnswer;
 import io.ottla.actors.transaction.state.TransactionCommand;

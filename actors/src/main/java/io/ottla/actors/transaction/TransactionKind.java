@@ -1,13 +1,13 @@
 package io.ottla.actors.transaction;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.coordinator.CoordinatorKind;
 import io.ottla.actors.coordinator.EntityJournal;
 import io.ottla.actors.coordinator.state.CoordinatorCommand;
 import io.ottla.actors.coordinator.state.CoordinatorRecord;
 import io.ottla.actors.coordinator.state.Entity;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.transaction.format.TransactionRecordCodec;
 import io.ottla.actors.transaction.state.MarkersDue;
 import io.ottla.actors.transaction.state.Transaction;

@@ -1,15 +1,15 @@
 package io.ottla.actors.transaction;
 
-import io.ottla.actors.Reply;
-import io.ottla.actors.coordinator.MarkerBatch;
-import io.ottla.actors.coordinator.state.TransactionEnd;
 import io.ottla.actors.group.GroupCoordinators;
+import io.ottla.actors.marker.MarkerBatch;
+import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
+import io.ottla.actors.reply.Reply;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,9 +2,9 @@ package io.ottla.actors.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.health.Finding;
-import io.ottla.actors.health.WarningKind;
-import io.ottla.actors.partition.Uptime;
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.WarningKind;
+import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogConfig;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;

@@ -8,7 +8,7 @@ import io.ottla.actors.controller.BrokerLink.Addressee;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.HeartbeatAnswer;
 import io.ottla.actors.controller.BrokerLink.ToNode;
-import io.ottla.actors.controller.ScriptedProbe;
+import io.ottla.actors.controller.singleton.ScriptedProbe;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.remote.ClusterGate;

@@ -3,9 +3,10 @@ package io.ottla.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.actors.health.Finding;
 import io.ottla.actors.health.WorkWatch;
+import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.partition.state.ReplicationRules;
+import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogConfig;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.actors.partition.state.IsrChange;
+import io.ottla.actors.time.Uptime;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
-import io.ottla.actors.Reply;
 import io.ottla.actors.partition.state.ReplicationRules;
+import io.ottla.actors.reply.Reply;
 import io.ottla.storage.Disk;
 import io.ottla.storage.LogCompaction;
 import io.ottla.storage.LogConfig;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.state.Brokers;
+import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.FollowerFetch;
 import io.ottla.actors.partition.state.IsrChange;
 import io.ottla.actors.partition.state.ReplicationRules;

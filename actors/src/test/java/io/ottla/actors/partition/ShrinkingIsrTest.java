@@ -4,6 +4,7 @@ import static io.ottla.actors.partition.ReplicaRig.BOTH;
 import static io.ottla.actors.partition.ReplicaRig.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.time.Uptime;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

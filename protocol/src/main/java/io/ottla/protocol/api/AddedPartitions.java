@@ -1,10 +1,10 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.transaction.TransactionCoordinators;
 import io.ottla.actors.transaction.state.PartitionsAnswer;
 import io.ottla.actors.transaction.state.TransactionCommand;

@@ -1,6 +1,6 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.api.ConfigAsked.Change;
 import java.util.List;
 import org.apache.kafka.common.message.AlterConfigsRequestData;

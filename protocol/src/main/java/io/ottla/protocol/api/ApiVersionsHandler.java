@@ -1,9 +1,9 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
-import io.ottla.actors.Reply;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.message.ApiVersionsRequestData;

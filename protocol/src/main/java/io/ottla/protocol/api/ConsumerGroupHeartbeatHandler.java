@@ -1,7 +1,6 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
-import io.ottla.actors.Reply;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.group.state.ConsumerGroupCommand;
@@ -9,6 +8,7 @@ import io.ottla.actors.group.state.assignor.PartitionSet;
 import io.ottla.actors.group.state.consumer.GroupError;
 import io.ottla.actors.group.state.consumer.HeartbeatAnswer;
 import io.ottla.actors.group.state.consumer.HeartbeatAsk;
+import io.ottla.actors.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
-import io.ottla.actors.Reply;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.config.ConfigDescriber;
 import io.ottla.actors.controller.Controller.TopicResult;
 import io.ottla.actors.controller.Controller.TopicSummary;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.reply.Reply;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.CreateTopicsRequestData;

@@ -1,7 +1,6 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
-import io.ottla.actors.Reply;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
@@ -10,6 +9,7 @@ import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.partition.Replicas;
 import io.ottla.storage.LogConfig;
 import java.time.Duration;

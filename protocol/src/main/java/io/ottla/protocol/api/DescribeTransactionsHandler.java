@@ -1,9 +1,9 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
-import io.ottla.actors.Reply;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.transaction.state.StoredTransaction;
 import io.ottla.actors.transaction.state.TransactionCommand;
 import io.ottla.actors.transaction.state.TransactionDescription;

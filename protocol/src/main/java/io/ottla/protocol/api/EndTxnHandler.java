@@ -1,10 +1,10 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
-import io.ottla.actors.Reply;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.transaction.state.InitResult;
 import io.ottla.actors.transaction.state.TransactionCommand;
 import org.apache.kafka.common.message.EndTxnRequestData;

@@ -1,7 +1,7 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.transaction.state.InitResult;
 import io.ottla.actors.transaction.state.TransactionCommand;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;

@@ -1,10 +1,10 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
-import io.ottla.actors.Reply;
 import io.ottla.actors.partition.DataWaiter;
 import io.ottla.actors.partition.Partition;
-import io.ottla.actors.partition.Uptime;
+import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.fetch.ColdReads;
 import io.ottla.protocol.fetch.Consumer;
 import io.ottla.protocol.fetch.FetchContext;

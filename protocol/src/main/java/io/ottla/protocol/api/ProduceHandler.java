@@ -1,17 +1,17 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
-import io.ottla.actors.Reply;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.TransactionCheck;
+import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.metrics.TrafficMetrics;
 import io.ottla.protocol.partition.Replicas;
 import io.ottla.storage.AppendOrigin;

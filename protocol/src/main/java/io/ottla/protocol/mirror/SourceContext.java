@@ -1,7 +1,7 @@
 package io.ottla.protocol.mirror;
 
 import io.ottla.actors.mirror.LinkSettings;
-import io.ottla.actors.mirror.state.SourceAnswer.Problem;
+import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;

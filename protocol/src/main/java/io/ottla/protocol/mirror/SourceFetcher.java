@@ -1,10 +1,10 @@
 package io.ottla.protocol.mirror;
 
-import io.ottla.actors.Backoff;
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
-import io.ottla.actors.mirror.state.SourceAnswer.Problem;
-import io.ottla.actors.partition.FetchFrom;
 import io.ottla.actors.partition.state.ByteRate;
+import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
+import io.ottla.actors.time.Backoff;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.ottla.protocol.mirror;
 
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
-import io.ottla.actors.mirror.state.SourceAnswer;
-import io.ottla.actors.mirror.state.SourceAnswer.Problem;
 import io.ottla.actors.partition.state.ByteRate;
+import io.ottla.actors.partition.state.mirror.SourceAnswer;
+import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
 import io.ottla.storage.EpochEndOffset;
 import java.net.InetSocketAddress;
 import java.util.HashSet;

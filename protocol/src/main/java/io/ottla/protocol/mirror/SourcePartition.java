@@ -1,9 +1,9 @@
 package io.ottla.protocol.mirror;
 
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
-import io.ottla.actors.mirror.state.SourceAnswer;
-import io.ottla.actors.mirror.state.SourceAnswer.Problem;
-import io.ottla.actors.partition.FetchFrom;
+import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.partition.state.mirror.SourceAnswer;
+import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.TopicPartition;

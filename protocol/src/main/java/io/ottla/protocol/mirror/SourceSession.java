@@ -1,7 +1,7 @@
 package io.ottla.protocol.mirror;
 
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
-import io.ottla.actors.mirror.state.SourceAnswer.Problem;
+import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.EnumMap;

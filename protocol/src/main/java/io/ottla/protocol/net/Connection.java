@@ -7,7 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
 import io.ottla.actors.access.Caller;
-import io.ottla.actors.partition.Uptime;
+import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.api.ClientConnection;
 import java.io.IOException;
 import java.util.concurrent.Executor;

@@ -1,7 +1,7 @@
 package io.ottla.protocol.net;
 
 import io.netty.channel.Channel;
-import io.ottla.actors.partition.Uptime;
+import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.quota.ConnectionRates;
 import java.net.InetAddress;
 import java.util.concurrent.Future;

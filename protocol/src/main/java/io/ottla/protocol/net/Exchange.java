@@ -1,6 +1,6 @@
 package io.ottla.protocol.net;
 
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.fetch.SliceRecords;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.Backoff;
-import io.ottla.actors.partition.FetchFrom;
 import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.time.Backoff;
 import io.ottla.protocol.fetch.Follower;
 import io.ottla.protocol.outbound.FollowedPartition.State;
 import io.ottla.protocol.outbound.FollowedPartition.Wish;

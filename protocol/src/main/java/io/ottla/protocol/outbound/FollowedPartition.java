@@ -1,11 +1,11 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.Backoff;
-import io.ottla.actors.partition.FetchFrom;
 import io.ottla.actors.partition.FetchTrouble;
 import io.ottla.actors.partition.LeaderLink;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.time.Backoff;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;

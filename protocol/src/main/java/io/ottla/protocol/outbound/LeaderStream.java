@@ -1,12 +1,12 @@
 package io.ottla.protocol.outbound;
 
 import akka.actor.CoordinatedShutdown;
-import io.ottla.actors.Backoff;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.node.LinkContext;
 import io.ottla.actors.partition.FetchTrouble;
 import io.ottla.actors.partition.LeaderLink;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.time.Backoff;
 import io.ottla.protocol.fetch.Follower;
 import java.time.Duration;
 import java.util.Objects;

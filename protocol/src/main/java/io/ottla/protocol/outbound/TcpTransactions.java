@@ -1,7 +1,7 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.Reply;
-import io.ottla.actors.coordinator.state.TransactionEnd;
+import io.ottla.actors.marker.TransactionEnd;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.transaction.RemoteTransactions;
 import io.ottla.actors.transaction.state.PartitionsAnswer;
 import java.util.ArrayList;

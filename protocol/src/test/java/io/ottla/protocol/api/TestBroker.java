@@ -15,7 +15,7 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.Controller;
-import io.ottla.actors.controller.ControllerClient;
+import io.ottla.actors.controller.client.ControllerClient;
 import io.ottla.actors.journal.state.QuorumDescription;
 import io.ottla.actors.journal.state.QuorumDescription.Copy;
 import io.ottla.actors.metadata.Endpoints;

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FetchSizeTest {
     private static final long MEMORY_BYTES = 32L << 20;
     private static final int MIB = 1 << 20;
-    private static final int MAX_BYTES = Sizes.constant("source.FetchSize", "MAX_BYTES");
-    private static final int OVERHEAD_BYTES = Sizes.constant("source.FetchSize", "OVERHEAD_BYTES");
+    private static final int MAX_BYTES = Sizes.constant("mirror.FetchSize", "MAX_BYTES");
+    private static final int OVERHEAD_BYTES = Sizes.constant("mirror.FetchSize", "OVERHEAD_BYTES");
 
     @Test
     void theLanesAskForMoreThanTheMemoryButFourResponsesFit() {
@@ -56,7 +56,7 @@ class FetchSizeTest {
     @ParameterizedTest
     @CsvSource({"HELD_OF_ONE_BROKER, true", "HELD_OF_SEVERAL_BROKERS, false"})
     void lanesBeyondTheHeldResponsesShrinkNoFetch(String name, boolean oneBroker) throws Exception {
-        int held = Sizes.constant("source.FetchSize", name);
+        int held = Sizes.constant("mirror.FetchSize", name);
         long memoryBytes = (long) held * (held - 1) * MIB;
         Sizes.ofLimit(
                 "source.FetchSize",

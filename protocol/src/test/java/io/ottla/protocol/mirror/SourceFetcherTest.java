@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.actors.mirror.LinkSettings;
-import io.ottla.actors.mirror.state.SourceAnswer;
-import io.ottla.actors.mirror.state.SourceAnswer.Problem;
-import io.ottla.actors.partition.FetchFrom;
+import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.partition.state.mirror.SourceAnswer;
+import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
 import io.ottla.storage.EpochEndOffset;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -260,7 +260,7 @@ class KafkaPortTest {
         public void handle(
                 io.ottla.protocol.api.RequestContext context,
                 ApiMessage request,
-                io.ottla.actors.Reply<ApiMessage> reply) {
+                io.ottla.actors.reply.Reply<ApiMessage> reply) {
             if (count++ % 2 == 0) {
                 reply.complete(new MetadataResponseData());
             } else {

@@ -1,6 +1,6 @@
 package io.ottla.protocol.net;
 
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.api.RequestContext;

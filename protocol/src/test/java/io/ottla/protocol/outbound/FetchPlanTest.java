@@ -3,9 +3,9 @@ package io.ottla.protocol.outbound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
-import io.ottla.actors.partition.FetchFrom;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.protocol.fetch.Follower;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -86,7 +86,7 @@ class LoginStageTest {
 
     @Test
     void takesLoginResponsesUpToTheLimit() throws Exception {
-        Sizes.ofLimit("link.LoginStage", "MAX_LOGIN_BYTES", (bytes, within) -> {
+        Sizes.ofLimit("outbound.LoginStage", "MAX_LOGIN_BYTES", (bytes, within) -> {
             seen.clear();
             if (within) {
                 sendTwoRequests(broker(0, bytes), "secret", Duration.ofMinutes(1));

@@ -113,8 +113,8 @@ class NodeRequestsTest {
 
     @Test
     void questionsBeyondTheLimitFailUntilOneIsAnswered() throws Exception {
-        int limit = Sizes.constant("link.RequestStream", "MAX_CALLS");
-        Sizes.ofLimit("link.RequestStream", "MAX_CALLS", (count, within) -> {
+        int limit = Sizes.constant("outbound.RequestStream", "MAX_CALLS");
+        Sizes.ofLimit("outbound.RequestStream", "MAX_CALLS", (count, within) -> {
             RequestStream stream = new RequestStream(linkContext, OTHER);
             stream.attach(new BusyConnection());
 

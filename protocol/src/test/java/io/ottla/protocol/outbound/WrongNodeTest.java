@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.actors.partition.AppendReply;
-import io.ottla.actors.partition.Uptime;
+import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogConfig;
 import java.nio.file.Path;
 import java.util.List;

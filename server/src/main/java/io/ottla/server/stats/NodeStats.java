@@ -8,7 +8,7 @@ import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.node.LinkContext;
-import io.ottla.actors.partition.Uptime;
+import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.metrics.ApiMetrics;
 import io.ottla.protocol.metrics.LatencyHistogram;
 import io.ottla.protocol.metrics.RequestMetrics;

@@ -1,9 +1,9 @@
 package io.ottla.server.stats;
 
 import io.ottla.actors.Broker;
-import io.ottla.actors.health.Finding;
-import io.ottla.actors.health.Warning;
-import io.ottla.actors.health.WarningKind;
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.Warning;
+import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.web.health.NodeWarnings;
 import io.ottla.web.metrics.BrokerStats.Trouble;

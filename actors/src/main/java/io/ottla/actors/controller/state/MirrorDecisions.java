@@ -12,7 +12,6 @@ import io.ottla.actors.metadata.MirroredPartition.Cut;
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
-import io.ottla.actors.mirror.state.MirrorLeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +66,7 @@ final class MirrorDecisions {
                 new NewTopic(name, arguments.count("partitions"), copies, Map.of(), arguments.topicSettings()),
                 !chosen));
         events.addAll(attach(topic(MetadataReplay.replay(image, events)))
-                .changeAll(State.MIRRORING, MirrorLeader.EPOCH_LEAD, UnaryOperator.identity()));
+                .changeAll(State.MIRRORING, MirroredPartition.EPOCH_LEAD, UnaryOperator.identity()));
         return events;
     }
 
@@ -87,7 +86,7 @@ final class MirrorDecisions {
         TopicImage grown = topic(MetadataReplay.replay(image, events));
         MirrorDraft draft = new MirrorDraft(grown);
         for (PartitionImage added : grown.partitions().subList(present, total)) {
-            draft.change(added, MirrorLeader.EPOCH_LEAD, MirroredPartition.NEW);
+            draft.change(added, MirroredPartition.EPOCH_LEAD, MirroredPartition.NEW);
         }
         events.addAll(draft.events(topic.mirrorState()));
         return events;

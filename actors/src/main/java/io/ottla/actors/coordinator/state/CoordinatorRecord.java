@@ -1,5 +1,6 @@
 package io.ottla.actors.coordinator.state;
 
+import io.ottla.actors.marker.TransactionalProducer;
 import java.util.Optional;
 
 /** A log record of an entity. Only records change durable state. */

@@ -1,6 +1,6 @@
 package io.ottla.actors.coordinator.state;
 
-import io.ottla.actors.Backoff;
+import io.ottla.actors.time.Backoff;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;

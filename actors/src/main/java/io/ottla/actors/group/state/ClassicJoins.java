@@ -1,8 +1,8 @@
 package io.ottla.actors.group.state;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.coordinator.state.Moment;
 import io.ottla.actors.coordinator.state.Outcome;
+import io.ottla.actors.reply.Reply;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package io.ottla.actors.group.state;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.coordinator.state.Moment;
 import io.ottla.actors.coordinator.state.Outcome;
 import io.ottla.actors.group.state.consumer.HeartbeatAnswer;
 import io.ottla.actors.group.state.consumer.HeartbeatAsk;
+import io.ottla.actors.reply.Reply;
 import org.apache.kafka.common.protocol.Errors;
 
 /** A command that applies only to groups of the consumer protocol. */

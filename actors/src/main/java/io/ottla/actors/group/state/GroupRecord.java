@@ -1,7 +1,7 @@
 package io.ottla.actors.group.state;
 
 import io.ottla.actors.coordinator.state.CoordinatorRecord;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 

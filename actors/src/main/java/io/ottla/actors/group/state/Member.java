@@ -1,6 +1,6 @@
 package io.ottla.actors.group.state;
 
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.utils.Bytes;

@@ -1,8 +1,6 @@
 package io.ottla.actors.health.state;
 
 import io.ottla.actors.controller.state.DrainedBrokers;
-import io.ottla.actors.health.Finding;
-import io.ottla.actors.health.WarningKind;
 import io.ottla.actors.journal.state.VoterPlan;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.RestartSafety;

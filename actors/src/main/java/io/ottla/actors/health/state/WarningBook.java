@@ -1,8 +1,5 @@
 package io.ottla.actors.health.state;
 
-import io.ottla.actors.health.Finding;
-import io.ottla.actors.health.Warning;
-import io.ottla.actors.health.WarningKind;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

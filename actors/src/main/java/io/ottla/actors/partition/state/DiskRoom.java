@@ -1,6 +1,6 @@
 package io.ottla.actors.partition.state;
 
-import io.ottla.actors.Backoff;
+import io.ottla.actors.time.Backoff;
 
 /**
  * Decides whether one log directory counts as full. It does from a refused write until it has a margin of free space and has refused none for a

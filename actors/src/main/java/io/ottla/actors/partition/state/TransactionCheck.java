@@ -1,6 +1,6 @@
 package io.ottla.actors.partition.state;
 
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 

@@ -1,6 +1,6 @@
 package io.ottla.actors.transaction.state;
 
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 

@@ -1,13 +1,13 @@
 package io.ottla.actors.transaction.state;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.coordinator.state.Answer;
 import io.ottla.actors.coordinator.state.CoordinatorCommand;
 import io.ottla.actors.coordinator.state.CoordinatorRecord;
 import io.ottla.actors.coordinator.state.Entity;
 import io.ottla.actors.coordinator.state.Moment;
 import io.ottla.actors.coordinator.state.Outcome;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.reply.Reply;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.ottla.actors.transaction.state;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.coordinator.state.CoordinatorCommand;
 import io.ottla.actors.coordinator.state.Moment;
 import io.ottla.actors.coordinator.state.Outcome;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.reply.Reply;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.ottla.actors.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.ottla.actors.group.state;
 
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import java.util.Optional;
 
 /** Takes the one answer to a command and fails when there is a second. */

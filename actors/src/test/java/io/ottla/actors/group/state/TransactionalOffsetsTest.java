@@ -3,7 +3,7 @@ package io.ottla.actors.group.state;
 import static io.ottla.actors.group.state.TestGroup.offset;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -2,9 +2,6 @@ package io.ottla.actors.health.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.health.Finding;
-import io.ottla.actors.health.Warning;
-import io.ottla.actors.health.WarningKind;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

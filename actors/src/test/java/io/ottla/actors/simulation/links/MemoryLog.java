@@ -1,8 +1,8 @@
 package io.ottla.actors.simulation.links;
 
-import io.ottla.actors.mirror.state.MirrorLog;
-import io.ottla.actors.mirror.state.SourceAnswer;
-import io.ottla.actors.partition.FetchFrom;
+import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.partition.state.mirror.MirrorLog;
+import io.ottla.actors.partition.state.mirror.SourceAnswer;
 import io.ottla.storage.AppendContext;
 import io.ottla.storage.AppendResult;
 import io.ottla.storage.EpochEndOffset;

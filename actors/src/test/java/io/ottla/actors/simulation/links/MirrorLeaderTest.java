@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.controller.state.LinkedCluster;
 import io.ottla.actors.metadata.MirroredPartition.End;
 import io.ottla.actors.mirror.LinkDescriptions;
-import io.ottla.actors.mirror.state.SourceAnswer;
+import io.ottla.actors.partition.state.mirror.SourceAnswer;
 import io.ottla.storage.CleanupPolicy;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogConfig;

@@ -3,7 +3,7 @@ package io.ottla.actors.simulation.links;
 import io.ottla.actors.controller.state.LinkedCluster;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MirrorImage.State;
-import io.ottla.actors.mirror.state.SourceAnswer.Problem;
+import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
 import io.ottla.storage.LogConfig;
 import io.ottla.storage.LogView;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.ottla.actors.simulation.transactions;
 
-import io.ottla.actors.Reply;
+import io.ottla.actors.reply.Reply;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

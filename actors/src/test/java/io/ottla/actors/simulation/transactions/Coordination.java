@@ -1,7 +1,6 @@
 package io.ottla.actors.simulation.transactions;
 
 import io.ottla.actors.coordinator.state.CoordinatorCommand;
-import io.ottla.actors.coordinator.state.TransactionEnd;
 import io.ottla.actors.group.state.Group;
 import io.ottla.actors.group.state.GroupCommand;
 import io.ottla.actors.group.state.GroupLimits;
@@ -10,6 +9,7 @@ import io.ottla.actors.group.state.TestTopics;
 import io.ottla.actors.group.state.assignor.Assignors;
 import io.ottla.actors.group.state.consumer.ConsumerContext;
 import io.ottla.actors.group.state.consumer.ConsumerSettings;
+import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.transaction.state.MarkersDue;
 import io.ottla.actors.transaction.state.Transaction;
 import io.ottla.actors.transaction.state.TransactionCommand;

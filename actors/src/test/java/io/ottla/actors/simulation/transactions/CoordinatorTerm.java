@@ -1,12 +1,12 @@
 package io.ottla.actors.simulation.transactions;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.coordinator.state.CoordinatorCommand;
 import io.ottla.actors.coordinator.state.CoordinatorRecord;
 import io.ottla.actors.coordinator.state.Entity;
-import io.ottla.actors.coordinator.state.TransactionEnd;
 import io.ottla.actors.coordinator.state.Turns;
 import io.ottla.actors.group.state.GroupRecord;
+import io.ottla.actors.marker.TransactionEnd;
+import io.ottla.actors.reply.Reply;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package io.ottla.actors.simulation.transactions;
 
-import io.ottla.actors.Reply;
-import io.ottla.actors.coordinator.state.TransactionEnd;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionEnd;
+import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.TransactionGate;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.simulation.cluster.SimulatedLeadership;
 import io.ottla.storage.AppendOrigin;
 import io.ottla.storage.producer.ProducerStates;

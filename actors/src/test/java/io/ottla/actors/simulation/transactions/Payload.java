@@ -1,8 +1,8 @@
 package io.ottla.actors.simulation.transactions;
 
 import io.ottla.actors.coordinator.state.CoordinatorRecord;
-import io.ottla.actors.coordinator.state.TransactionEnd;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionEnd;
+import io.ottla.actors.marker.TransactionalProducer;
 import java.util.List;
 
 /** What an entry of a simulated log stands for; the log itself holds its number. */

@@ -1,7 +1,7 @@
 package io.ottla.actors.simulation.transactions;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.coordinator.state.Moment;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.simulation.cluster.SimulatedCluster;
 import io.ottla.actors.simulation.cluster.SimulatedLeadership;
 import io.ottla.actors.simulation.cluster.Workload;

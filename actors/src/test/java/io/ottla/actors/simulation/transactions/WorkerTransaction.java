@@ -1,11 +1,11 @@
 package io.ottla.actors.simulation.transactions;
 
-import io.ottla.actors.Reply;
-import io.ottla.actors.coordinator.state.TransactionalProducer;
 import io.ottla.actors.group.state.GroupCommand;
 import io.ottla.actors.group.state.OffsetToCommit;
 import io.ottla.actors.group.state.OffsetsAnswer;
+import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.partition.state.TransactionCheck;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.transaction.state.InitResult;
 import io.ottla.actors.transaction.state.PartitionsAnswer;
 import io.ottla.actors.transaction.state.TransactionCommand;

@@ -5,7 +5,7 @@ import static io.ottla.actors.transaction.state.TestTransaction.TIMEOUT_MS;
 import static io.ottla.actors.transaction.state.TestTransaction.producer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.coordinator.state.TransactionalProducer;
+import io.ottla.actors.marker.TransactionalProducer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

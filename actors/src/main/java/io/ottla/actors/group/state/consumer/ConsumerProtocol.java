@@ -1,10 +1,10 @@
 package io.ottla.actors.group.state.consumer;
 
-import io.ottla.actors.Reply;
 import io.ottla.actors.coordinator.state.Moment;
 import io.ottla.actors.coordinator.state.Outcome;
 import io.ottla.actors.group.state.assignor.PartitionSet;
 import io.ottla.actors.group.state.assignor.TopicsView;
+import io.ottla.actors.reply.Reply;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -1,0 +1,236 @@
+package io.ottla.actors.controller.singleton;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import io.ottla.actors.controller.BrokerLink;
+import io.ottla.actors.controller.BrokerLink.Heartbeat;
+import io.ottla.actors.controller.BrokerLink.HeartbeatAnswer;
+import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.state.LivenessBook;
+import io.ottla.actors.controller.state.LivenessTiming;
+import io.ottla.actors.journal.QuorumJournal;
+import io.ottla.actors.journal.state.VoterCandidate;
+import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.remote.NodeActors;
+import io.ottla.actors.remote.NodeAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * Sends heartbeats to brokers during one writer's session. It asks the guardian to fence silent brokers and unfence
+ * returning ones (safety rules M2, M5), because only the writer changes metadata.
+ */
+final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
+    private static final long TEND_EVERY_MS = 1_000;
+
+    private final ControllerHost host;
+    private final long epoch;
+    private final TimerScheduler<Command> timers;
+    private final ActorRef<Controller.Command> guardian;
+    private final ActorRef<MetadataFeed.Command> feed;
+    private final GoneBrokers gone;
+    private final ActorRef<HeartbeatAnswer> answers;
+    private final LivenessBook book;
+    private final VoterDuty voters;
+
+    /** The highest level of ottla.version that registered processes have said they read. */
+    private final Map<UUID, Integer> reads = new HashMap<>();
+
+    private MetadataImage image = MetadataImage.EMPTY;
+    private long tendAtMs = nowMs() + TEND_EVERY_MS;
+
+    private BrokerWatch(
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            ControllerHost host,
+            long epoch,
+            ActorRef<Controller.Command> guardian,
+            ActorRef<MetadataFeed.Command> feed,
+            Consumer<List<VoterCandidate>> candidates) {
+        super(context);
+        context.setLoggerName(BrokerWatch.class);
+        this.host = host;
+        this.epoch = epoch;
+        this.timers = timers;
+        this.book = new LivenessBook(host.timing().get());
+        this.guardian = guardian;
+        this.feed = feed;
+        this.gone = new GoneBrokers(context, host.nodeId(), host.probe());
+        this.voters =
+                new VoterDuty(candidates, QuorumJournal.get(context.getSystem().classicSystem())::decommission);
+        this.answers = context.messageAdapter(HeartbeatAnswer.class, Answered::new);
+        startTicks();
+    }
+
+    private void startTicks() {
+        timers.startTimerAtFixedRate(new Tick(), Duration.ofMillis(book.timing().intervalMs()));
+    }
+
+    /**
+     * A watch of the controller with this epoch on this node.
+     *
+     * @param candidates is told who is registered, and so may vote in the metadata journal
+     */
+    static Behavior<Command> create(
+            ControllerHost host,
+            long epoch,
+            ActorRef<Controller.Command> guardian,
+            ActorRef<MetadataFeed.Command> feed,
+            Consumer<List<VoterCandidate>> candidates) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new BrokerWatch(context, timers, host, epoch, guardian, feed, candidates)));
+    }
+
+    /** What it is told. */
+    sealed interface Command {}
+
+    /** This is the metadata now. */
+    record Advanced(MetadataImage image) implements Command {}
+
+    /** A broker has found both ports of another closed. */
+    record LooksGone(int brokerId, UUID incarnation, int witness) implements Command {}
+
+    /** One of those that were asked whether a process is gone has looked. */
+    record Looked(int brokerId, UUID incarnation, boolean byThisNode, boolean gone) implements Command {}
+
+    private record Answered(HeartbeatAnswer answer) implements Command {}
+
+    private record Tick() implements Command {}
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(Advanced.class, this::onAdvanced)
+                .onMessage(Answered.class, this::onAnswered)
+                .onMessage(LooksGone.class, this::onLooksGone)
+                .onMessage(Looked.class, this::onLooked)
+                .onMessage(Tick.class, this::onTick)
+                .build();
+    }
+
+    private Behavior<Command> onAdvanced(Advanced advanced) {
+        boolean first = image.sequenceNr() == 0;
+        boolean brokersChanged = image.brokers() != advanced.image().brokers();
+        image = advanced.image();
+        voters.follow(image);
+        if (brokersChanged) {
+            book.follow(image, nowMs());
+            reads.keySet()
+                    .retainAll(image.brokers().values().stream()
+                            .map(BrokerImage::incarnation)
+                            .toList());
+        }
+        if (first) {
+            image.brokers().values().forEach(this::beat);
+            gone.lookAtAll(image);
+        }
+        return this;
+    }
+
+    private Behavior<Command> onTick(Tick tick) {
+        long now = nowMs();
+        LivenessTiming timing = host.timing().get();
+        if (!timing.equals(book.timing())) {
+            book.retime(timing, now);
+            startTicks();
+        }
+        book.tick(now);
+        for (int silent : book.silent(now)) {
+            BrokerImage broker = image.brokers().get(silent);
+            if (broker != null) {
+                fence(broker, "it has not answered for " + timing.silenceMs() + " ms");
+            }
+        }
+        image.brokers().values().forEach(this::beat);
+        if (now >= tendAtMs) {
+            tendAtMs = now + TEND_EVERY_MS;
+            guardian.tell(new Controller.Tend(now, reads, book.answering(now)));
+            if (!image.security().tokens().isEmpty()) {
+                guardian.tell(new Controller.RemoveExpiredTokens(System.currentTimeMillis()));
+            }
+        }
+        return this;
+    }
+
+    private Behavior<Command> onLooksGone(LooksGone looks) {
+        image.liveBroker(looks.brokerId())
+                .filter(broker -> broker.incarnation().equals(looks.incarnation()))
+                .ifPresent(broker -> gone.suspect(image, broker, looks.witness()));
+        return this;
+    }
+
+    private Behavior<Command> onLooked(Looked looked) {
+        if (gone.confirms(looked)) {
+            image.liveBroker(looked.brokerId())
+                    .filter(broker -> broker.incarnation().equals(looked.incarnation()))
+                    .ifPresent(broker -> fence(broker, "its process is gone: both of its ports refuse connections"));
+        }
+        return this;
+    }
+
+    private void beat(BrokerImage broker) {
+        if (!broker.control().equals(NodeAddress.UNKNOWN)) {
+            ActorRef<Heartbeat> node = NodeActors.at(getContext().getSystem(), broker.control(), BrokerLink.NODE);
+            node.tell(new Heartbeat(
+                    epoch,
+                    host.nodeId(),
+                    broker.incarnation(),
+                    broker.epoch(),
+                    broker.fenced(),
+                    image.sequenceNr(),
+                    BrokerLink.addressee(host.cluster(), broker),
+                    answers));
+        }
+    }
+
+    private Behavior<Command> onAnswered(Answered answered) {
+        HeartbeatAnswer answer = answered.answer();
+        // An answer counts against the broker that was asked, never against the one whose id the other process has.
+        answer.asked()
+                .filter(asked -> !asked.incarnation().equals(answer.incarnation()))
+                .flatMap(asked -> registered(asked.brokerId(), asked.incarnation()))
+                .ifPresent(gone -> fence(gone, "another process answers at its address"));
+        BrokerImage broker = registered(answer.brokerId(), answer.incarnation()).orElse(null);
+        if (broker == null) {
+            return this;
+        }
+        long now = nowMs();
+        book.heard(broker.id(), broker.incarnation(), now);
+        reads.put(broker.incarnation(), answer.level());
+        feed.tell(new MetadataFeed.BrokerHas(broker.id(), broker.incarnation(), answer.has()));
+        if (answer.ready()
+                && !broker.inControlledShutdown()
+                && book.mayServe(broker.id(), broker.incarnation(), answer.has(), now)) {
+            guardian.tell(new Controller.BrokerReady(broker.id(), broker.incarnation()));
+        }
+        return this;
+    }
+
+    private Optional<BrokerImage> registered(int id, UUID incarnation) {
+        return Optional.ofNullable(image.brokers().get(id))
+                .filter(broker -> broker.incarnation().equals(incarnation));
+    }
+
+    private void fence(BrokerImage broker, String why) {
+        if (!broker.fenced()) {
+            getContext().getLog().warn("fencing broker {}: {}", broker.id(), why);
+            guardian.tell(new Controller.FenceBroker(broker.id(), broker.incarnation(), why));
+        }
+    }
+
+    /** A clock that never goes back: only differences count. */
+    private static long nowMs() {
+        return System.nanoTime() / 1_000_000;
+    }
+}

@@ -1,0 +1,15 @@
+package io.ottla.actors.controller.singleton;
+
+import io.ottla.actors.controller.state.LivenessTiming;
+import io.ottla.actors.membership.PeerProbe;
+import io.ottla.actors.remote.ClusterGate;
+import java.util.function.Supplier;
+
+/**
+ * What a controller needs of the node that it runs on.
+ *
+ * @param cluster names the cluster in messages, and tells those of other clusters
+ * @param probe looks whether a process is gone
+ * @param timing when silence means that a broker is gone; it may change while the controller runs
+ */
+public record ControllerHost(int nodeId, ClusterGate cluster, PeerProbe probe, Supplier<LivenessTiming> timing) {}

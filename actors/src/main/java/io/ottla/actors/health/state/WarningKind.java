@@ -1,0 +1,30 @@
+package io.ottla.actors.health.state;
+
+import java.util.Locale;
+
+/** What a warning is about, the worst first. Alert rules name the labels, so the constants must not be renamed. */
+public enum WarningKind {
+    /** The node has not heard from a controller for some seconds. */
+    NO_CONTROLLER,
+    /** The metadata journal has fewer voters than the brokers call for, or a voter is down. */
+    TOO_FEW_VOTERS,
+    /** A log directory has failed, or was absent at the start. */
+    LOG_DIRECTORY,
+    /** A replica cannot use its log. */
+    OFFLINE_REPLICA,
+    /** A partition with a replica on this node has no leader. */
+    NO_LEADER,
+    /** A follower has not fetched successfully for some seconds. */
+    STALLED_FOLLOWER,
+    /** A log, or the checkpoints of a directory, cannot be written to disk. */
+    FLUSH,
+    /** Expired segments or the files of deleted logs cannot be removed. */
+    RETENTION,
+    /** A log cannot be compacted. */
+    COMPACTION;
+
+    /** The name in metrics, in the health endpoint and in the log. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,4 @@
+package io.ottla.actors.marker;
+
+/** A transactional producer's id, and the epoch that fences its earlier incarnations. */
+public record TransactionalProducer(long id, short epoch) {}

@@ -1,0 +1,32 @@
+package io.ottla.actors.partition.state.mirror;
+
+import io.ottla.actors.metadata.MirroredPartition.Trouble;
+import io.ottla.storage.EpochEndOffset;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/** The outcome of one fetch from the source cluster. */
+public sealed interface SourceAnswer {
+    /**
+     * Unchecked batches, possibly none.
+     *
+     * @param logStartOffset the source's first offset
+     * @param highWatermark the source's
+     * @param leaderEpoch the epoch of the source's leader, or -1
+     */
+    record Batches(MemoryRecords records, long logStartOffset, long highWatermark, int leaderEpoch)
+            implements SourceAnswer {}
+
+    /** The source does not have the mirror's last record. Its nearest epoch ends at {@code end}. */
+    record Diverging(EpochEndOffset end) implements SourceAnswer {}
+
+    /** The source refused the position. The offsets come from ListOffsets, because Kafka's refusal has none. */
+    record OutOfRange(long logStartOffset, long highWatermark) implements SourceAnswer {}
+
+    /** The source cannot be read. */
+    record Problem(Trouble.Kind kind, String reason) implements SourceAnswer {
+        /** A problem that usually passes by itself. */
+        public static Problem lost(String reason) {
+            return new Problem(Trouble.Kind.SOURCE_LOST, reason);
+        }
+    }
+}
