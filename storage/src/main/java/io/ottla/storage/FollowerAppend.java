@@ -1,7 +1,8 @@
 package io.ottla.storage;
 
-import io.ottla.storage.AppendResult.Appended;
-import io.ottla.storage.AppendResult.Rejected;
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.append.AppendResult.Appended;
+import io.ottla.storage.append.AppendResult.Rejected;
 import io.ottla.storage.batch.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.Optional;

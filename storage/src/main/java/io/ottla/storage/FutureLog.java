@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
-import io.ottla.storage.AppendResult.Appended;
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.append.AppendResult.Appended;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;

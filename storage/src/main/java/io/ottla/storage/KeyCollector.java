@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.compaction.OffsetMap;
 import io.ottla.storage.compaction.TransactionTracker;
 import java.io.IOException;

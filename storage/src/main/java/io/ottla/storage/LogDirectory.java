@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.config.LogConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,9 @@
 package io.ottla.storage;
 
-import io.ottla.storage.AppendResult.Appended;
-import io.ottla.storage.AppendResult.Rejected;
+import io.ottla.storage.append.AppendOrigin;
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.append.AppendResult.Appended;
+import io.ottla.storage.append.AppendResult.Rejected;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.producer.SequenceCheck;
 import io.ottla.storage.producer.SequencedBatch;

@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStates;
 import io.ottla.storage.producer.SequencedBatch;
 import io.ottla.storage.producer.TransactionMarker;

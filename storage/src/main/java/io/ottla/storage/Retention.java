@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.config.LogConfig;
 import java.util.List;
 
 /** Decides how many of the oldest segments may go. Pure. */

@@ -1,5 +1,7 @@
 package io.ottla.storage;
 
+import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.compaction.CompactionFilter;
 import io.ottla.storage.compaction.Pace;
 import io.ottla.storage.compaction.TransactionTracker;

@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import static io.ottla.storage.Fixture.NOW;
 import static io.ottla.storage.Fixture.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.config.LogConfig;
 import com.sun.management.ThreadMXBean;
 import io.ottla.storage.batch.BatchValidator;
 import io.ottla.storage.batch.Validation;

@@ -7,6 +7,13 @@ import static io.ottla.storage.Fixture.newLog;
 import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.append.AppendOrigin;
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.append.RecordError;
+import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import static io.ottla.storage.Fixture.batch;
 import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.ArrayList;
 import java.util.List;

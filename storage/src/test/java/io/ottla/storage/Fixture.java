@@ -1,5 +1,8 @@
 package io.ottla.storage;
 
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

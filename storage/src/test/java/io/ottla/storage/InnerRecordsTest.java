@@ -5,6 +5,10 @@ import static io.ottla.storage.Fixture.batch;
 import static io.ottla.storage.Fixture.newLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -7,6 +7,7 @@ import static io.ottla.storage.Fixture.append;
 import static io.ottla.storage.Fixture.batchAt;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.config.LogConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

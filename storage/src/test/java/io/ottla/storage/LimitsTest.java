@@ -11,6 +11,10 @@ import static io.ottla.storage.Fixture.reject;
 import static io.ottla.storage.Fixture.slice;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.append.Rejection;
 import io.ottla.storage.simulated.FileAccess;
 import java.io.IOException;
 import java.lang.annotation.RetentionPolicy;

@@ -10,6 +10,8 @@ import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.simulated.FileAccess;
 import java.nio.file.Path;
 import org.apache.kafka.common.TopicIdPartition;

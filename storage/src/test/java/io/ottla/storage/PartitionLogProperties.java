@@ -4,6 +4,8 @@ import static io.ottla.storage.Fixture.NOW;
 import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,8 @@ package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.config.LogConfig;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

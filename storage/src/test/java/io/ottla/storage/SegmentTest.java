@@ -6,6 +6,7 @@ import static io.ottla.storage.Fixture.appendMany;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.batch.BatchHeader;
 import java.io.IOException;
 import java.util.List;

@@ -4,6 +4,9 @@ import static io.ottla.storage.CompactionRig.batchOf;
 import static io.ottla.storage.Fixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.CompactionOptions;
 import java.lang.reflect.Field;

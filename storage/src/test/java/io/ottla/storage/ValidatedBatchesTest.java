@@ -3,6 +3,10 @@ package io.ottla.storage;
 import static io.ottla.storage.Fixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.Set;
 import java.util.stream.IntStream;

@@ -4,7 +4,7 @@ import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.storage.DiskErrors;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.compaction.Cleanable;
 import java.time.Duration;
 import java.util.Collection;

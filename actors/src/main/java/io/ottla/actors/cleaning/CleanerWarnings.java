@@ -8,7 +8,7 @@ import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.PartitionView;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

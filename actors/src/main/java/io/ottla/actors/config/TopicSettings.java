@@ -1,7 +1,7 @@
 package io.ottla.actors.config;
 
-import io.ottla.storage.CleanupPolicy;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.config.LogConfig;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Locale;

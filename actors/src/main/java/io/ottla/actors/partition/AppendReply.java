@@ -1,6 +1,6 @@
 package io.ottla.actors.partition;
 
-import io.ottla.storage.RecordError;
+import io.ottla.storage.append.RecordError;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 

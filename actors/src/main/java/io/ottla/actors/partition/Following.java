@@ -10,7 +10,7 @@ import io.ottla.actors.partition.state.FollowerLogView;
 import io.ottla.actors.partition.state.FollowerState;
 import io.ottla.actors.partition.state.FollowerState.Remedy;
 import io.ottla.actors.time.Uptime;
-import io.ottla.storage.AppendResult;
+import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogView;
 import java.util.Objects;

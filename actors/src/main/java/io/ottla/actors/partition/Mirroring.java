@@ -8,7 +8,7 @@ import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.MirrorImage.State;
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.actors.partition.state.mirror.MirrorLeader;
-import io.ottla.storage.AppendOrigin;
+import io.ottla.storage.append.AppendOrigin;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;

@@ -3,7 +3,7 @@ package io.ottla.actors.partition;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ottla.actors.partition.state.ReplicationRules;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.StorageException;
 import java.time.Clock;

@@ -3,7 +3,7 @@ package io.ottla.actors.partition;
 import akka.actor.typed.ActorRef;
 import io.ottla.actors.health.ReplicaWork;
 import io.ottla.actors.partition.state.mirror.MirrorProgress;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.compaction.Cleanable;

@@ -2,8 +2,8 @@ package io.ottla.actors.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.CleanupPolicy;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.config.LogConfig;
 import java.util.Map;
 import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Test;

@@ -12,7 +12,7 @@ import io.ottla.actors.group.state.JoinResult;
 import io.ottla.actors.group.state.OffsetsAnswer;
 import io.ottla.actors.group.state.SyncResult;
 import io.ottla.actors.partition.Partition;
-import io.ottla.storage.AppendOrigin;
+import io.ottla.storage.append.AppendOrigin;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

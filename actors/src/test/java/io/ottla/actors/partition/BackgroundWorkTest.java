@@ -7,7 +7,7 @@ import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.time.Uptime;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.simulated.InMemoryDisk;

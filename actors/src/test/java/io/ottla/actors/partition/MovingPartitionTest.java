@@ -8,7 +8,7 @@ import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.reply.Reply;
 import io.ottla.storage.Disk;
 import io.ottla.storage.LogCompaction;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;
 import java.nio.file.Path;

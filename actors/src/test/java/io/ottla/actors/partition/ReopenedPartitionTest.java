@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import io.ottla.actors.partition.state.ReplicationRules;
-import io.ottla.storage.AppendOrigin;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.append.AppendOrigin;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.simulated.InMemoryDisk;

@@ -2,7 +2,7 @@ package io.ottla.actors.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

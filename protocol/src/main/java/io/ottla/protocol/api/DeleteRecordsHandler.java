@@ -11,7 +11,7 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.partition.Replicas;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.partition.Replicas;
-import io.ottla.storage.ProducerStateSummary;
+import io.ottla.storage.producer.ProducerStateSummary;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.message.DescribeProducersRequestData;

@@ -14,7 +14,7 @@ import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.metrics.TrafficMetrics;
 import io.ottla.protocol.partition.Replicas;
-import io.ottla.storage.AppendOrigin;
+import io.ottla.storage.append.AppendOrigin;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;

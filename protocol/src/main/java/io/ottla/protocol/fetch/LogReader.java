@@ -2,7 +2,7 @@ package io.ottla.protocol.fetch;
 
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
-import io.ottla.storage.AbortedTransaction;
+import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.LogView;

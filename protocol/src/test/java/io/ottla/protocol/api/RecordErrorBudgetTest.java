@@ -3,7 +3,7 @@ package io.ottla.protocol.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.partition.AppendReply;
-import io.ottla.storage.RecordError;
+import io.ottla.storage.append.RecordError;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;

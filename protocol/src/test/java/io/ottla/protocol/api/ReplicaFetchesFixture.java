@@ -8,7 +8,7 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.protocol.fetch.SliceRecords;
 import io.ottla.protocol.metrics.TrafficMetrics;
-import io.ottla.storage.AppendOrigin;
+import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.Disk;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;

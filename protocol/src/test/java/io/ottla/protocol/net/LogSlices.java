@@ -1,9 +1,9 @@
 package io.ottla.protocol.net;
 
 import io.ottla.protocol.Sizes;
-import io.ottla.storage.AppendContext;
+import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.Disk;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.LogSlice;

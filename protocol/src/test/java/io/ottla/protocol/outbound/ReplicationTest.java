@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.partition.Partition;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,9 @@
 package io.ottla.storage.batch;
 
-import io.ottla.storage.AppendContext;
-import io.ottla.storage.AppendResult.Rejected;
-import io.ottla.storage.Codecs;
-import io.ottla.storage.LogConfig;
-import io.ottla.storage.Rejection;
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.append.AppendResult.Rejected;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.Validation.Invalid;
 import io.ottla.storage.batch.Validation.Valid;
 import java.io.IOException;

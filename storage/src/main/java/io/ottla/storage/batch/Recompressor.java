@@ -1,6 +1,6 @@
 package io.ottla.storage.batch;
 
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.compress.Compression;

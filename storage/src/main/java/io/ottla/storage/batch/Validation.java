@@ -1,6 +1,6 @@
 package io.ottla.storage.batch;
 
-import io.ottla.storage.AppendResult;
+import io.ottla.storage.append.AppendResult;
 import java.nio.ByteBuffer;
 
 /** The result of {@link BatchValidator}. */

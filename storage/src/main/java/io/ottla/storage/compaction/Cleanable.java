@@ -1,6 +1,6 @@
 package io.ottla.storage.compaction;
 
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.ottla.storage.compaction;
 
+import io.ottla.storage.producer.LastOfProducer;
 import java.util.Map;
 import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter;
 import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter.BatchRetention;

@@ -1,6 +1,6 @@
 package io.ottla.storage.compaction;
 
-import io.ottla.storage.AbortedTransaction;
+import io.ottla.storage.producer.AbortedTransaction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

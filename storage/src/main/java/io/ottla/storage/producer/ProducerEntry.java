@@ -1,7 +1,5 @@
 package io.ottla.storage.producer;
 
-import io.ottla.storage.ProducerStateSummary;
-import io.ottla.storage.compaction.LastOfProducer;
 
 /** One producer's last known state in one partition. Owned by {@link ProducerStates}. */
 final class ProducerEntry {

@@ -1,10 +1,7 @@
 package io.ottla.storage.producer;
 
-import io.ottla.storage.AbortedTransaction;
-import io.ottla.storage.AppendOrigin;
-import io.ottla.storage.ProducerStateSummary;
-import io.ottla.storage.Rejection;
-import io.ottla.storage.compaction.LastOfProducer;
+import io.ottla.storage.append.AppendOrigin;
+import io.ottla.storage.append.Rejection;
 import io.ottla.storage.producer.SequenceCheck.Accepted;
 import io.ottla.storage.producer.SequenceCheck.Duplicate;
 import io.ottla.storage.producer.SequenceCheck.Refused;

@@ -1,6 +1,6 @@
 package io.ottla.storage.producer;
 
-import io.ottla.storage.Rejection;
+import io.ottla.storage.append.Rejection;
 
 /** Whether a producer's batch may be appended. */
 public sealed interface SequenceCheck {

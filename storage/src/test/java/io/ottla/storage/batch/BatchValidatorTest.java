@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.AppendContext;
-import io.ottla.storage.LogConfig;
-import io.ottla.storage.Rejection;
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.append.Rejection;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

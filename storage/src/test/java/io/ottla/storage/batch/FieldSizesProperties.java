@@ -2,9 +2,9 @@ package io.ottla.storage.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.AppendContext;
-import io.ottla.storage.LogConfig;
-import io.ottla.storage.Rejection;
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.append.Rejection;
 import io.ottla.storage.Sizes;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.ottla.storage.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

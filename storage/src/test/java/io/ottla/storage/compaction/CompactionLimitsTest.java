@@ -3,7 +3,7 @@ package io.ottla.storage.compaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

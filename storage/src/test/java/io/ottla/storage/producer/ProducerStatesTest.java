@@ -3,7 +3,7 @@ package io.ottla.storage.producer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.AppendOrigin;
+import io.ottla.storage.append.AppendOrigin;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -4,7 +4,7 @@ import io.ottla.actors.controller.state.LinkedCluster;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MirrorImage.State;
 import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.LogView;
 import java.util.HashMap;
 import java.util.HashSet;

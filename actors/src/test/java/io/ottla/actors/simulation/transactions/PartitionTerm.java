@@ -6,7 +6,7 @@ import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.TransactionGate;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.simulation.cluster.SimulatedLeadership;
-import io.ottla.storage.AppendOrigin;
+import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.producer.ProducerStates;
 import io.ottla.storage.producer.SequenceCheck;
 import io.ottla.storage.producer.SequencedBatch;

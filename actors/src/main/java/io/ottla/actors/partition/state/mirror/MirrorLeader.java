@@ -10,7 +10,7 @@ import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.FollowerLogView;
 import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
-import io.ottla.storage.AppendResult;
+import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.LogView;
 import java.util.HashSet;
 import java.util.List;

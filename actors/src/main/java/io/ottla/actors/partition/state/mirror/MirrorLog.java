@@ -1,9 +1,9 @@
 package io.ottla.actors.partition.state.mirror;
 
-import io.ottla.storage.AppendResult;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.LogView;
-import io.ottla.storage.ProducerStateSummary;
+import io.ottla.storage.producer.ProducerStateSummary;
 import java.util.List;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 

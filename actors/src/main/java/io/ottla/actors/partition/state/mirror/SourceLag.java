@@ -2,7 +2,7 @@ package io.ottla.actors.partition.state.mirror;
 
 import io.ottla.actors.metadata.MirroredPartition;
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
-import io.ottla.storage.LogConfig;
+import io.ottla.storage.config.LogConfig;
 
 /** Tracks how far a mirror is behind. It uses the local clock only, so the source's clock may be wrong. */
 final class SourceLag {

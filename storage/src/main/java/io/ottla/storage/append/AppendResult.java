@@ -1,11 +1,11 @@
-package io.ottla.storage;
+package io.ottla.storage.append;
 
 import java.util.List;
 
 /** The result of an append. */
 public sealed interface AppendResult {
     /**
-     * The records are in the log (in the page cache, see {@link PartitionLog#prepareFlush}).
+     * The records are in the log (in the page cache, see {@code PartitionLog.prepareFlush}).
      *
      * @param baseOffset offset of the first record
      * @param lastOffset offset of the last record

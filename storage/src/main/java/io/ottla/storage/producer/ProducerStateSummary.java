@@ -1,4 +1,4 @@
-package io.ottla.storage;
+package io.ottla.storage.producer;
 
 /**
  * A producer as DescribeProducers shows it.

@@ -1,4 +1,4 @@
-package io.ottla.storage;
+package io.ottla.storage.append;
 
 /**
  * Why one record of a refused batch is refused (KIP-467).

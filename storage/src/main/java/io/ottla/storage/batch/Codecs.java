@@ -1,6 +1,5 @@
-package io.ottla.storage;
+package io.ottla.storage.batch;
 
-import io.ottla.storage.batch.BatchHeader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

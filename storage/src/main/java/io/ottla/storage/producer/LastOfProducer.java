@@ -1,4 +1,4 @@
-package io.ottla.storage.compaction;
+package io.ottla.storage.producer;
 
 import org.apache.kafka.common.record.internal.RecordBatch;
 
@@ -10,7 +10,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
  */
 public record LastOfProducer(short epoch, long lastDataOffset) {
     /** Whether it stands in this batch of the producer. */
-    boolean isIn(RecordBatch batch) {
+    public boolean isIn(RecordBatch batch) {
         return lastDataOffset >= 0
                 ? batch.lastOffset() == lastDataOffset
                 : batch.isControlBatch() && batch.producerEpoch() == epoch;

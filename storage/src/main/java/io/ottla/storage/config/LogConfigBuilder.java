@@ -1,4 +1,4 @@
-package io.ottla.storage;
+package io.ottla.storage.config;
 
 import java.util.Set;
 import org.apache.kafka.common.record.TimestampType;

@@ -1,4 +1,4 @@
-package io.ottla.storage;
+package io.ottla.storage.config;
 
 /** The cleanup policy for old records: topic setting {@code cleanup.policy}. */
 public enum CleanupPolicy {

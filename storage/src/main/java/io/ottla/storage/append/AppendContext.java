@@ -1,4 +1,4 @@
-package io.ottla.storage;
+package io.ottla.storage.append;
 
 /**
  * The inputs of a leader append other than the records.

@@ -1,4 +1,4 @@
-package io.ottla.storage;
+package io.ottla.storage.append;
 
 import org.apache.kafka.common.protocol.Errors;
 

@@ -1,4 +1,4 @@
-package io.ottla.storage;
+package io.ottla.storage.append;
 
 /** The source of an append to a leader, which determines the checks that apply. */
 public enum AppendOrigin {

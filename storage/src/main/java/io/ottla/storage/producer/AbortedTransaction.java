@@ -1,4 +1,4 @@
-package io.ottla.storage;
+package io.ottla.storage.producer;
 
 /**
  * An aborted transaction, as a read_committed consumer needs it.

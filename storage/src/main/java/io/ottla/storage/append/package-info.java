@@ -1,0 +1,5 @@
+/** Who appends to a log, and what becomes of it. */
+@NullMarked
+package io.ottla.storage.append;
+
+import org.jspecify.annotations.NullMarked;
