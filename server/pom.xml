@@ -184,7 +184,7 @@
                   <file>${project.basedir}/../NOTICE</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>io.ottla.server.Main</mainClass>
+                  <mainClass>io.ottla.server.cli.Main</mainClass>
                   <manifestEntries>
                     <Multi-Release>true</Multi-Release>
                     <!-- Off-heap buffers of Netty and Agrona. In the manifest, not on the command line: options there would cost the JDK's archived module graph at every start. -->

@@ -1,6 +1,7 @@
 package io.ottla.http;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -18,4 +19,8 @@ class DependencyTest {
     @ArchTest
     static final ArchRule createsNoKafkaClientItself =
             noClasses().should().dependOnClassesThat().haveNameMatching(".*[.]Kafka(Producer|Consumer|ShareConsumer)");
+
+    @ArchTest
+    static final ArchRule packagesFormNoCycle =
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 }

@@ -1,6 +1,6 @@
 package io.ottla.testkit;
 
-import io.ottla.server.HostAndPort;
+import io.ottla.server.address.HostAndPort;
 import io.ottla.testkit.node.NodeSpec;
 import java.util.List;
 

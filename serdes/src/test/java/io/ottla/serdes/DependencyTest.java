@@ -1,6 +1,7 @@
 package io.ottla.serdes;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -23,4 +24,8 @@ class DependencyTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.ottla.serdes", "..avro..", "..protobuf..", "io.ottla.serdes.json", "com.github..");
+
+    @ArchTest
+    static final ArchRule packagesFormNoCycle =
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 }

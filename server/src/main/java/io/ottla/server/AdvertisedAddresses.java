@@ -4,6 +4,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.server.address.HostAndPort;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package io.ottla.server;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
+import io.ottla.server.address.HostAndPort;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import io.prometheus.metrics.model.registry.MultiCollector;

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.node.BrokerNode;
+import io.ottla.server.address.HostAndPort;
 import io.ottla.server.stats.NodeStats;
 import io.ottla.web.FrontAccess;
 import io.ottla.web.HttpFront;

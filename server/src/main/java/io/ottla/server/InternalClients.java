@@ -6,6 +6,7 @@ import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.protocol.outbound.Tickets;
+import io.ottla.server.address.HostAndPort;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

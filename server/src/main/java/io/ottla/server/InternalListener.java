@@ -9,6 +9,7 @@ import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.protocol.outbound.Tickets;
 import io.ottla.protocol.sasl.Login;
 import io.ottla.protocol.sasl.LoginFailure;
+import io.ottla.server.address.HostAndPort;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;

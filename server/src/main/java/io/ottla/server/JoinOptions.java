@@ -1,6 +1,7 @@
 package io.ottla.server;
 
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.server.address.HostAndPort;
 import java.util.List;
 import java.util.Optional;
 

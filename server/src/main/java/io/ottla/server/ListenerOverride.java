@@ -1,6 +1,7 @@
 package io.ottla.server;
 
 import io.ottla.actors.config.Listener;
+import io.ottla.server.address.HostAndPort;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;

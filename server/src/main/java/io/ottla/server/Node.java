@@ -5,6 +5,7 @@ import io.ottla.actors.config.SettingsException;
 import io.ottla.actors.membership.MembershipRefusedException;
 import io.ottla.actors.node.NodeRefusedException;
 import io.ottla.protocol.net.PortSecurity;
+import io.ottla.server.address.HostAndPort;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

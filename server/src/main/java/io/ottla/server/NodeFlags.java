@@ -1,5 +1,6 @@
 package io.ottla.server;
 
+import io.ottla.server.address.HostAndPort;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

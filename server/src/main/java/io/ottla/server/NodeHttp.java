@@ -8,6 +8,7 @@ import io.ottla.actors.remote.NodeActors;
 import io.ottla.parts.Part;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.PortSecurity;
+import io.ottla.server.address.HostAndPort;
 import io.ottla.server.stats.NodeFacts;
 import io.ottla.server.stats.NodeStats;
 import io.ottla.web.HttpFront;

@@ -1,6 +1,7 @@
 package io.ottla.server;
 
 import io.ottla.actors.metadata.security.FirstUser;
+import io.ottla.server.address.HostAndPort;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

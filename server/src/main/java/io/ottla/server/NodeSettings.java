@@ -4,6 +4,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.GivenSettings;
 import io.ottla.actors.config.SettingsException;
 import io.ottla.connect.node.ConnectSettingGroup;
+import io.ottla.server.address.HostAndPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;

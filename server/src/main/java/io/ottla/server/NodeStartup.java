@@ -13,6 +13,7 @@ import io.ottla.protocol.net.KafkaPort;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.protocol.outbound.TcpLinks;
+import io.ottla.server.address.HostAndPort;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.ottla.server;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
 import io.ottla.actors.config.SettingsException;
+import io.ottla.server.address.HostAndPort;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.ottla.server;
 
 import io.ottla.parts.Part;
+import io.ottla.server.address.HostAndPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

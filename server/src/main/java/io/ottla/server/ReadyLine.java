@@ -1,5 +1,6 @@
 package io.ottla.server;
 
+import io.ottla.server.address.HostAndPort;
 import java.util.Locale;
 
 /** The one line on standard output that says the node is up. Scripts wait for {@code Ottla is ready}. */

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Directives;
 import io.ottla.protocol.net.PortSecurity;
+import io.ottla.server.address.HostAndPort;
 import io.ottla.web.JsonError;
 import io.ottla.web.RouteSource;
 import io.ottla.web.health.Health;

@@ -2,6 +2,7 @@ package io.ottla.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.server.address.HostAndPort;
 import io.ottla.web.health.Health;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.ottla.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.config.Listener;
+import io.ottla.server.address.HostAndPort;
 import java.util.Map;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.junit.jupiter.api.Test;

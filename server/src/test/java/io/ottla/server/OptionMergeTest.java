@@ -3,6 +3,7 @@ package io.ottla.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.server.address.HostAndPort;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -8,6 +8,7 @@ import io.ottla.actors.config.Catalogue;
 import io.ottla.actors.config.Setting;
 import io.ottla.parts.Part;
 import io.ottla.parts.SettingGroup;
+import io.ottla.server.address.HostAndPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.ottla.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.server.address.HostAndPort;
 import org.junit.jupiter.api.Test;
 
 class ReadyLineTest {

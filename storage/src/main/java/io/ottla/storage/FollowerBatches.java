@@ -1,7 +1,7 @@
 package io.ottla.storage;
 
-import io.ottla.storage.append.Rejection;
 import io.ottla.storage.append.AppendResult.Rejected;
+import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.Optional;

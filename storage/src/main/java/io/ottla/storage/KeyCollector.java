@@ -1,8 +1,8 @@
 package io.ottla.storage;
 
-import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.compaction.OffsetMap;
 import io.ottla.storage.compaction.TransactionTracker;
+import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.util.List;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;

@@ -1,16 +1,16 @@
 package io.ottla.storage;
 
-import io.ottla.storage.producer.AbortedTransaction;
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.compaction.Cleanable;
 import io.ottla.storage.compaction.CompactionFilter;
 import io.ottla.storage.compaction.CompactionOptions;
-import io.ottla.storage.producer.LastOfProducer;
 import io.ottla.storage.compaction.OffsetMap;
 import io.ottla.storage.compaction.Pace;
 import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.compaction.SegmentGroups;
 import io.ottla.storage.compaction.TransactionTracker;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.producer.LastOfProducer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

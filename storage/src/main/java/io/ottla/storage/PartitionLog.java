@@ -2,14 +2,14 @@ package io.ottla.storage;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
-import io.ottla.storage.config.LogConfig;
-import io.ottla.storage.producer.ProducerStateSummary;
-import io.ottla.storage.append.Rejection;
 import io.ottla.storage.append.AppendResult.Appended;
 import io.ottla.storage.append.AppendResult.Rejected;
+import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.batch.Validation;
 import io.ottla.storage.compaction.Cleanable;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.producer.ProducerStateSummary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.ottla.storage;
 
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.config.LogConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

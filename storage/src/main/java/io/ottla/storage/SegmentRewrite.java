@@ -1,10 +1,10 @@
 package io.ottla.storage;
 
-import io.ottla.storage.producer.AbortedTransaction;
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.compaction.CompactionFilter;
 import io.ottla.storage.compaction.Pace;
 import io.ottla.storage.compaction.TransactionTracker;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

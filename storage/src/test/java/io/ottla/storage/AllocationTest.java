@@ -4,11 +4,11 @@ import static io.ottla.storage.Fixture.NOW;
 import static io.ottla.storage.Fixture.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.append.AppendContext;
-import io.ottla.storage.config.LogConfig;
 import com.sun.management.ThreadMXBean;
+import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.batch.BatchValidator;
 import io.ottla.storage.batch.Validation;
+import io.ottla.storage.config.LogConfig;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.stream.IntStream;

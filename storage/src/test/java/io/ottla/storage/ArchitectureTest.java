@@ -40,5 +40,6 @@ class ArchitectureTest {
             .haveFullyQualifiedName("java.nio.file.Files");
 
     @ArchTest
-    static final ArchRule PACKAGES_FORM_NO_CYCLE = slices().matching("io.ottla.(**)").should().beFreeOfCycles();
+    static final ArchRule PACKAGES_FORM_NO_CYCLE =
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 }

@@ -11,8 +11,8 @@ import static io.ottla.storage.Fixture.SMALL;
 import static io.ottla.storage.Fixture.TOPIC_ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.CompactionRig.Kept;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

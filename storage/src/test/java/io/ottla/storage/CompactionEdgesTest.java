@@ -11,9 +11,9 @@ import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.CompactionOptions;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.FileAccess;
 import java.io.IOException;
 import java.util.function.Consumer;

@@ -8,9 +8,9 @@ import static io.ottla.storage.Fixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.CompactionRig.Kept;
 import io.ottla.storage.compaction.CompactionOptions;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
 import java.util.ArrayList;

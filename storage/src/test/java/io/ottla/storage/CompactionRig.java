@@ -4,9 +4,9 @@ import static io.ottla.storage.Fixture.NOW;
 import static io.ottla.storage.Fixture.bytes;
 import static io.ottla.storage.Fixture.text;
 
+import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
-import io.ottla.storage.compaction.CompactionOptions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

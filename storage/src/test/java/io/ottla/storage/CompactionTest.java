@@ -12,10 +12,10 @@ import static io.ottla.storage.Fixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.config.CleanupPolicy;
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.CompactionRig.Kept;
 import io.ottla.storage.compaction.CompactionOptions;
+import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
 import java.util.List;

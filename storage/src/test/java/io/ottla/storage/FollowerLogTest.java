@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.append.Rejection;
+import io.ottla.storage.config.LogConfig;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;

@@ -11,10 +11,10 @@ import static io.ottla.storage.Fixture.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
+import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.util.List;

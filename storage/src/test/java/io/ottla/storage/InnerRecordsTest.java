@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.config.LogConfig;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.simulated.FileAccess;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -9,12 +9,12 @@ import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.config.LogConfig;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

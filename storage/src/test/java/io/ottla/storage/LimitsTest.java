@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.append.Rejection;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.FileAccess;
 import java.io.IOException;
 import java.lang.annotation.RetentionPolicy;

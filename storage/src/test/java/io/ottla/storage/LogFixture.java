@@ -7,9 +7,9 @@ import static io.ottla.storage.Fixture.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.config.LogConfigBuilder;
-import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.simulated.InMemoryDisk;
 import io.ottla.storage.simulated.Interference;
 import java.io.IOException;

@@ -12,13 +12,13 @@ import static io.ottla.storage.Fixture.reject;
 import static io.ottla.storage.Fixture.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.AppendResult;
-import io.ottla.storage.config.LogConfig;
-import io.ottla.storage.producer.ProducerStateSummary;
 import io.ottla.storage.append.Rejection;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.producer.ProducerStateSummary;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.List;
 import org.apache.kafka.common.compress.Compression;

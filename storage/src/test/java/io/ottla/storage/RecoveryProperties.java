@@ -8,8 +8,8 @@ import static io.ottla.storage.Fixture.idempotent;
 import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

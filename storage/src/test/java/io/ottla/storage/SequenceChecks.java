@@ -2,8 +2,8 @@ package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.SequenceHistory.Entry;
+import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

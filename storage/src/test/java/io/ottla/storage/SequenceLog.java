@@ -3,13 +3,13 @@ package io.ottla.storage;
 import static io.ottla.storage.Fixture.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.SequenceHistory.Entry;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.append.Rejection;
+import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
-import io.ottla.storage.append.Rejection;
-import io.ottla.storage.SequenceHistory.Entry;
-import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.CompactionOptions;
+import io.ottla.storage.config.LogConfig;
 import java.lang.reflect.Field;
 import java.util.Random;
 import java.util.function.IntFunction;

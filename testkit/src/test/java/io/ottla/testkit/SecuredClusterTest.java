@@ -15,7 +15,7 @@ import akka.util.ByteString;
 import com.typesafe.config.ConfigFactory;
 import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.protocol.outbound.KafkaConnector;
-import io.ottla.server.HostAndPort;
+import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.Invitation;
 import io.ottla.testkit.node.NodeSpec;
 import java.nio.ByteBuffer;

@@ -7,8 +7,8 @@ import io.ottla.actors.partition.state.IsrChange;
 import io.ottla.actors.partition.state.LeaderState;
 import io.ottla.actors.partition.state.LogEnd;
 import io.ottla.actors.time.Uptime;
-import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.LogView;
+import io.ottla.storage.append.AppendResult;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 

@@ -3,6 +3,8 @@ package io.ottla.http.rest;
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
+import io.ottla.http.rest.kafka.ClientPair;
+import io.ottla.http.rest.kafka.KafkaClients;
 import io.ottla.schemas.LruCache;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;

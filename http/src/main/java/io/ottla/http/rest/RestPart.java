@@ -6,6 +6,9 @@ import static org.apache.kafka.common.config.ConfigDef.Type.INT;
 import static org.apache.kafka.common.config.ConfigDef.Type.LONG;
 
 import io.ottla.http.rest.schema.RegistryFormats;
+import io.ottla.http.rest.settings.ProduceLimits;
+import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.http.rest.settings.RestSettingsBuilder;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;

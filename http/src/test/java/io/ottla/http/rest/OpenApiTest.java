@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.clients.ClusterClients;
+import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.web.endpoint.Endpoint;
 import java.util.List;
 import java.util.Locale;

@@ -4,8 +4,6 @@ import static io.ottla.integration.registry.RegistryHttp.avro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.clients.ClusterClients;
-import io.ottla.registry.Outcome;
-import io.ottla.registry.RegistrySettings;
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.state.Deletions;
 import io.ottla.registry.state.Registration;
@@ -13,6 +11,8 @@ import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.state.SchemaContent;
 import io.ottla.registry.state.SchemaVersion;
 import io.ottla.registry.state.SubjectName;
+import io.ottla.registry.store.Outcome;
+import io.ottla.registry.store.RegistrySettings;
 import io.ottla.schemas.SchemaType;
 import io.ottla.testkit.OttlaCluster;
 import io.ottla.testkit.OttlaTest;

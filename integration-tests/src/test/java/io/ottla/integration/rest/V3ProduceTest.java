@@ -4,7 +4,7 @@ import static io.ottla.integration.rest.RestClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.http.rest.ProduceLimits;
+import io.ottla.http.rest.settings.ProduceLimits;
 import io.ottla.testkit.OttlaCluster;
 import io.ottla.web.HttpLimits;
 import java.io.BufferedReader;

@@ -21,7 +21,7 @@ class JarClassesIT {
                 .run(out, out, "--multi-release", "17", "-verbose:class", "-include", "io\\.ottla\\..*", jar);
 
         assertThat(status).as("%s", output).isZero();
-        assertThat(output.toString().lines().filter(line -> line.contains("io.ottla.server.Main ")))
+        assertThat(output.toString().lines().filter(line -> line.contains("io.ottla.server.cli.Main ")))
                 .isNotEmpty();
         assertThat(output.toString().lines().filter(line -> line.startsWith(" ") && line.endsWith("not found")))
                 .isEmpty();

@@ -2,12 +2,12 @@ package io.ottla.protocol.fetch;
 
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
-import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.LogView;
 import io.ottla.storage.ReadResult;
 import io.ottla.storage.StorageException;
+import io.ottla.storage.producer.AbortedTransaction;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.message.FetchResponseData;

@@ -1,6 +1,5 @@
 package io.ottla.registry.store;
 
-import io.ottla.registry.Outcome;
 import io.ottla.registry.state.Decision;
 import io.ottla.registry.state.LogEntry;
 import io.ottla.registry.state.Refused;

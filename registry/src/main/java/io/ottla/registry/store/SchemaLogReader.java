@@ -1,7 +1,6 @@
 package io.ottla.registry.store;
 
 import io.ottla.clients.TopicState;
-import io.ottla.registry.RegistrySettings;
 import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.state.Replay;
 import io.ottla.schemas.InvalidSchema;

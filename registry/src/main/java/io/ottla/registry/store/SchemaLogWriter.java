@@ -1,7 +1,6 @@
 package io.ottla.registry.store;
 
 import io.ottla.clients.KafkaResults;
-import io.ottla.registry.RegistrySettings;
 import io.ottla.registry.state.LogEntry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

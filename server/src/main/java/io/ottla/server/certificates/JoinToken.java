@@ -2,7 +2,7 @@ package io.ottla.server.certificates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.ottla.server.HostAndPort;
+import io.ottla.server.address.HostAndPort;
 import io.ottla.web.peer.NodeKey;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -1,6 +1,6 @@
 package io.ottla.server.cli;
 
-import io.ottla.server.HostAndPort;
+import io.ottla.server.address.HostAndPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,6 +1,6 @@
 package io.ottla.server.cli;
 
-import io.ottla.server.HostAndPort;
+import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.CertificateAuthority;
 import io.ottla.server.certificates.Invitation;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.ottla.server.cli;
 
-import io.ottla.server.HostAndPort;
 import io.ottla.server.NodeProcess;
 import io.ottla.server.PortClaims;
+import io.ottla.server.address.HostAndPort;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,7 +1,7 @@
 package io.ottla.server.cli;
 
-import io.ottla.server.HostAndPort;
 import io.ottla.server.NodeFlags;
+import io.ottla.server.address.HostAndPort;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;

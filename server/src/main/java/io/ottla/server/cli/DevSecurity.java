@@ -2,9 +2,9 @@ package io.ottla.server.cli;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.SettingsException;
-import io.ottla.server.HostAndPort;
 import io.ottla.server.NodeOptions;
 import io.ottla.server.PortClaims;
+import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.CertificateAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.ottla.server.cli;
 
 import io.ottla.actors.metadata.security.FirstUser;
-import io.ottla.server.HostAndPort;
+import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.PemFiles;
 import java.io.IOException;
 import java.nio.file.Files;

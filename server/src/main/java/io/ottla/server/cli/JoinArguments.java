@@ -1,7 +1,7 @@
 package io.ottla.server.cli;
 
-import io.ottla.server.HostAndPort;
 import io.ottla.server.JoinOptions;
+import io.ottla.server.address.HostAndPort;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

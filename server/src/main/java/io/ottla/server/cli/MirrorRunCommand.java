@@ -1,8 +1,8 @@
 package io.ottla.server.cli;
 
 import io.ottla.mirror.flow.MirrorProcess;
-import io.ottla.server.HostAndPort;
 import io.ottla.server.Logging;
+import io.ottla.server.address.HostAndPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

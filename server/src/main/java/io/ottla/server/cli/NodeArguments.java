@@ -1,9 +1,9 @@
 package io.ottla.server.cli;
 
-import io.ottla.server.HostAndPort;
 import io.ottla.server.JoinOptions;
 import io.ottla.server.NodeFlags;
 import io.ottla.server.PartSettings;
+import io.ottla.server.address.HostAndPort;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.ottla.server.cli;
 
 import io.ottla.serdes.registry.RegistryCredentials;
-import io.ottla.server.HostAndPort;
+import io.ottla.server.address.HostAndPort;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.ottla.server.cli;
 
-import io.ottla.server.HostAndPort;
 import io.ottla.server.JoinOptions;
 import io.ottla.server.Logging;
 import io.ottla.server.Node;
 import io.ottla.server.NodeOptions;
+import io.ottla.server.address.HostAndPort;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,8 +2,8 @@ package io.ottla.storage.batch;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult.Rejected;
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.append.Rejection;
+import io.ottla.storage.config.LogConfig;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.record.internal.CompressionType;

@@ -2,10 +2,10 @@ package io.ottla.storage.batch;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult.Rejected;
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.Validation.Invalid;
 import io.ottla.storage.batch.Validation.Valid;
+import io.ottla.storage.config.LogConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

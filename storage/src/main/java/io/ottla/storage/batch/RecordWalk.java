@@ -1,8 +1,8 @@
 package io.ottla.storage.batch;
 
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.append.RecordError;
 import io.ottla.storage.append.Rejection;
+import io.ottla.storage.config.LogConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

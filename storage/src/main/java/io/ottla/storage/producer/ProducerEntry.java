@@ -1,6 +1,5 @@
 package io.ottla.storage.producer;
 
-
 /** One producer's last known state in one partition. Owned by {@link ProducerStates}. */
 final class ProducerEntry {
     static final long NO_TRANSACTION = -1;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.append.AppendContext;
-import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.append.Rejection;
+import io.ottla.storage.config.LogConfig;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

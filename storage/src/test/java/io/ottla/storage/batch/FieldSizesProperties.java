@@ -2,10 +2,10 @@ package io.ottla.storage.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.append.AppendContext;
-import io.ottla.storage.config.LogConfig;
-import io.ottla.storage.append.Rejection;
 import io.ottla.storage.Sizes;
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.append.Rejection;
+import io.ottla.storage.config.LogConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

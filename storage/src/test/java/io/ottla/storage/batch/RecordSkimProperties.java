@@ -2,9 +2,9 @@ package io.ottla.storage.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.Sizes;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
-import io.ottla.storage.Sizes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;

@@ -1,6 +1,7 @@
 package io.ottla.streams.oracle;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
@@ -34,5 +35,14 @@ class ArchitectureTest {
                 .orShould()
                 .callMethod(System.class, "currentTimeMillis")
                 .check(product);
+    }
+
+    /** The packages of Kafka's API are given, and refer to each other. */
+    @Test
+    void theEnginesPackagesFormNoCycle() {
+        slices().matching("io.ottla.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(new ClassFileImporter().importPath("target/classes"));
     }
 }

@@ -1,10 +1,10 @@
 package io.ottla.http.rest.member;
 
-import io.ottla.http.rest.RestSettings;
 import io.ottla.http.rest.format.RecordSize;
 import io.ottla.http.rest.member.state.GivenOut;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.StreamWindow;
+import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.web.Delivery;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;

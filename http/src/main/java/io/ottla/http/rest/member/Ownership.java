@@ -2,13 +2,13 @@ package io.ottla.http.rest.member;
 
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
-import io.ottla.http.rest.KafkaFailures;
-import io.ottla.http.rest.RestSettings;
+import io.ottla.http.rest.kafka.KafkaFailures;
 import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
 import io.ottla.http.rest.member.state.MemberSettings;
 import io.ottla.http.rest.member.state.MemberTable;
+import io.ottla.http.rest.settings.RestSettings;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

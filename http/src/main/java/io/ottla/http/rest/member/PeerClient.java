@@ -23,7 +23,7 @@ import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
-import io.ottla.http.rest.RestSettings;
+import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.web.AkkaStages;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.StreamGuard;

@@ -1,9 +1,9 @@
 package io.ottla.http.rest.member;
 
-import io.ottla.http.rest.RestSettings;
 import io.ottla.http.rest.format.RecordSize;
 import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberDescriptor;
+import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.ottla.http.rest.stream;
 
-import io.ottla.http.rest.RestSettings;
+import io.ottla.http.rest.settings.RestSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

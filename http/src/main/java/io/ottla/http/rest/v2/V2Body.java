@@ -2,7 +2,7 @@ package io.ottla.http.rest.v2;
 
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.http.rest.Scalars;
+import io.ottla.http.rest.format.Scalars;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import akka.http.javadsl.model.headers.Location;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.KafkaFailures;
+import io.ottla.http.rest.kafka.KafkaFailures;
 import io.ottla.http.rest.member.MemberConsumer;
 import io.ottla.http.rest.member.MemberService;
 import io.ottla.http.rest.member.state.Interest;

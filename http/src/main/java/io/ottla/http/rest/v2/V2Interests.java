@@ -5,7 +5,7 @@ import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.Scalars;
+import io.ottla.http.rest.format.Scalars;
 import io.ottla.http.rest.member.MemberConsumer;
 import io.ottla.http.rest.member.MemberService;
 import io.ottla.http.rest.member.state.Interest;

@@ -1,7 +1,7 @@
 package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.TopicResources;
+import io.ottla.http.rest.kafka.TopicResources;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 

@@ -1,7 +1,7 @@
 package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.http.rest.Scalars;
+import io.ottla.http.rest.format.Scalars;
 import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberSettings;
 import io.ottla.web.endpoint.HttpError;

@@ -2,7 +2,7 @@ package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.Scalars;
+import io.ottla.http.rest.format.Scalars;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Instant;
 import java.time.OffsetDateTime;

@@ -3,7 +3,7 @@ package io.ottla.http.rest.v3;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.SendDeadline;
+import io.ottla.http.rest.kafka.SendDeadline;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;

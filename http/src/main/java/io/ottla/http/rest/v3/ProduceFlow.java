@@ -6,7 +6,7 @@ import akka.stream.javadsl.Flow;
 import akka.stream.scaladsl.Framing.FramingException;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.http.rest.RecordSender;
+import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.ottla.http.rest.v3;
 
-import io.ottla.http.rest.ProduceLimits;
+import io.ottla.http.rest.settings.ProduceLimits;
 import io.ottla.web.endpoint.HttpError;
 import java.util.Optional;
 import java.util.function.LongSupplier;

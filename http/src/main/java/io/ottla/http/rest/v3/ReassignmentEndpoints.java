@@ -1,7 +1,7 @@
 package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.KafkaFailures;
+import io.ottla.http.rest.kafka.KafkaFailures;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
 import java.util.Comparator;

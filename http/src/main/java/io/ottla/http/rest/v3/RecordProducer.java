@@ -2,9 +2,9 @@ package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.KafkaFailures;
-import io.ottla.http.rest.RecordSender;
-import io.ottla.http.rest.TopicQuotas;
+import io.ottla.http.rest.kafka.KafkaFailures;
+import io.ottla.http.rest.kafka.RecordSender;
+import io.ottla.http.rest.kafka.TopicQuotas;
 import io.ottla.web.endpoint.HttpError;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

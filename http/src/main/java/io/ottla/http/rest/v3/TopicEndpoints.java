@@ -5,7 +5,7 @@ import akka.http.javadsl.model.headers.Location;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.clients.ExistingTopic;
-import io.ottla.http.rest.KafkaFailures;
+import io.ottla.http.rest.kafka.KafkaFailures;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;

@@ -1,8 +1,8 @@
 package io.ottla.http.rest.v3;
 
-import io.ottla.http.rest.KafkaClients;
-import io.ottla.http.rest.RecordSender;
 import io.ottla.http.rest.format.SchemaFormats;
+import io.ottla.http.rest.kafka.KafkaClients;
+import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.http.rest.member.MemberService;
 import io.ottla.http.rest.stream.RecordStreams;
 import io.ottla.http.rest.stream.StreamEndpoints;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.clients.ClusterClients;
 import io.ottla.http.rest.format.SchemaFormats;
-import io.ottla.registry.RegistrySettings;
-import io.ottla.registry.RegistryUnavailable;
 import io.ottla.registry.SchemaRegistry;
+import io.ottla.registry.store.RegistrySettings;
+import io.ottla.registry.store.RegistryUnavailable;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.clients.ClusterClients;
 import io.ottla.http.rest.LonePeer;
-import io.ottla.http.rest.RestSettings;
+import io.ottla.http.rest.settings.RestSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

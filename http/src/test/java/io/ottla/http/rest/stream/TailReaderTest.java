@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.clients.ClusterClients;
 import io.ottla.http.rest.LonePeer;
-import io.ottla.http.rest.RestSettings;
+import io.ottla.http.rest.settings.RestSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

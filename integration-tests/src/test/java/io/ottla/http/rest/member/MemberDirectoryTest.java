@@ -3,11 +3,11 @@ package io.ottla.http.rest.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.clients.ClusterClients;
-import io.ottla.http.rest.RestSettings;
 import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
 import io.ottla.http.rest.member.state.MemberSettings;
+import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.testkit.OttlaCluster;
 import io.ottla.testkit.OttlaTest;
 import io.ottla.web.peer.NodeKey;

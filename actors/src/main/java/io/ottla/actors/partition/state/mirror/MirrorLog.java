@@ -1,8 +1,8 @@
 package io.ottla.actors.partition.state.mirror;
 
+import io.ottla.storage.LogView;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.config.LogConfig;
-import io.ottla.storage.LogView;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.util.List;
 import org.apache.kafka.common.record.internal.MemoryRecords;

@@ -1,4 +1,4 @@
-package io.ottla.http.rest;
+package io.ottla.http.rest.kafka;
 
 import io.ottla.web.endpoint.HttpError;
 import java.util.concurrent.CompletionException;

@@ -1,6 +1,7 @@
-package io.ottla.http.rest;
+package io.ottla.http.rest.kafka;
 
 import akka.actor.typed.ActorSystem;
+import io.ottla.http.rest.settings.RestSettings;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -14,7 +15,9 @@ import org.apache.kafka.common.KafkaFuture;
  * The admin client and the producer that a request uses: the proxy's own, or its caller's. Thread-safe.
  */
 public final class KafkaClients implements AutoCloseable {
-    static final int DELIVERY_TIMEOUT_MS = 30_000;
+    /** How long the producer tries to deliver a record. */
+    public static final int DELIVERY_TIMEOUT_MS = 30_000;
+
     static final long BUFFER_BYTES = 48L << 20;
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
@@ -25,7 +28,8 @@ public final class KafkaClients implements AutoCloseable {
     private final Supplier<ClientPair> acting;
     private final ClusterReach reach;
 
-    KafkaClients(RestSettings settings, ActorSystem<?> system) {
+    /** The proxy's own clients. */
+    public KafkaClients(RestSettings settings, ActorSystem<?> system) {
         ClientPair pair = new ClientPair(settings, settings.clients());
         this.settings = settings;
         this.executor = system.executionContext();
@@ -35,7 +39,7 @@ public final class KafkaClients implements AutoCloseable {
     }
 
     /** A view that looks up its clients for each use, so that a pool may close idle ones. */
-    KafkaClients(KafkaClients proxy, Supplier<ClientPair> acting) {
+    public KafkaClients(KafkaClients proxy, Supplier<ClientPair> acting) {
         this.settings = proxy.settings;
         this.executor = proxy.executor;
         this.own = proxy.own;
@@ -68,7 +72,7 @@ public final class KafkaClients implements AutoCloseable {
     }
 
     /** Whether the cluster answers. */
-    ClusterReach reach() {
+    public ClusterReach reach() {
         return reach;
     }
 

@@ -1,4 +1,4 @@
-package io.ottla.http.rest;
+package io.ottla.http.rest.kafka;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -26,7 +26,8 @@ public final class RecordSender {
     private final TopicDirectory topics;
     private final Executor blocking;
 
-    RecordSender(KafkaClients kafka, TopicDirectory topics, ActorSystem<?> system) {
+    /** A sender with the proxy's own clients. */
+    public RecordSender(KafkaClients kafka, TopicDirectory topics, ActorSystem<?> system) {
         this.kafka = kafka;
         this.principal = Rights.ALL.principal();
         this.topics = topics;
@@ -35,7 +36,7 @@ public final class RecordSender {
     }
 
     /** A sender with a caller's clients. */
-    RecordSender(RecordSender shared, KafkaClients caller, String principal) {
+    public RecordSender(RecordSender shared, KafkaClients caller, String principal) {
         this.principal = principal;
         this.kafka = caller;
         this.topics = new TopicDirectory(caller, Clock.systemUTC());

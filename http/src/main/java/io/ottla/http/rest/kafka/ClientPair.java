@@ -1,6 +1,7 @@
-package io.ottla.http.rest;
+package io.ottla.http.rest.kafka;
 
 import io.ottla.clients.ClusterClients;
+import io.ottla.http.rest.settings.RestSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,14 +10,15 @@ import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.Nullable;
 
 /** The admin client and the producer of one principal, each created at first use. Thread-safe. */
-final class ClientPair {
+public final class ClientPair {
     private final RestSettings settings;
     private final ClusterClients clients;
     private @Nullable Admin admin;
     private @Nullable Producer<byte[], byte[]> producer;
     private boolean closed;
 
-    ClientPair(RestSettings settings, ClusterClients clients) {
+    /** Each client is created at its first use. */
+    public ClientPair(RestSettings settings, ClusterClients clients) {
         this.settings = settings;
         this.clients = clients;
     }
@@ -52,7 +54,8 @@ final class ClientPair {
         return known;
     }
 
-    synchronized void close(Duration timeout) {
+    /** Closes the clients that were created. */
+    public synchronized void close(Duration timeout) {
         closed = true;
         if (admin != null) {
             admin.close(timeout);

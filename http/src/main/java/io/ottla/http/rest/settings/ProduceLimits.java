@@ -1,4 +1,4 @@
-package io.ottla.http.rest;
+package io.ottla.http.rest.settings;
 
 /**
  * The per-second limits shared by all v3 produce requests on one node.

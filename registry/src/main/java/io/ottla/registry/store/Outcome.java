@@ -1,4 +1,4 @@
-package io.ottla.registry;
+package io.ottla.registry.store;
 
 import io.ottla.registry.state.RegistryError;
 

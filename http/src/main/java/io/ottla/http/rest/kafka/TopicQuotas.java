@@ -1,4 +1,4 @@
-package io.ottla.http.rest;
+package io.ottla.http.rest.kafka;
 
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-package io.ottla.http.rest;
+package io.ottla.http.rest.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;

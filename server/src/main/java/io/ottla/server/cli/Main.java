@@ -1,6 +1,6 @@
-package io.ottla.server;
+package io.ottla.server.cli;
 
-import io.ottla.server.cli.OttlaCli;
+import io.ottla.server.StartFailure;
 
 /** The entry point: runs the command line and exits with its code. */
 public final class Main {

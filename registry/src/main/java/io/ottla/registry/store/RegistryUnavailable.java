@@ -1,4 +1,4 @@
-package io.ottla.registry;
+package io.ottla.registry.store;
 
 /** The log cannot be read or written now; whether a write is in it is not known. Trying again is safe. */
 public final class RegistryUnavailable extends RuntimeException {

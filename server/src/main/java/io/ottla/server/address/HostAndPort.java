@@ -1,4 +1,4 @@
-package io.ottla.server;
+package io.ottla.server.address;
 
 import io.ottla.actors.remote.NodeAddress;
 import java.net.InetAddress;
@@ -26,7 +26,7 @@ public record HostAndPort(String host, int port) {
     }
 
     /** The same as other nodes are told it: {@code localhost}, and an address of IPv6, are one address however they are written. */
-    NodeAddress nodeAddress() {
+    public NodeAddress nodeAddress() {
         if (host.indexOf(':') >= 0) {
             return new NodeAddress(inFull(host), port);
         }

@@ -1,4 +1,4 @@
-package io.ottla.server;
+package io.ottla.server.cli;
 
 import java.security.Security;
 

@@ -1,4 +1,4 @@
-package io.ottla.http.rest;
+package io.ottla.http.rest.kafka;
 
 import static java.util.Objects.requireNonNull;
 
@@ -34,7 +34,8 @@ public final class TopicDirectory {
     private final Clock clock;
     private final LruCache<String, Known> topics = new LruCache<>(MAX_TOPICS);
 
-    TopicDirectory(KafkaClients kafka, Clock clock) {
+    /** Looks topics up with these clients. */
+    public TopicDirectory(KafkaClients kafka, Clock clock) {
         this.kafka = kafka;
         this.clock = clock;
     }

@@ -1,4 +1,4 @@
-package io.ottla.server;
+package io.ottla.server.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

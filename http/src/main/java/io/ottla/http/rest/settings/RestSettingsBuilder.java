@@ -1,4 +1,4 @@
-package io.ottla.http.rest;
+package io.ottla.http.rest.settings;
 
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.clients.ClusterClients;
@@ -8,9 +8,12 @@ import java.util.Optional;
 
 /** Builds {@link RestSettings}, starting from the defaults. */
 public final class RestSettingsBuilder {
-    static final int MAX_INSTANCES = 500;
-    static final int INSTANCE_TIMEOUT_MS = 300_000;
-    static final int HEAP_PERCENT = 20;
+    /** The default limit of group members. */
+    public static final int MAX_INSTANCES = 500;
+    /** The default time after which an idle member is closed. */
+    public static final int INSTANCE_TIMEOUT_MS = 300_000;
+    /** The proxy's default share of the heap. */
+    public static final int HEAP_PERCENT = 20;
 
     private static final Duration MAX_BLOCK = Duration.ofSeconds(10);
 
@@ -94,7 +97,8 @@ public final class RestSettingsBuilder {
                 tls);
     }
 
-    static long heapShare(int percent) {
+    /** So many percent of the heap, in bytes. */
+    public static long heapShare(int percent) {
         return Runtime.getRuntime().maxMemory() / 100 * percent;
     }
 }

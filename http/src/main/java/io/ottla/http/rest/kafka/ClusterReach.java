@@ -1,4 +1,4 @@
-package io.ottla.http.rest;
+package io.ottla.http.rest.kafka;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks whether the cluster is reachable. A request may time out because of one topic, so a timeout only triggers a
  * probe of the cluster, whose result decides. Thread-safe.
  */
-final class ClusterReach {
+public final class ClusterReach {
     private static final int PATIENCE_MS = (int) Duration.ofSeconds(5).toMillis();
 
     private final Supplier<Admin> admin;
@@ -28,7 +28,7 @@ final class ClusterReach {
     }
 
     /** Why the cluster cannot be reached, if it could not be when it was last tried. */
-    Optional<String> trouble() {
+    public Optional<String> trouble() {
         return Optional.ofNullable(trouble);
     }
 
@@ -41,7 +41,7 @@ final class ClusterReach {
     }
 
     /** Tries the cluster, unless that is being done. */
-    CompletionStage<?> tryAgain() {
+    public CompletionStage<?> tryAgain() {
         CompletableFuture<String> mine = new CompletableFuture<>();
         CompletableFuture<String> running = trying.compareAndExchange(null, mine);
         if (running != null) {

@@ -1,4 +1,4 @@
-package io.ottla.http.rest;
+package io.ottla.http.rest.settings;
 
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.clients.ClusterClients;

@@ -1,0 +1,5 @@
+/** The REST proxy's settings and limits. */
+@NullMarked
+package io.ottla.http.rest.settings;
+
+import org.jspecify.annotations.NullMarked;
