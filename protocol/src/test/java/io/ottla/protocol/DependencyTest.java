@@ -33,7 +33,7 @@ class DependencyTest {
             .resideInAPackage("io.ottla.protocol.net..");
 
     @ArchTest
-    static final ArchRule linksDoNotReadTheWallClock = noClasses()
+    static final ArchRule outboundStreamsDoNotReadTheWallClock = noClasses()
             .that()
             .resideInAPackage("io.ottla.protocol.outbound..")
             .should()

@@ -12,7 +12,7 @@ import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.KafkaPort;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.ClusterTls;
-import io.ottla.protocol.outbound.TcpLinks;
+import io.ottla.protocol.outbound.TcpOutbound;
 import io.ottla.server.address.HostAndPort;
 import java.time.Clock;
 import java.util.List;
@@ -156,7 +156,7 @@ final class NodeStartup {
                 settings.broker(),
                 node.disks().disks(),
                 node.membership(),
-                TcpLinks::create,
+                TcpOutbound::create,
                 Clock.systemUTC());
         resources.add(() -> stop(broker, node));
         return broker;

@@ -8,7 +8,8 @@ import io.ottla.actors.remote.NodeAddress;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Messages from the active controller to the well-known actors of every broker. Each carries the controller epoch. */
+/** Messages from the active controller to the well-known actors of every broker. Each carries the controller epoch. Its name is sent
+ * with them, so it stays, although it has nothing to do with links between clusters. */
 public final class BrokerLink {
     /** The actor that answers heartbeats. */
     public static final String NODE = "node";

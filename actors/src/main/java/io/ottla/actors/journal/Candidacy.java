@@ -27,11 +27,11 @@ final class Candidacy {
     private static final long REPEAT_MS = 500;
     private static final long JITTER_MS = 100;
 
-    /** The slowest link over which a lagging voter gets the adopted log in time: 1 Mbit/s. */
+    /** The slowest network over which a lagging voter gets the adopted log in time: 1 Mbit/s. */
     private static final long SLOWEST_BYTES_PER_MS = 125;
 
     private final CompletableFuture<JournalSession> done;
-    private final VoterLinks links;
+    private final VoterRoutes routes;
     private final Pace pace;
     private final Random random;
     private long deadlineMs;
@@ -49,19 +49,19 @@ final class Candidacy {
 
     Candidacy(
             CompletableFuture<JournalSession> done,
-            VoterLinks links,
+            VoterRoutes routes,
             KnownVoters known,
             Pace pace,
             Random random,
             long nowMs) {
         this.done = done;
-        this.links = links;
+        this.routes = routes;
         this.known = known;
         this.pace = pace;
         this.random = random;
         this.deadlineMs = nowMs + PATIENCE_MS;
         this.repeatAtMs = nowMs + REPEAT_MS;
-        links.askHere(new VoterRequest.Describe(known));
+        routes.askHere(new VoterRequest.Describe(known));
     }
 
     /** Takes an answer; the first one is this node's own. */
@@ -102,7 +102,7 @@ final class Candidacy {
             boolean reading = takeover != null && takeover.isReading();
             repeatAfterMs = reading ? 2 * repeatAfterMs : REPEAT_MS;
             repeatAtMs = nowMs + repeatAfterMs;
-            links.askAll(new VoterRequest.Describe(known), List.of());
+            routes.askAll(new VoterRequest.Describe(known), List.of());
             Optional.ofNullable(takeover).ifPresent(Takeover::repeat);
         }
         Optional.ofNullable(replication).ifPresent(writing -> writing.tick(nowMs));
@@ -141,7 +141,7 @@ final class Candidacy {
         if (!isAsked) {
             isAsked = true;
             here = ownFolder;
-            links.askAll(new VoterRequest.Describe(known), List.of());
+            routes.askAll(new VoterRequest.Describe(known), List.of());
         }
     }
 
@@ -149,7 +149,7 @@ final class Candidacy {
     private void onBroken(VoterReply.Broken broken) {
         boolean fromVoter =
                 known.voters().stream().anyMatch(voter -> voter.directoryId().equals(broken.directoryId()));
-        if (known.voters().size() <= 1 && (fromVoter || !links.hasPeers())) {
+        if (known.voters().size() <= 1 && (fromVoter || !routes.hasPeers())) {
             fail(new JournalDamagedException(broken.reason()));
         } else {
             lastVoterFailure = "; " + broken.reason();
@@ -190,8 +190,8 @@ final class Candidacy {
     }
 
     private void send() {
-        Optional.ofNullable(takeover).ifPresent(asking -> links.send(asking.drain()));
-        Optional.ofNullable(replication).ifPresent(writing -> links.send(writing.drain()));
+        Optional.ofNullable(takeover).ifPresent(asking -> routes.send(asking.drain()));
+        Optional.ofNullable(replication).ifPresent(writing -> routes.send(writing.drain()));
     }
 
     private void fail(Throwable cause) {

@@ -43,7 +43,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
 
     private final TimerScheduler<Command> timers;
     private final WriterSettings settings;
-    private final VoterLinks links;
+    private final VoterRoutes routes;
     private final Random random = new Random();
     private final Parcels<VoterReply> parcels = new Parcels<>(VoterReply.class);
     private final List<Survey> surveys = new ArrayList<>();
@@ -67,7 +67,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
         this.settings = settings;
         this.ended = ended;
         this.rules = settings::voters;
-        this.links = new VoterLinks(context.getSystem().classicSystem(), settings.here(), voter, context.getSelf());
+        this.routes = new VoterRoutes(context.getSystem().classicSystem(), settings.here(), voter, context.getSelf());
     }
 
     /** The writer of a node, with that node's voter. */
@@ -161,7 +161,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
                 .onMessage(Tick.class, ticked -> after(this::onTick))
                 .onMessage(TakeOver.class, takeOver -> after(() -> onTakeOver(takeOver)))
                 .onMessage(Ask.class, ask -> after(() -> onAsk(ask)))
-                .onMessage(BelongTo.class, belongTo -> after(() -> links.belongTo(belongTo.clusterId())))
+                .onMessage(BelongTo.class, belongTo -> after(() -> routes.belongTo(belongTo.clusterId())))
                 .onMessage(Peers.class, peers -> after(() -> onPeers(peers)))
                 .onMessage(Candidates.class, told -> after(() -> onCandidates(told)))
                 .onMessage(Decommission.class, gone -> after(() -> onDecommission(gone)))
@@ -174,7 +174,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
     private Behavior<Command> after(Runnable work) {
         work.run();
         if (open != null) {
-            links.send(open.replication().drain());
+            routes.send(open.replication().drain());
         }
         keepTime();
         return this;
@@ -194,7 +194,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
 
     private void onTakeOver(TakeOver takeOver) {
         close(new IllegalStateException("the journal is taken over anew"));
-        candidacy = new Candidacy(takeOver.done(), links, known, settings.pace(), random, nowMs());
+        candidacy = new Candidacy(takeOver.done(), routes, known, settings.pace(), random, nowMs());
         takeOver.accepted().complete(Done.getInstance());
     }
 
@@ -202,12 +202,12 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
         if (candidacy != null && parcel.parts() > 1) {
             candidacy.onPart(nowMs());
         }
-        parcels.unpack(links.cluster(), parcel).ifPresent(this::onReply);
+        parcels.unpack(routes.cluster(), parcel).ifPresent(this::onReply);
     }
 
     private void onReply(VoterReply reply) {
         if (reply instanceof VoterReply.Described described) {
-            links.found(described);
+            routes.found(described);
             surveys.forEach(survey -> survey.onDescribed(described));
             surveys.removeIf(survey -> survey.isOver(nowMs()));
         }
@@ -267,7 +267,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
         if (open != null) {
             List<NodeAddress> brokers =
                     candidates.stream().map(VoterCandidate::address).toList();
-            links.askAll(new VoterRequest.Describe(open.replication().voters()), brokers);
+            routes.askAll(new VoterRequest.Describe(open.replication().voters()), brokers);
         }
     }
 
@@ -311,14 +311,14 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
         if (surveys.size() < MAX_SURVEYS) {
             surveys.add(new Survey(known, ask.awaited(), nowMs(), ask.whenDone()));
         }
-        links.askAll(
+        routes.askAll(
                 new VoterRequest.Describe(known),
                 known.voters().stream().map(voter -> voter.address()).toList());
     }
 
     private void onPeers(Peers peers) {
-        links.peers(peers.nodes());
-        links.askAll(new VoterRequest.Describe(known), List.of());
+        routes.peers(peers.nodes());
+        routes.askAll(new VoterRequest.Describe(known), List.of());
     }
 
     private void onCandidates(Candidates told) {

@@ -71,7 +71,7 @@ public final class BrokerNode {
      * @param started the settings it was started with
      * @param disks its open log directories; the caller closes them after {@link #stop}
      * @param membership the node's membership, which has admitted it
-     * @param links makes its ways to other nodes
+     * @param outbound makes its streams to other nodes
      */
     public static BrokerNode start(
             ActorSystem<?> system,
@@ -80,7 +80,7 @@ public final class BrokerNode {
             BrokerSettings started,
             Disks disks,
             Membership membership,
-            LinkFactory links,
+            OutboundFactory outbound,
             Clock clock) {
         DroppedMessages.log(system);
         voterRules(started).warning().ifPresent(LoggerFactory.getLogger(BrokerNode.class)::warn);
@@ -107,7 +107,7 @@ public final class BrokerNode {
         ControllerClient client = new ControllerClient(controller, system, metadata);
         GroupCoordinators groups =
                 GroupCoordinators.create(system, identity.nodeId(), settings, metadata, disks.reads(), clock);
-        NodeLinks ways = links.create(new LinkContext(
+        OutboundStreams streams = outbound.create(new OutboundContext(
                 system,
                 identity.clusterId(),
                 identity.nodeId(),
@@ -120,8 +120,8 @@ public final class BrokerNode {
                 identity.nodeId(),
                 settings,
                 metadata,
-                new TransactionMarkers(identity.nodeId(), metadata, partitions, groups, ways.transactions(), clock),
-                ways.transactions(),
+                new TransactionMarkers(identity.nodeId(), metadata, partitions, groups, streams.transactions(), clock),
+                streams.transactions(),
                 disks.reads(),
                 clock);
         ActorRef<IsrProposer.Command> proposer = system.systemActorOf(
@@ -129,10 +129,10 @@ public final class BrokerNode {
                 VitalActor.ISR_PROPOSER.path(),
                 Props.empty());
         Replication replication = new Replication(
-                ways.leaders(),
+                streams.leaders(),
                 (partition, change) -> proposer.tell(new IsrProposer.Propose(partition, change)),
                 new KnownBrokers(metadata),
-                ways.sources(),
+                streams.sources(),
                 new MirrorReporter(system, controller)::report);
         BrokerParts parts = new BrokerParts(
                 metadata,

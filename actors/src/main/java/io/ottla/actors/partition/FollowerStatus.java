@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * What a follower publishes of its fetching. Readable from any thread.
  *
  * @param leader the node that it follows
- * @param link knows what goes wrong on the way to the leader
+ * @param feed knows what goes wrong on the way to the leader
  * @param trouble why it cannot use what the leader sends; null while it can
  */
-record FollowerStatus(int leader, LeaderLink link, @Nullable FetchTrouble trouble) {
+record FollowerStatus(int leader, LeaderFeed feed, @Nullable FetchTrouble trouble) {
     Optional<StalledFollower> stalled(TopicPartition partition, long nowMs) {
-        return Optional.ofNullable(FetchTrouble.older(trouble, link.trouble()))
+        return Optional.ofNullable(FetchTrouble.older(trouble, feed.trouble()))
                 .filter(found -> nowMs - found.sinceMs() >= StalledFollower.LIMIT.toMillis())
                 .map(found -> new StalledFollower(
                         partition, leader, Duration.ofMillis(nowMs - found.sinceMs()), found.reason()));

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Following extends OnlineReplica {
     private int leaderEpoch;
-    private LeaderLink link = LeaderLink.NONE;
+    private LeaderFeed feed = LeaderFeed.NONE;
 
     /** Whether the leader waits for this replica to say where to go on, and that waits for the disk. */
     private boolean owesFetch;
@@ -57,7 +57,7 @@ final class Following extends OnlineReplica {
         if (lead.partition().leaderEpoch() <= leaderEpoch) {
             return this;
         }
-        unlink();
+        closeFeed();
         return LeaderRole.start(getContext(), replica, log, lead);
     }
 
@@ -67,30 +67,30 @@ final class Following extends OnlineReplica {
         if (partition.leaderEpoch() <= leaderEpoch) {
             return this;
         }
-        unlink();
+        closeFeed();
         leaderEpoch = partition.leaderEpoch();
         publish();
         if (partition.hasLeader()) {
-            link = replica.replication().links().open(partition.leader(), leaderEpoch, replica.handle());
-            replica.handle().setFollowerStatus(new FollowerStatus(partition.leader(), link, null));
+            feed = replica.replication().leaders().open(partition.leader(), leaderEpoch, replica.handle());
+            replica.handle().setFollowerStatus(new FollowerStatus(partition.leader(), feed, null));
             return guarded(this::fetchOnceSafe);
         }
         return this;
     }
 
-    private void unlink() {
+    private void closeFeed() {
         replica.handle().setFollowerLag(0);
         replica.handle().setFollowerStatus(null);
-        link.close();
-        link = LeaderLink.NONE;
+        feed.close();
+        feed = LeaderFeed.NONE;
         owesFetch = false;
     }
 
     private Behavior<Partition.Command> onFromLeader(Partition.FromLeader answer) {
-        if (answer.link() != link) {
+        if (answer.feed() != feed) {
             return this;
         }
-        link.answerReceived();
+        feed.answerReceived();
         return guarded(() -> {
             EpochEndOffset diverging = answer.diverging();
             if (diverging != null) {
@@ -122,7 +122,7 @@ final class Following extends OnlineReplica {
                         log.view().logEndOffset());
         if (remedy instanceof Remedy.Nothing) {
             noteTrouble("cannot align the log with the leader's");
-            link.fetchLater(position());
+            feed.fetchLater(position());
         } else {
             noteTrouble(null);
             fetchOnceSafe();
@@ -135,7 +135,7 @@ final class Following extends OnlineReplica {
         if (before != null && (reason != null || before.trouble() != null)) {
             FetchTrouble trouble =
                     reason == null ? null : FetchTrouble.continuing(before.trouble(), Uptime.ms(), reason);
-            replica.handle().setFollowerStatus(new FollowerStatus(before.leader(), link, trouble));
+            replica.handle().setFollowerStatus(new FollowerStatus(before.leader(), feed, trouble));
         }
     }
 
@@ -155,7 +155,7 @@ final class Following extends OnlineReplica {
             noteTrouble(usable ? null : "cannot append: " + Objects.requireNonNullElse(rejection, "no usable batch"));
         }
         if (!usable) {
-            link.fetchLater(position());
+            feed.fetchLater(position());
         } else if (hasRecords || log.view().logStartOffset() != startBefore) {
             fetchOnceSafe();
         }
@@ -182,9 +182,9 @@ final class Following extends OnlineReplica {
         log.forceIfDue(getContext());
         owesFetch = !log.isSafe();
         if (owesFetch) {
-            link.waitForDisk();
+            feed.waitForDisk();
         } else {
-            link.fetch(position());
+            feed.fetch(position());
         }
     }
 
@@ -245,7 +245,7 @@ final class Following extends OnlineReplica {
 
     @Override
     void resign(Errors why) {
-        unlink();
+        closeFeed();
     }
 
     @Override

@@ -190,15 +190,15 @@ public final class Partition {
     /**
      * What the leader answered to this replica's fetch.
      *
-     * @param link the link it came by; whatever comes by an earlier one is void
+     * @param feed the feed it came by; whatever comes by an earlier one is void
      * @param error NONE or OFFSET_OUT_OF_RANGE
      * @param diverging where the leader's log parts from this one, null where it does not
-     * @param records batches to append; their memory may be used until the link is told where to go on
+     * @param records batches to append; their memory may be used until the feed is told where to go on
      * @param highWatermark the leader's
      * @param logStartOffset the leader's
      */
     public record FromLeader(
-            LeaderLink link,
+            LeaderFeed feed,
             Errors error,
             @Nullable EpochEndOffset diverging,
             MemoryRecords records,

@@ -7,20 +7,20 @@ import java.util.function.Consumer;
 /**
  * How a replica reaches the others of its partition.
  *
- * @param links to the leaders it follows
+ * @param leaders the feeds from the leaders it follows
  * @param proposals to the controller, of who is in sync
  * @param brokers what is known of the brokers that its followers are on
  * @param sources to the clusters that mirrors copy
  * @param reports to the controller, of the state of mirrors
  */
 public record Replication(
-        LeaderLinks links,
+        LeaderFeeds leaders,
         IsrProposals proposals,
         Brokers brokers,
         SourceFeeds sources,
         Consumer<MirrorReport> reports) {
     /** Of a node that is alone. */
-    public static final Replication ALONE = new Replication(LeaderLinks.NONE, IsrProposals.NONE, new Brokers() {
+    public static final Replication ALONE = new Replication(LeaderFeeds.NONE, IsrProposals.NONE, new Brokers() {
         @Override
         public boolean mayBeInSync(int brokerId, long brokerEpoch) {
             return false;
@@ -33,7 +33,7 @@ public record Replication(
     });
 
     /** For a node without mirrors. */
-    public Replication(LeaderLinks links, IsrProposals proposals, Brokers brokers) {
-        this(links, proposals, brokers, SourceFeeds.NONE, report -> {});
+    public Replication(LeaderFeeds leaders, IsrProposals proposals, Brokers brokers) {
+        this(leaders, proposals, brokers, SourceFeeds.NONE, report -> {});
     }
 }

@@ -72,12 +72,12 @@ class CandidacyTest {
     }
 
     private Candidacy candidacy(int voters) {
-        VoterLinks links = new VoterLinks(
+        VoterRoutes routes = new VoterRoutes(
                 KIT.system().classicSystem(),
                 HERE,
                 requests.getRef(),
                 TestInbox.<WriterActor.Command>create().getRef());
-        return new Candidacy(done, links, voters(voters), new Pace(500, 1_000, 1_000, 1_000), new Random(1), 0);
+        return new Candidacy(done, routes, voters(voters), new Pace(500, 1_000, 1_000, 1_000), new Random(1), 0);
     }
 
     private WriterId collectPromises(Candidacy candidacy) {

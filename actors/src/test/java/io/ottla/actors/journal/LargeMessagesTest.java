@@ -54,7 +54,7 @@ class LargeMessagesTest {
     @Test
     void laterPiecesToAVoterTakeTheLargeMessageChannel() {
         TestProbe<Parcel> voter = listen(Parcel.class, VoterActor.NAME);
-        VoterLinks links = new VoterLinks(
+        VoterRoutes routes = new VoterRoutes(
                 sender.system().classicSystem(),
                 NodeActors.own(sender.system()),
                 sender.createTestProbe(VoterActor.Command.class).getRef(),
@@ -62,7 +62,7 @@ class LargeMessagesTest {
         byte[] threePieces = new byte[3 * Parts.MAX_PART_BYTES - 1024];
         Entry entry = new Entry(1, 1, new Payload.StateSaved("controller", 1, 0, threePieces));
 
-        links.askAll(
+        routes.askAll(
                 new VoterRequest.Append(new UUID(0, 1), WriterId.NONE, 1, 0, 0, List.of(entry), 0, 1),
                 List.of(NodeActors.own(receiver.system())));
 

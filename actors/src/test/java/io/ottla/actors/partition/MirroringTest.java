@@ -51,7 +51,7 @@ class MirroringTest {
     @BeforeEach
     void start() {
         Replication replication = new Replication(
-                LeaderLinks.NONE,
+                LeaderFeeds.NONE,
                 IsrProposals.NONE,
                 Replication.ALONE.brokers(),
                 (mirror, partition) -> new Feed(),

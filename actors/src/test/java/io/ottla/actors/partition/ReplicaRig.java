@@ -48,7 +48,7 @@ final class ReplicaRig implements AutoCloseable {
                 new PartitionActor.Settings(LogConfig.DEFAULT, new ReplicationRules(minInSync, 3_600_000)),
                 CompletableFuture.completedFuture(true),
                 new PartitionActor.DiskThreads(ForkJoinPool.commonPool(), ForkJoinPool.commonPool()),
-                new Replication(LeaderLinks.NONE, (partition, change) -> proposals.add(change), new Everybody()),
+                new Replication(LeaderFeeds.NONE, (partition, change) -> proposals.add(change), new Everybody()),
                 new PartitionEvents() {},
                 Clock.systemUTC())));
         registry.add(handle);

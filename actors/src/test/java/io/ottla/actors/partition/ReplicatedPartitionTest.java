@@ -58,9 +58,9 @@ class ReplicatedPartitionTest {
             new PartitionHandle(new TopicIdPartition(Uuid.randomUuid(), new TopicPartition("orders", 0)));
     private LogDirectory directory;
 
-    /** What a follower asks of its link. */
+    /** What a follower asks of its feed. */
     private record Wish(
-            LeaderLink link,
+            LeaderFeed feed,
             int leader,
             String kind,
             @Nullable FetchFrom from) {}
@@ -93,14 +93,14 @@ class ReplicatedPartitionTest {
         follow(3);
         Wish first = wish();
 
-        answer(first.link(), batches(0, 3, "a", "b"), 1);
+        answer(first.feed(), batches(0, 3, "a", "b"), 1);
 
         assertThat(wish().from()).isEqualTo(new FetchFrom(2, 3, 0));
         assertThat(handle.view().log().highWatermark()).isEqualTo(1);
     }
 
     @Test
-    void takesNothingByALinkToAnEarlierLeader() throws Exception {
+    void takesNothingFromTheFeedOfAnEarlierLeader() throws Exception {
         start(LogConfig.DEFAULT, 1);
         follow(3);
         Wish before = wish();
@@ -108,7 +108,7 @@ class ReplicatedPartitionTest {
         assertThat(wish().kind()).isEqualTo("close");
         assertThat(wish().kind()).isEqualTo("fetch");
 
-        answer(before.link(), batches(0, 3, "late"), 1);
+        answer(before.feed(), batches(0, 3, "late"), 1);
         follow(5);
 
         assertThat(wish().kind()).isEqualTo("close");
@@ -128,7 +128,7 @@ class ReplicatedPartitionTest {
         assertThat(first.from()).isEqualTo(new FetchFrom(3, 1, 0));
 
         handle.tell(new Partition.FromLeader(
-                first.link(), Errors.NONE, new EpochEndOffset(1, 1), MemoryRecords.EMPTY, 1, 0));
+                first.feed(), Errors.NONE, new EpochEndOffset(1, 1), MemoryRecords.EMPTY, 1, 0));
 
         assertThat(wish().from()).isEqualTo(new FetchFrom(1, 1, 0));
         assertThat(handle.view().log().logEndOffset()).isEqualTo(1);
@@ -140,7 +140,7 @@ class ReplicatedPartitionTest {
         follow(2);
 
         handle.tell(
-                new Partition.FromLeader(wish().link(), Errors.OFFSET_OUT_OF_RANGE, null, MemoryRecords.EMPTY, 90, 70));
+                new Partition.FromLeader(wish().feed(), Errors.OFFSET_OUT_OF_RANGE, null, MemoryRecords.EMPTY, 90, 70));
 
         assertThat(wish().from()).isEqualTo(new FetchFrom(70, -1, 70));
     }
@@ -150,10 +150,10 @@ class ReplicatedPartitionTest {
         start(LogConfig.DEFAULT, 1);
         follow(3);
         Wish first = wish();
-        answer(first.link(), batches(0, 3, "a", "b"), 2);
+        answer(first.feed(), batches(0, 3, "a", "b"), 2);
         wish();
 
-        handle.tell(new Partition.FromLeader(first.link(), Errors.NONE, null, MemoryRecords.EMPTY, 2, 1));
+        handle.tell(new Partition.FromLeader(first.feed(), Errors.NONE, null, MemoryRecords.EMPTY, 2, 1));
 
         assertThat(wish().from()).isEqualTo(new FetchFrom(2, 3, 1));
     }
@@ -163,7 +163,7 @@ class ReplicatedPartitionTest {
         start(LogConfig.builder().flushMessages(1).build(), 1);
         follow(3);
 
-        answer(wish().link(), batches(0, 3, "a"), 0);
+        answer(wish().feed(), batches(0, 3, "a"), 0);
 
         assertThat(wish().kind()).isEqualTo("disk");
         assertThat(wish().from()).isEqualTo(new FetchFrom(1, 3, 0));
@@ -176,7 +176,7 @@ class ReplicatedPartitionTest {
         MemoryRecords damaged = batches(0, 3, "a");
         damaged.buffer().put(damaged.sizeInBytes() - 1, (byte) 77);
 
-        answer(wish().link(), damaged, 0);
+        answer(wish().feed(), damaged, 0);
 
         assertThat(wish().kind()).isEqualTo("later");
         assertThat(handle.view().log().logEndOffset()).isZero();
@@ -310,8 +310,8 @@ class ReplicatedPartitionTest {
         handle.tell(new Partition.FollowerFetched(epoch, new FollowerFetch(2, 7, 1, offset, 0, offset)));
     }
 
-    private void answer(LeaderLink link, MemoryRecords records, long highWatermark) {
-        handle.tell(new Partition.FromLeader(link, Errors.NONE, null, records, highWatermark, 0));
+    private void answer(LeaderFeed feed, MemoryRecords records, long highWatermark) {
+        handle.tell(new Partition.FromLeader(feed, Errors.NONE, null, records, highWatermark, 0));
     }
 
     private static MemoryRecords batches(long offset, int epoch, String... values) {
@@ -346,7 +346,7 @@ class ReplicatedPartitionTest {
         return wish;
     }
 
-    private final class Recorded implements LeaderLink {
+    private final class Recorded implements LeaderFeed {
         private final int leader;
 
         Recorded(int leader) {

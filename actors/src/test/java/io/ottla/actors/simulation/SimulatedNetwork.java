@@ -5,17 +5,17 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * A network between numbered nodes that delays, reorders, loses and doubles messages, and whose links can be cut in one
+ * A network between numbered nodes that delays, reorders, loses and doubles messages, and whose routes can be cut in one
  * direction or both. A node always reaches itself.
  */
 public final class SimulatedNetwork {
     private static final int SLOWEST_MS = 20;
 
-    private record Link(int from, int to) {}
+    private record Route(int from, int to) {}
 
     private final SimulatedTime time;
     private final Random random;
-    private final Set<Link> cut = new HashSet<>();
+    private final Set<Route> cut = new HashSet<>();
     private double loss;
     private double doubling;
 
@@ -33,7 +33,7 @@ public final class SimulatedNetwork {
 
     /** Cuts the way from one node to the other, not the way back. */
     public void cut(int from, int to) {
-        cut.add(new Link(from, to));
+        cut.add(new Route(from, to));
     }
 
     /** Cuts every way between this node and the others, of which there are {@code nodes}, numbered from 1 on. */
@@ -46,10 +46,10 @@ public final class SimulatedNetwork {
 
     /** Whether anything gets from one node to the other. */
     public boolean passes(int from, int to) {
-        return !cut.contains(new Link(from, to));
+        return !cut.contains(new Route(from, to));
     }
 
-    /** Mends every link. */
+    /** Mends every route. */
     public void mend() {
         cut.clear();
     }

@@ -12,7 +12,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.actors.mirror.LinkSettings;
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
 import java.time.Duration;
@@ -48,7 +48,7 @@ final class SourceActor extends AbstractBehavior<SourceActor.Command> {
     private record Check() implements Command {}
 
     private final TimerScheduler<Command> timers;
-    private final LinkContext node;
+    private final OutboundContext node;
     private final String link;
     private final SourceLinks owner;
     private final Map<Trouble.Kind, Long> failedAtMs = new EnumMap<>(Trouble.Kind.class);
@@ -59,7 +59,7 @@ final class SourceActor extends AbstractBehavior<SourceActor.Command> {
     private SourceActor(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            LinkContext node,
+            OutboundContext node,
             String link,
             SourceLinks owner) {
         super(context);
@@ -73,7 +73,7 @@ final class SourceActor extends AbstractBehavior<SourceActor.Command> {
     }
 
     /** The actor resumes after a failure, because a restart would forget the partitions that wait for an answer. */
-    static Behavior<Command> create(LinkContext node, String link, SourceLinks owner) {
+    static Behavior<Command> create(OutboundContext node, String link, SourceLinks owner) {
         Behavior<Command> actor = Behaviors.setup(
                 context -> Behaviors.withTimers(timers -> new SourceActor(context, timers, node, link, owner)));
         return Behaviors.supervise(actor).onFailure(SupervisorStrategy.resume());

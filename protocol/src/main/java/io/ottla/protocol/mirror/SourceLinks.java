@@ -3,7 +3,7 @@ package io.ottla.protocol.mirror;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.metadata.MirrorImage;
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.SourceFeed;
@@ -19,14 +19,14 @@ import org.apache.kafka.common.Uuid;
 
 /** Runs one actor for each link while this node leads one of its partitions. Thread-safe. */
 public final class SourceLinks implements SourceFeeds {
-    private final LinkContext context;
+    private final OutboundContext context;
     private final Function<String, SourceNetwork> networks;
     private final Map<String, Running> running = new HashMap<>();
 
     private record Running(ActorRef<SourceActor.Command> actor, Set<SourceFeed> feeds) {}
 
     /** {@code networks} creates the network of the link with a given name. */
-    public SourceLinks(LinkContext context, Function<String, SourceNetwork> networks) {
+    public SourceLinks(OutboundContext context, Function<String, SourceNetwork> networks) {
         this.context = context;
         this.networks = networks;
     }

@@ -86,7 +86,7 @@ public final class ClusterTls extends Setup implements SSLEngineProvider {
         return system.classicSystem().settings().setup().get(ClusterTls.class);
     }
 
-    /** Makes Artery's {@code tls-tcp} transport and the node's links use this certificate. */
+    /** Makes Artery's {@code tls-tcp} transport and the node's outbound connections use this certificate. */
     public ActorSystemSetup actorSystemSetup() {
         return and(SSLEngineProviderSetup.create(system -> this));
     }

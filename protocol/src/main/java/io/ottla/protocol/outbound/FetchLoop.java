@@ -67,7 +67,7 @@ final class FetchLoop extends NodeLoop {
 
     private final class Loop extends Logic {
         private final FetchPlan plan = stream.plan();
-        private final LinkLimits limits = stream.limits();
+        private final FollowerLimits limits = stream.limits();
         private final FrameAssembler frames =
                 new FrameAssembler(stream.buffers(), this::answersOldest, this::onResponse);
         private final Deque<Outstanding> outstanding = new ArrayDeque<>();
@@ -97,11 +97,11 @@ final class FetchLoop extends NodeLoop {
         public void preStart() {
             plan.startSession();
             patienceTimer = createAsyncCallback(fired -> onPatienceTimer());
-            AsyncCallback<NotUsed> wishes = createAsyncCallback(some -> onWishes());
+            AsyncCallback<NotUsed> wishes = createAsyncCallback(some -> onFollowerUpdates());
             stream.attach(wishes);
             scheduleWithFixedDelay(Timer.SILENCE, LOOK_FOR_SILENCE_EVERY, LOOK_FOR_SILENCE_EVERY);
             pull(in);
-            onWishes();
+            onFollowerUpdates();
         }
 
         @Override
@@ -139,7 +139,7 @@ final class FetchLoop extends NodeLoop {
             return oldest != null && oldest.correlationId() == correlationId;
         }
 
-        private void onWishes() {
+        private void onFollowerUpdates() {
             stream.takeWishes(limits.pauseMs());
             retryWhenDue();
             fetchIfDue();
@@ -170,7 +170,7 @@ final class FetchLoop extends NodeLoop {
         }
 
         private void fetchIfDue() {
-            if (plan.isEmpty() && !owesGoodbye()) {
+            if (plan.isEmpty() && !mustReportRemovedPartitions()) {
                 completeStage();
                 return;
             }
@@ -210,7 +210,7 @@ final class FetchLoop extends NodeLoop {
         }
 
         /** Whether the leader's node has yet to hear that the last of its followers is gone: it would count on it. */
-        private boolean owesGoodbye() {
+        private boolean mustReportRemovedPartitions() {
             return inSession && plan.hasNews();
         }
 
@@ -228,7 +228,7 @@ final class FetchLoop extends NodeLoop {
         }
 
         /**
-         * Takes up whose pause is over, and has a timer set for the next. A timer that is set stays, unless something is due sooner: were it set
+         * Retries the partitions whose back-off has expired, and sets a timer for the next. A timer that is set stays, unless something is due sooner: were it set
          * anew with every answer, it would not fire as long as other partitions are busy.
          */
         private void retryWhenDue() {

@@ -42,7 +42,7 @@ final class FetchPlan {
     private final Set<FollowedPartition> refused = new HashSet<>();
 
     private String lastRefusal = "";
-    private final Brake brake;
+    private final Throttle throttle;
     private int sessionId;
     private final IntUnaryOperator nextEpoch;
     private int sessionEpoch;
@@ -51,13 +51,13 @@ final class FetchPlan {
     /** Requests are counted through all sessions: their own numbers begin anew, and turn. */
     private long requests;
 
-    FetchPlan(Brake brake) {
-        this(brake, FetchMetadata::nextEpoch);
+    FetchPlan(Throttle throttle) {
+        this(throttle, FetchMetadata::nextEpoch);
     }
 
     /** A plan whose sessions number their requests so. */
-    FetchPlan(Brake brake, IntUnaryOperator nextEpoch) {
-        this.brake = brake;
+    FetchPlan(Throttle throttle, IntUnaryOperator nextEpoch) {
+        this.throttle = throttle;
         this.nextEpoch = nextEpoch;
     }
 
@@ -143,7 +143,7 @@ final class FetchPlan {
             return;
         }
         place.changedTo(from);
-        long waitMs = brake.waitMs(place);
+        long waitMs = throttle.waitMs(place);
         if (wish.kind() == FollowedPartition.Kind.FETCH_LATER) {
             pause(name, place, nowMs, longestPauseMs);
             return;
@@ -180,7 +180,7 @@ final class FetchPlan {
             if (place.retryAtMs() > nowMs) {
                 return false;
             }
-            long waitMs = brake.waitMs(place);
+            long waitMs = throttle.waitMs(place);
             if (waitMs > 0) {
                 place.holdUntil(nowMs + waitMs);
                 return false;
@@ -192,7 +192,7 @@ final class FetchPlan {
     }
 
     /** The next request: what has changed since the one before. */
-    FetchRequestData nextRequest(Follower self, LinkLimits limits) {
+    FetchRequestData nextRequest(Follower self, FollowerLimits limits) {
         FetchRequestData request = new FetchRequestData()
                 .setReplicaState(new FetchRequestData.ReplicaState()
                         .setReplicaId(self.replica())
@@ -234,7 +234,7 @@ final class FetchPlan {
         return topic;
     }
 
-    private static FetchRequestData.FetchPartition named(FollowedPartition place, LinkLimits limits) {
+    private static FetchRequestData.FetchPartition named(FollowedPartition place, FollowerLimits limits) {
         FetchFrom from = place.from();
         return new FetchRequestData.FetchPartition()
                 .setPartition(place.id().partition())
@@ -304,7 +304,7 @@ final class FetchPlan {
             place.inform(answer);
         } else {
             appending++;
-            brake.moved(place, records.sizeInBytes());
+            throttle.moved(place, records.sizeInBytes());
             place.answer(answer, frame, nowMs);
         }
     }

@@ -1,7 +1,7 @@
 package io.ottla.protocol.outbound;
 
 import io.ottla.actors.partition.FetchTrouble;
-import io.ottla.actors.partition.LeaderLink;
+import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The follower leaves its wishes from its own thread, of which only the newest counts. Any thread may read its trouble.
  * Everything else belongs to the stream.
  */
-final class FollowedPartition implements LeaderLink {
+final class FollowedPartition implements LeaderFeed {
     private static final long NOT_HANDED_OVER = Long.MAX_VALUE;
 
     private final Consumer<FollowedPartition> wished;

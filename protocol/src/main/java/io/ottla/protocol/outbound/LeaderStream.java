@@ -2,9 +2,9 @@ package io.ottla.protocol.outbound;
 
 import akka.actor.CoordinatedShutdown;
 import io.ottla.actors.metadata.BrokerImage;
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.FetchTrouble;
-import io.ottla.actors.partition.LeaderLink;
+import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.time.Backoff;
 import io.ottla.protocol.fetch.Follower;
@@ -37,14 +37,14 @@ final class LeaderStream extends NodeStream {
     private long pauseMs;
     private long warnOfMemoryAtMs = Long.MAX_VALUE;
 
-    LeaderStream(LinkContext context, int leader, Brake brake, FrameBuffers buffers) {
+    LeaderStream(OutboundContext context, int leader, Throttle throttle, FrameBuffers buffers) {
         super(context, leader);
-        this.plan = new FetchPlan(brake);
+        this.plan = new FetchPlan(throttle);
         this.buffers = buffers;
     }
 
     /** A place in this stream for a follower. */
-    LeaderLink open(int leaderEpoch, PartitionHandle follower) {
+    LeaderFeed open(int leaderEpoch, PartitionHandle follower) {
         long openedMs = nowMs();
         return new FollowedPartition(this::wished, () -> troubleSince(openedMs), follower, leaderEpoch);
     }
@@ -177,8 +177,8 @@ final class LeaderStream extends NodeStream {
         return buffers;
     }
 
-    LinkLimits limits() {
-        return LinkLimits.of(context.settings().get(), buffers.ordinaryBytes());
+    FollowerLimits limits() {
+        return FollowerLimits.of(context.settings().get(), buffers.ordinaryBytes());
     }
 
     /** This node as the leader's node knows it. */

@@ -9,7 +9,7 @@ import akka.util.ByteString;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.remote.NodeAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class NodeConnections {
      *
      * @return false when the metadata does not yet tell how to reach the node, or this node is stopping
      */
-    static boolean open(LinkContext context, int node, Graph<FlowShape<ByteString, ByteString>, ?> conversation) {
+    static boolean open(OutboundContext context, int node, Graph<FlowShape<ByteString, ByteString>, ?> conversation) {
         MetadataImage image = context.metadata().image();
         BrokerImage broker = image.brokers().get(node);
         if (broker == null) {

@@ -1,6 +1,6 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,14 +12,14 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * questions, so those that may be long in coming have lanes of their own: a connection for each lane. Any thread.
  */
 final class NodeRequests {
-    private final LinkContext context;
+    private final OutboundContext context;
 
     /** Bounded by the brokers there have been, and the lanes. */
     private final ConcurrentMap<Way, RequestStream> streams = new ConcurrentHashMap<>();
 
     private record Way(int node, int lane) {}
 
-    NodeRequests(LinkContext context) {
+    NodeRequests(OutboundContext context) {
         this.context = context;
     }
 

@@ -2,7 +2,7 @@ package io.ottla.protocol.outbound;
 
 import akka.NotUsed;
 import akka.stream.stage.AsyncCallback;
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,13 +11,13 @@ import org.slf4j.LoggerFactory;
 abstract class NodeStream {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStream.class);
 
-    final LinkContext context;
+    final OutboundContext context;
     final int node;
     private volatile @Nullable AsyncCallback<NotUsed> connection;
     private boolean running;
     private volatile boolean warned;
 
-    NodeStream(LinkContext context, int node) {
+    NodeStream(OutboundContext context, int node) {
         this.context = context;
         this.node = node;
     }

@@ -1,6 +1,6 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public final class RemoteHighWatermarks {
     private final NodeRequests nodes;
 
     /** Connects to no node yet. The connections end with the context's actor system. */
-    public RemoteHighWatermarks(LinkContext context) {
+    public RemoteHighWatermarks(OutboundContext context) {
         this.nodes = new NodeRequests(context);
     }
 

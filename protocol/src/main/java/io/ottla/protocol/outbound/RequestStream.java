@@ -1,6 +1,6 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Queue;
@@ -19,7 +19,7 @@ final class RequestStream extends NodeStream {
     private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
     private final AtomicInteger open = new AtomicInteger();
 
-    RequestStream(LinkContext context, int node) {
+    RequestStream(OutboundContext context, int node) {
         super(context, node);
     }
 

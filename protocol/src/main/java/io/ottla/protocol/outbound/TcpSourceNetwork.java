@@ -3,7 +3,7 @@ package io.ottla.protocol.outbound;
 import akka.stream.javadsl.Flow;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.mirror.LinkSecrets;
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.mirror.SourceNetwork;
 import java.net.InetSocketAddress;
@@ -23,7 +23,7 @@ final class TcpSourceNetwork implements SourceNetwork {
     /** When no connection is left, secrets and key stores that are older than this are read again. */
     private static final long RELOAD_AFTER_MS = 30_000;
 
-    private final LinkContext context;
+    private final OutboundContext context;
     private final String link;
     private final long memoryBytes;
     private final FrameBuffers buffers;
@@ -31,7 +31,7 @@ final class TcpSourceNetwork implements SourceNetwork {
     private @Nullable KafkaConnector connector;
     private long loadedAtMs;
 
-    TcpSourceNetwork(LinkContext context, String link) {
+    TcpSourceNetwork(OutboundContext context, String link) {
         this.context = context;
         this.link = link;
         DirectMemory memory = DirectMemory.ofThisProcess();

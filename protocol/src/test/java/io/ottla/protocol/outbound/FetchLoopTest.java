@@ -15,9 +15,9 @@ import akka.stream.javadsl.SourceQueueWithComplete;
 import akka.util.ByteString;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataCache;
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.FetchTrouble;
-import io.ottla.actors.partition.LeaderLink;
+import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
@@ -69,13 +69,13 @@ class FetchLoopTest {
     private final AtomicLong clockMs = new AtomicLong();
     private final FrameBuffers buffers = new FrameBuffers(1_000_000);
     private final LeaderStream stream = new LeaderStream(
-            new LinkContext(
+            new OutboundContext(
                     kit.system(), "cluster-id", 2, new MetadataCache(), () -> SETTINGS, lost -> {}, clockMs::get),
             LEADER,
-            Brake.NONE,
+            Throttle.NONE,
             buffers);
     private final TestInbox<Partition.Command> toldBusy = TestInbox.create();
-    private final List<LeaderLink> places = new ArrayList<>();
+    private final List<LeaderFeed> places = new ArrayList<>();
     private final Deque<Integer> unanswered = new ArrayDeque<>();
     private SourceQueueWithComplete<ByteString> responses;
     private SinkQueueWithCancel<ByteString> requests;
@@ -136,7 +136,7 @@ class FetchLoopTest {
     /** The leader would count on a follower that it has not heard the end of. */
     @Test
     void tellsTheLeaderOfTheLastFollowersEndBeforeItEnds() throws Exception {
-        places.forEach(LeaderLink::close);
+        places.forEach(LeaderFeed::close);
 
         List<Integer> forgotten = new ArrayList<>();
         while (forgotten.size() < 2) {
@@ -264,7 +264,7 @@ class FetchLoopTest {
         PartitionHandle handle =
                 new PartitionHandle(new TopicIdPartition(TOPIC, new TopicPartition("orders", partition)));
         handle.bind((partition == BUSY ? toldBusy : TestInbox.<Partition.Command>create()).getRef());
-        LeaderLink place = stream.open(LEADER_EPOCH, handle);
+        LeaderFeed place = stream.open(LEADER_EPOCH, handle);
         place.fetch(new FetchFrom(10, 3, 0));
         places.add(place);
     }

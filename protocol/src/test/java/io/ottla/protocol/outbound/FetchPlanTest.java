@@ -28,7 +28,7 @@ class FetchPlanTest {
     private static final int SESSION = 99;
     private static final long LONGEST_PAUSE_MS = 1_000;
 
-    private FetchPlan plan = new FetchPlan(Brake.NONE);
+    private FetchPlan plan = new FetchPlan(Throttle.NONE);
     private final FrameBuffers buffers = new FrameBuffers(1_000_000);
     private final Follows zero = new Follows(0);
     private final Follows one = new Follows(1);
@@ -117,7 +117,7 @@ class FetchPlanTest {
     /** A session's numbers turn after 2,147,483,647 requests; here after three. */
     @Test
     void aPartitionThatWasNamedBeforeTheNumbersTurnedStillGetsItsRecords() {
-        plan = new FetchPlan(Brake.NONE, epoch -> epoch == 3 ? 1 : epoch + 1);
+        plan = new FetchPlan(Throttle.NONE, epoch -> epoch == 3 ? 1 : epoch + 1);
         plan.startSession();
         fetch(zero, 10);
         for (int i = 0; i < 4; i++) {
@@ -135,7 +135,7 @@ class FetchPlanTest {
     @Test
     void aPartitionThatIsHeldBackAsksTheThrottleAgain() {
         AtomicLong waitMs = new AtomicLong(500);
-        plan = new FetchPlan(new Brake() {
+        plan = new FetchPlan(new Throttle() {
             @Override
             public long waitMs(FollowedPartition place) {
                 return waitMs.get();
@@ -273,7 +273,7 @@ class FetchPlanTest {
     }
 
     private FetchRequestData next() {
-        return plan.nextRequest(new Follower(2, 8), new LinkLimits(1, 1000, 100, 500, 30_000, LONGEST_PAUSE_MS));
+        return plan.nextRequest(new Follower(2, 8), new FollowerLimits(1, 1000, 100, 500, 30_000, LONGEST_PAUSE_MS));
     }
 
     private void answer(int request, FetchResponseData.PartitionData data) {

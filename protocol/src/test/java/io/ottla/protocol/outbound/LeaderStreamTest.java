@@ -7,8 +7,8 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataCache;
-import io.ottla.actors.node.LinkContext;
-import io.ottla.actors.partition.LeaderLink;
+import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
 import java.util.Map;
@@ -25,13 +25,13 @@ class LeaderStreamTest {
                 "stopped",
                 ConfigFactory.parseString("akka.coordinated-shutdown.run-by-actor-system-terminate = off,"
                         + " akka.logger-startup-timeout = 60s"));
-        LinkContext context = new LinkContext(
+        OutboundContext context = new OutboundContext(
                 system, "cluster-id", 2, new MetadataCache(), () -> BrokerSettings.of(Map.of()), lost -> {}, () -> 0);
-        LeaderLink link = new LeaderStream(context, 1, Brake.NONE, new FrameBuffers(1_000_000))
+        LeaderFeed feed = new LeaderStream(context, 1, Throttle.NONE, new FrameBuffers(1_000_000))
                 .open(0, new PartitionHandle(new TopicIdPartition(new Uuid(5, 5), 0, "orders")));
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
 
-        assertThatCode(() -> link.fetch(new FetchFrom(10, 3, 0))).doesNotThrowAnyException();
+        assertThatCode(() -> feed.fetch(new FetchFrom(10, 3, 0))).doesNotThrowAnyException();
     }
 }

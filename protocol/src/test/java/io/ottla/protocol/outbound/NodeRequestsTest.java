@@ -12,7 +12,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataReplay;
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.protocol.Sizes;
 import java.io.IOException;
@@ -45,7 +45,7 @@ class NodeRequestsTest {
     private final ActorTestKit kit = ActorTestKit.create();
     private final MetadataCache metadata = new MetadataCache();
     private final List<Integer> lost = Collections.synchronizedList(new ArrayList<>());
-    private final LinkContext linkContext = new LinkContext(
+    private final OutboundContext outbound = new OutboundContext(
             kit.system(),
             "cluster-id",
             1,
@@ -53,7 +53,7 @@ class NodeRequestsTest {
             () -> BrokerSettings.of(Map.of()),
             lost::add,
             () -> System.nanoTime() / 1_000_000);
-    private final NodeRequests requests = new NodeRequests(linkContext);
+    private final NodeRequests requests = new NodeRequests(outbound);
 
     @AfterEach
     void stop() {
@@ -95,7 +95,7 @@ class NodeRequestsTest {
     @Test
     void streamsRunApartFromTheHeartbeats() throws Exception {
         CompletableFuture<String> thread = new CompletableFuture<>();
-        LinkContext context = new LinkContext(
+        OutboundContext context = new OutboundContext(
                 kit.system(),
                 "cluster-id",
                 1,
@@ -115,7 +115,7 @@ class NodeRequestsTest {
     void questionsBeyondTheLimitFailUntilOneIsAnswered() throws Exception {
         int limit = Sizes.constant("outbound.RequestStream", "MAX_CALLS");
         Sizes.ofLimit("outbound.RequestStream", "MAX_CALLS", (count, within) -> {
-            RequestStream stream = new RequestStream(linkContext, OTHER);
+            RequestStream stream = new RequestStream(outbound, OTHER);
             stream.attach(new BusyConnection());
 
             List<CompletableFuture<ApiMessage>> answers =

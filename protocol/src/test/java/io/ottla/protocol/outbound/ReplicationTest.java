@@ -26,7 +26,7 @@ class ReplicationTest {
 
     @Test
     void answersAcksAllOnceEverybodyInSyncHasIt() throws Exception {
-        try (LinkedNodes nodes = new LinkedNodes(folder, LogConfig.DEFAULT, ALL)) {
+        try (ConnectedNodes nodes = new ConnectedNodes(folder, LogConfig.DEFAULT, ALL)) {
             List<CompletableFuture<AppendReply>> answers = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
                 answers.add(nodes.append(1, "value " + i, ACKS_ALL));
@@ -42,7 +42,7 @@ class ReplicationTest {
 
     @Test
     void tellsFollowersTheWatermarkAlsoWhenNothingIsWrittenAfterwards() throws Exception {
-        try (LinkedNodes nodes = new LinkedNodes(folder, LogConfig.DEFAULT, ALL)) {
+        try (ConnectedNodes nodes = new ConnectedNodes(folder, LogConfig.DEFAULT, ALL)) {
             accepted(nodes.append(1, "only", ACKS_ALL));
 
             await().untilAsserted(() -> assertThat(nodes.log(2).highWatermark()).isEqualTo(1));
@@ -51,7 +51,7 @@ class ReplicationTest {
 
     @Test
     void takesAFollowerIntoTheIsrOnceItHasEverything() throws Exception {
-        try (LinkedNodes nodes = new LinkedNodes(folder, LogConfig.DEFAULT, List.of(1))) {
+        try (ConnectedNodes nodes = new ConnectedNodes(folder, LogConfig.DEFAULT, List.of(1))) {
             for (int i = 0; i < 50; i++) {
                 accepted(nodes.append(1, "value " + i, ACKS_ALL));
             }
@@ -63,7 +63,7 @@ class ReplicationTest {
 
     @Test
     void undoesWhatADeposedLeaderWroteAlone() throws Exception {
-        try (LinkedNodes nodes = new LinkedNodes(folder, LogConfig.DEFAULT, ALL)) {
+        try (ConnectedNodes nodes = new ConnectedNodes(folder, LogConfig.DEFAULT, ALL)) {
             accepted(nodes.append(1, "common", ACKS_ALL));
             nodes.elect(2, List.of(2, 3));
             nodes.tell(2);
@@ -83,7 +83,7 @@ class ReplicationTest {
 
     @Test
     void aLeaderThatHearsOfANewerOneFromAFollowerStopsAtOnce() throws Exception {
-        try (LinkedNodes nodes = new LinkedNodes(folder, LogConfig.DEFAULT, ALL)) {
+        try (ConnectedNodes nodes = new ConnectedNodes(folder, LogConfig.DEFAULT, ALL)) {
             accepted(nodes.append(1, "common", ACKS_ALL));
             nodes.elect(1, ALL);
 
@@ -100,7 +100,7 @@ class ReplicationTest {
 
     @Test
     void connectsAgainWhenTheLeadersNodeHasMoved() throws Exception {
-        try (LinkedNodes nodes = new LinkedNodes(folder, LogConfig.DEFAULT, ALL)) {
+        try (ConnectedNodes nodes = new ConnectedNodes(folder, LogConfig.DEFAULT, ALL)) {
             accepted(nodes.append(1, "before", ACKS_ALL));
             nodes.closePort(1);
             CompletableFuture<AppendReply> answer = nodes.append(1, "meanwhile", ACKS_ALL);
@@ -115,7 +115,7 @@ class ReplicationTest {
     @Test
     void acknowledgesOnlyWhatIsOnItsDiskWhereTheTopicAsksForThat() throws Exception {
         LogConfig forced = LogConfig.builder().flushMessages(1).build();
-        try (LinkedNodes nodes = new LinkedNodes(folder, forced, ALL)) {
+        try (ConnectedNodes nodes = new ConnectedNodes(folder, forced, ALL)) {
             for (int i = 0; i < 20; i++) {
                 accepted(nodes.append(1, "value " + i, ACKS_ALL));
             }
@@ -126,7 +126,7 @@ class ReplicationTest {
 
     @Test
     void deletesRecordsEverywhere() throws Exception {
-        try (LinkedNodes nodes = new LinkedNodes(folder, LogConfig.DEFAULT, ALL)) {
+        try (ConnectedNodes nodes = new ConnectedNodes(folder, LogConfig.DEFAULT, ALL)) {
             for (int i = 0; i < 10; i++) {
                 accepted(nodes.append(1, "value " + i, ACKS_ALL));
             }

@@ -28,7 +28,7 @@ class WrongNodeTest {
 
     @Test
     void aFollowerThatReachesItselfSaysSoAndFindsTheLeaderLater() throws Exception {
-        try (LinkedNodes nodes = cluster("ours")) {
+        try (ConnectedNodes nodes = cluster("ours")) {
             nodes.advertise(1, nodes.port(2));
             nodes.tellEverybody();
             CompletableFuture<AppendReply> answer = nodes.append(1, "waits", -1);
@@ -44,8 +44,8 @@ class WrongNodeTest {
     /** The other cluster has the same topic id, node ids and epochs, so nothing but its id tells it apart. */
     @Test
     void aFollowerNeitherCopiesNorTruncatesByAnotherCluster() throws Exception {
-        try (LinkedNodes nodes = cluster("ours");
-                LinkedNodes theirs = cluster("theirs")) {
+        try (ConnectedNodes nodes = cluster("ours");
+                ConnectedNodes theirs = cluster("theirs")) {
             theirs.tell(1);
             theirs.append(1, "foreign", 1).get(20, TimeUnit.SECONDS);
             nodes.tellEverybody();
@@ -63,7 +63,7 @@ class WrongNodeTest {
 
     @Test
     void aRequestIsNotSentToAnotherNode() {
-        try (LinkedNodes nodes = cluster("ours")) {
+        try (ConnectedNodes nodes = cluster("ours")) {
             nodes.advertise(1, nodes.port(3));
             RemoteHighWatermarks remote = new RemoteHighWatermarks(nodes.context(2, Uptime::ms));
 
@@ -73,7 +73,7 @@ class WrongNodeTest {
 
     @Test
     void requestsThatOnlyEverReachAFollowerGetANewConnection() throws Exception {
-        try (LinkedNodes nodes = cluster("ours")) {
+        try (ConnectedNodes nodes = cluster("ours")) {
             AtomicLong clockMs = new AtomicLong();
             RemoteHighWatermarks remote = new RemoteHighWatermarks(nodes.context(2, clockMs::get));
             assertThat(read(remote, 3)).isEmpty();
@@ -88,15 +88,15 @@ class WrongNodeTest {
         }
     }
 
-    private LinkedNodes cluster(String id) {
-        return new LinkedNodes(id, folder.resolve(id), LogConfig.DEFAULT, ALL);
+    private ConnectedNodes cluster(String id) {
+        return new ConnectedNodes(id, folder.resolve(id), LogConfig.DEFAULT, ALL);
     }
 
     private static Map<TopicPartition, Long> read(RemoteHighWatermarks remote, int node) throws Exception {
         return remote.read(node, Set.of(ORDERS)).toCompletableFuture().get(20, TimeUnit.SECONDS);
     }
 
-    private static void awaitStalled(LinkedNodes nodes) {
+    private static void awaitStalled(ConnectedNodes nodes) {
         await().untilAsserted(() -> assertThat(nodes.stalled(2)).singleElement().satisfies(stalled -> {
             assertThat(stalled.partition()).isEqualTo(ORDERS);
             assertThat(stalled.leader()).isEqualTo(1);

@@ -7,7 +7,7 @@ import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.node.BrokerNode;
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.metrics.ApiMetrics;
 import io.ottla.protocol.metrics.LatencyHistogram;
@@ -55,7 +55,7 @@ public final class NodeStats implements BrokerStats {
         this.replicas = new ReplicaStats(broker);
         this.quorum = new QuorumStats(broker, QuorumJournal.get(system.classicSystem()));
         // Lost connections are not reported: a scrape must not influence failure detection.
-        LinkContext links = new LinkContext(
+        OutboundContext links = new OutboundContext(
                 system,
                 broker.clusterId(),
                 broker.nodeId(),

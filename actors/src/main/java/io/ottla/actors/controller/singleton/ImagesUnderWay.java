@@ -12,7 +12,7 @@ import java.util.UUID;
  * <p>Times are milliseconds of a clock that never goes back.
  */
 final class ImagesUnderWay {
-    /** So long a piece may take: some 100 Mbit/s. Over a slower link an image is sent more than once, for which the channel has room. */
+    /** So long a piece may take: some 100 Mbit/s. Over a slower network an image is sent more than once, for which the channel has room. */
     static final long MS_FOR_PIECE = 15;
 
     private final Map<Integer, Travel> travels = new HashMap<>();

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>It is open when {@code EpochStarted} of its own epoch is on a majority; what it adopted is committed then.
  */
 public final class Replication {
-    /** What a slow link between nodes carries, some 10 Mbit/s: a message that is still on its way is not sent again. */
-    private static final long SLOW_LINK_BYTES_PER_MS = 1_000;
+    /** What a slow network between nodes carries, some 10 Mbit/s: a message that is still on its way is not sent again. */
+    private static final long SLOW_NETWORK_BYTES_PER_MS = 1_000;
 
     /** A voter that was started again must not wait longer for what it missed. */
     private static final long LONGEST_TRAVEL_MS = 10_000;
@@ -234,7 +234,7 @@ public final class Replication {
     private void send(Follower follower, long nowMs) {
         round++;
         VoterRequest request = next(follower);
-        follower.sent(round, nowMs, Math.min(size(request) / SLOW_LINK_BYTES_PER_MS, LONGEST_TRAVEL_MS));
+        follower.sent(round, nowMs, Math.min(size(request) / SLOW_NETWORK_BYTES_PER_MS, LONGEST_TRAVEL_MS));
         out.add(new Outbound(follower.at(), request));
     }
 

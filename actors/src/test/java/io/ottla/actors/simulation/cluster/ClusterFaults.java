@@ -67,7 +67,7 @@ final class ClusterFaults {
         world.damages.ended(node);
     }
 
-    /** A node in the dark, one link that passes one way only, or two halves. */
+    /** A node in the dark, one route that passes one way only, or two halves. */
     private void cutSomething(SimulatedNode node) {
         SimulatedNode other = world.anyNode();
         switch (world.random.nextInt(4)) {
@@ -77,7 +77,7 @@ final class ClusterFaults {
                 world.nodes.forEach(one -> world.nodes.stream()
                         .filter(two -> one.id() % 2 != two.id() % 2)
                         .forEach(two -> world.network.cut(one.id(), two.id())));
-            default -> world.trace.tell(() -> "all links pass");
+            default -> world.trace.tell(() -> "all routes pass");
         }
     }
 

@@ -16,7 +16,7 @@ public interface Workload {
     /** Some milliseconds have passed for a node that runs and knows that it is registered. */
     void tick(int node);
 
-    /** The faults are over, all nodes run and all links pass; what is to come to an end before {@link #check} ends now or later. */
+    /** The faults are over, all nodes run and all routes pass; what is to come to an end before {@link #check} ends now or later. */
     default void peace() {}
 
     /** Time is up. */

@@ -3,9 +3,9 @@ package io.ottla.http.rest.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.clients.ClusterClients;
 import io.ottla.http.rest.LonePeer;
+import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.web.HttpLimits;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package io.ottla.actors.partition;
 /**
  * The streams of fetches from this node to the leaders on other nodes, one for each node. Usable from any thread.
  */
-public interface LeaderLinks {
+public interface LeaderFeeds {
     /** Of a node that is alone. */
-    LeaderLinks NONE = (leader, leaderEpoch, follower) -> LeaderLink.NONE;
+    LeaderFeeds NONE = (leader, leaderEpoch, follower) -> LeaderFeed.NONE;
 
     /**
      * Takes a follower into the stream to its leader's node. It fetches once it has said from where.
@@ -14,5 +14,5 @@ public interface LeaderLinks {
      * @param leaderEpoch the epoch it leads in
      * @param follower whom to tell what the leader answers
      */
-    LeaderLink open(int leader, int leaderEpoch, PartitionHandle follower);
+    LeaderFeed open(int leader, int leaderEpoch, PartitionHandle follower);
 }

@@ -12,10 +12,10 @@ import io.ottla.actors.config.BrokerSettings;
  * @param timeoutMs {@code replica.socket.timeout.ms}: a leader's node that does not answer for so long is connected to anew
  * @param pauseMs {@code replica.fetch.backoff.ms}: the longest pause after an error of a partition
  */
-record LinkLimits(int minBytes, int maxBytes, int partitionMaxBytes, int maxWaitMs, int timeoutMs, long pauseMs) {
+record FollowerLimits(int minBytes, int maxBytes, int partitionMaxBytes, int maxWaitMs, int timeoutMs, long pauseMs) {
     /** Those of the settings; no response is asked for that is larger than {@code mostBytes}. */
-    static LinkLimits of(BrokerSettings settings, long mostBytes) {
-        return new LinkLimits(
+    static FollowerLimits of(BrokerSettings settings, long mostBytes) {
+        return new FollowerLimits(
                 settings.getInt("replica.fetch.min.bytes"),
                 (int) Math.min(settings.getInt("replica.fetch.response.max.bytes"), mostBytes),
                 settings.getInt("replica.fetch.max.bytes"),

@@ -1,32 +1,32 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.node.LinkContext;
-import io.ottla.actors.partition.LeaderLink;
-import io.ottla.actors.partition.LeaderLinks;
+import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.partition.LeaderFeed;
+import io.ottla.actors.partition.LeaderFeeds;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.protocol.memory.DirectMemory;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /** The streams of fetches to other nodes over TCP; each ends with the actor system. Any thread. */
-final class TcpLeaderLinks implements LeaderLinks {
-    private final LinkContext context;
-    private final Brake brake;
+final class TcpLeaderFeeds implements LeaderFeeds {
+    private final OutboundContext context;
+    private final Throttle throttle;
     private final FrameBuffers buffers =
             new FrameBuffers(DirectMemory.ofThisProcess().leadersAnswers());
 
     /** Bounded by the brokers there have been. */
     private final ConcurrentMap<Integer, LeaderStream> streams = new ConcurrentHashMap<>();
 
-    /** The links of a node; they connect when something is to be followed. */
-    TcpLeaderLinks(LinkContext context) {
+    /** The feeds of a node; they connect when something is to be followed. */
+    TcpLeaderFeeds(OutboundContext context) {
         this.context = context;
-        this.brake = new FollowerBrake(context);
+        this.throttle = new FollowerThrottle(context);
     }
 
     @Override
-    public LeaderLink open(int leader, int leaderEpoch, PartitionHandle follower) {
-        return streams.computeIfAbsent(leader, node -> new LeaderStream(context, node, brake, buffers))
+    public LeaderFeed open(int leader, int leaderEpoch, PartitionHandle follower) {
+        return streams.computeIfAbsent(leader, node -> new LeaderStream(context, node, throttle, buffers))
                 .open(leaderEpoch, follower);
     }
 }

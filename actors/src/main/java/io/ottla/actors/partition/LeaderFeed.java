@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Usable from any thread.
  */
-public interface LeaderLink {
-    /** A link that brings nothing. */
-    LeaderLink NONE = new LeaderLink() {
+public interface LeaderFeed {
+    /** A feed that brings nothing. */
+    LeaderFeed NONE = new LeaderFeed() {
         @Override
         public void fetch(FetchFrom from) {
             // Nobody to fetch from.
@@ -34,7 +34,7 @@ public interface LeaderLink {
     };
 
     /**
-     * Reports that the follower has taken the next answer from its mailbox. While an answer with records is still in the mailbox, the link
+     * Reports that the follower has taken the next answer from its mailbox. While an answer with records is still in the mailbox, the feed
      * keeps its buffer and ignores every call except {@link #close}.
      */
     default void answerReceived() {}
@@ -48,7 +48,7 @@ public interface LeaderLink {
     /** What came before is appended, but this replica's disk takes its time: the other followers of the node need not wait. */
     void waitForDisk();
 
-    /** Why fetches by this link do not succeed; null while they do. Takes no lock. */
+    /** Why fetches by this feed do not succeed; null while they do. Takes no lock. */
     default @Nullable FetchTrouble trouble() {
         return null;
     }

@@ -1,14 +1,14 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import io.ottla.protocol.partition.ReplicationThrottle;
 
 /** The throttle of this node's followers, which all streams share. */
-final class FollowerBrake implements Brake {
+final class FollowerThrottle implements Throttle {
     private final ReplicationThrottle throttle;
     private final int nodeId;
 
-    FollowerBrake(LinkContext context) {
+    FollowerThrottle(OutboundContext context) {
         this.nodeId = context.nodeId();
         this.throttle = new ReplicationThrottle(
                 ReplicationThrottle.Side.FOLLOWER,

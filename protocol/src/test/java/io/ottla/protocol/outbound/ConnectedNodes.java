@@ -11,7 +11,7 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
-import io.ottla.actors.node.LinkContext;
+import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionActor;
@@ -62,16 +62,16 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /**
- * Three nodes with one replicated partition: real logs, partition actors, Kafka ports and links. The test is the controller; proposals
+ * Three nodes with one replicated partition: real logs, partition actors, Kafka ports and fetch streams. The test is the controller; proposals
  * of a leader are granted at once.
  */
-final class LinkedNodes implements AutoCloseable {
+final class ConnectedNodes implements AutoCloseable {
     private static final Uuid TOPIC_ID = new Uuid(3, 3);
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
 
     private final ActorSystem<Void> system = ActorSystem.create(
             Behaviors.empty(),
-            "links",
+            "replication",
             ConfigFactory.parseString("akka.loglevel = OFF, akka.daemonic = on").withFallback(ConfigFactory.load()));
     private final MetadataCache metadata = new MetadataCache();
     private final String clusterId;
@@ -88,13 +88,13 @@ final class LinkedNodes implements AutoCloseable {
         private KafkaPort port;
     }
 
-    LinkedNodes(Path folder, LogConfig config, List<Integer> isr) {
+    ConnectedNodes(Path folder, LogConfig config, List<Integer> isr) {
         this("cluster-id", folder, config, isr);
         tellEverybody();
     }
 
     /** Nodes whose replicas have not been told their roles yet. */
-    LinkedNodes(String clusterId, Path folder, LogConfig config, List<Integer> isr) {
+    ConnectedNodes(String clusterId, Path folder, LogConfig config, List<Integer> isr) {
         this.clusterId = clusterId;
         this.folder = folder;
         this.config = config;
@@ -147,7 +147,7 @@ final class LinkedNodes implements AutoCloseable {
         Node node = nodes.get(id);
         node.directory = LogDirectory.open(Disk.real(), folder.resolve("node-" + id), LogDirectoryOptions.DEFAULT);
         PartitionHandle handle = new PartitionHandle(new TopicIdPartition(TOPIC_ID, PARTITION));
-        LinkContext context = context(id, () -> Uptime.ms() - StalledFollower.LIMIT.toMillis());
+        OutboundContext context = context(id, () -> Uptime.ms() - StalledFollower.LIMIT.toMillis());
         handle.bind(system.systemActorOf(
                 PartitionActor.create(
                         id,
@@ -156,7 +156,7 @@ final class LinkedNodes implements AutoCloseable {
                         new PartitionActor.Settings(config, new ReplicationRules(1, 30_000)),
                         CompletableFuture.completedFuture(true),
                         new PartitionActor.DiskThreads(ForkJoinPool.commonPool(), ForkJoinPool.commonPool()),
-                        new Replication(TcpLinks.create(context).leaders(), this::grant, new Everybody()),
+                        new Replication(TcpOutbound.create(context).leaders(), this::grant, new Everybody()),
                         new Unheard(),
                         Clock.systemUTC()),
                 "replica-" + id,
@@ -164,11 +164,12 @@ final class LinkedNodes implements AutoCloseable {
         node.partitions.add(handle);
     }
 
-    LinkContext context(int id, LongSupplier clockMs) {
-        return new LinkContext(system, clusterId, id, metadata, () -> BrokerSettings.of(Map.of()), lost::add, clockMs);
+    OutboundContext context(int id, LongSupplier clockMs) {
+        return new OutboundContext(
+                system, clusterId, id, metadata, () -> BrokerSettings.of(Map.of()), lost::add, clockMs);
     }
 
-    /** The links' clock is behind, so a follower counts as stalled from its first failure. */
+    /** The fetch streams' clock is behind, so a follower counts as stalled from its first failure. */
     List<StalledFollower> stalled(int id) {
         return nodes.get(id).partitions.stalledFollowers();
     }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * @param connectionLost told the number of a node when the connection to it breaks, or cannot be made
  * @param steadyMs milliseconds of a clock that does not jump when somebody sets the time: pauses and time-outs are measured by it
  */
-public record LinkContext(
+public record OutboundContext(
         ActorSystem<?> system,
         String clusterId,
         int nodeId,

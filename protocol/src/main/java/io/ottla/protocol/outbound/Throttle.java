@@ -1,9 +1,9 @@
 package io.ottla.protocol.outbound;
 
 /** Holds followers back. Of the stream's thread. */
-interface Brake {
+interface Throttle {
     /** Nobody is held back. */
-    Brake NONE = new Brake() {
+    Throttle NONE = new Throttle() {
         @Override
         public long waitMs(FollowedPartition place) {
             return 0;

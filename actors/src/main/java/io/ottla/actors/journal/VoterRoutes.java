@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Where a writer's requests go: to this node's voter as they are, to those of other nodes in parcels. */
-final class VoterLinks {
+final class VoterRoutes {
     /** More folders than this were never part of one cluster; addresses of former ones are forgotten. */
     private static final int MAX_ADDRESSES = 1_000;
 
@@ -32,7 +32,7 @@ final class VoterLinks {
     private Set<NodeAddress> peers = Set.of();
     private String cluster = Parcels.NO_CLUSTER;
 
-    VoterLinks(
+    VoterRoutes(
             ActorSystem system,
             NodeAddress here,
             ActorRef<VoterActor.Command> local,

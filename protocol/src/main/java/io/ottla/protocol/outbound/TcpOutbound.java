@@ -1,0 +1,18 @@
+package io.ottla.protocol.outbound;
+
+import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.OutboundStreams;
+import io.ottla.protocol.mirror.SourceLinks;
+
+/** A node's streams to other nodes, over TCP connections to their Kafka ports. */
+public final class TcpOutbound {
+    private TcpOutbound() {}
+
+    /** The streams of a node; they connect when they are needed. */
+    public static OutboundStreams create(OutboundContext context) {
+        return new OutboundStreams(
+                new TcpLeaderFeeds(context),
+                new TcpTransactions(new NodeRequests(context)),
+                new SourceLinks(context, link -> new TcpSourceNetwork(context, link)));
+    }
+}
