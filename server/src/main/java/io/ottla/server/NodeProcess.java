@@ -1,7 +1,7 @@
 package io.ottla.server;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.storage.batch.Codecs;
+import io.ottla.storage.codec.Codecs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

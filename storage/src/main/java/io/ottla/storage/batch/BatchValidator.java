@@ -5,6 +5,7 @@ import io.ottla.storage.append.AppendResult.Rejected;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.Validation.Invalid;
 import io.ottla.storage.batch.Validation.Valid;
+import io.ottla.storage.codec.Codecs;
 import io.ottla.storage.config.LogConfig;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.ottla.storage.batch;
+package io.ottla.storage.codec;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,8 +32,9 @@ public final class Codecs {
     }
 
     private static Optional<String> tryOut(CompressionType type) {
-        try (OutputStream out =
-                Compression.of(type).build().wrapForOutput(new ByteBufferOutputStream(64), BatchHeader.MAGIC)) {
+        try (OutputStream out = Compression.of(type)
+                .build()
+                .wrapForOutput(new ByteBufferOutputStream(64), RecordBatch.MAGIC_VALUE_V2)) {
             out.write(0);
             return Optional.empty();
         } catch (IOException | KafkaException | LinkageError e) {
