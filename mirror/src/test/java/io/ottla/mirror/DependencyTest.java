@@ -50,4 +50,8 @@ class DependencyTest {
             .should()
             .callCodeUnitWhere(
                     target(owner(assignableTo(ObjectMapper.class))).and(target(nameMatching("<init>|builder"))));
+
+    @ArchTest
+    static final ArchRule startsProcessesOnlyByChildJvm =
+            noClasses().should().dependOnClassesThat().belongToAnyOf(ProcessBuilder.class);
 }

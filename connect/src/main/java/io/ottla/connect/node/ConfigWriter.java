@@ -1,8 +1,8 @@
 package io.ottla.connect.node;
 
 import io.ottla.clients.ClusterClients;
-import io.ottla.connect.link.Threads;
 import io.ottla.connect.state.Entry;
+import io.ottla.parts.worker.Threads;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.ottla.connect.node;
 
 import io.ottla.clients.ClusterClients;
-import io.ottla.connect.link.Link;
-import io.ottla.connect.link.Message;
+import io.ottla.connect.ipc.Message;
+import io.ottla.parts.worker.Pipe;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.peer.NodeKey;
 import java.net.URI;
@@ -203,7 +203,7 @@ public final class ConnectNode implements AutoCloseable {
         }
     }
 
-    private void receive(Message message, Link worker) {
+    private void receive(Message message, Pipe worker) {
         Optional.ofNullable(coordinator).ifPresent(active -> active.receive(message, worker));
     }
 }

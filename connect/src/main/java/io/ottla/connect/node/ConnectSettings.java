@@ -2,7 +2,7 @@ package io.ottla.connect.node;
 
 import io.ottla.clients.ClusterClients;
 import io.ottla.connect.definition.Secrets;
-import io.ottla.connect.link.Message;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.ConnectJson;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,6 @@
 package io.ottla.connect.node;
 
-import io.ottla.connect.link.Link;
-import io.ottla.connect.link.Message;
-import io.ottla.connect.link.Threads;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Leases;
@@ -11,6 +9,9 @@ import io.ottla.connect.state.Status;
 import io.ottla.connect.state.StatusState;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Unit;
+import io.ottla.parts.worker.Pipe;
+import io.ottla.parts.worker.PipeMessage;
+import io.ottla.parts.worker.Threads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,7 @@ public final class Coordinator {
         }
     }
 
-    void receive(Message message, Link worker) {
+    void receive(Message message, Pipe worker) {
         if (message instanceof Message.TaskConfigs tasks) {
             generations.offer(tasks);
         } else if (message instanceof Message.Startup startup) {
@@ -186,7 +187,7 @@ public final class Coordinator {
     }
 
     /** Only a starting task asks. After a refusal or a failed read, it asks again. */
-    private void confirm(Message.Confirm request, long askedNanos, Link worker) {
+    private void confirm(Message.Confirm request, long askedNanos, Pipe worker) {
         boolean owner = false;
         try {
             catchUpSince(askedNanos);
@@ -194,7 +195,7 @@ public final class Coordinator {
                     .flatMap(this::assignments)
                     .anyMatch(request.assignment()::continues);
         } finally {
-            worker.send(new Message.Reply(request.id(), 200, ConnectJson.tree(owner)));
+            worker.send(new PipeMessage.Reply(request.id(), 200, ConnectJson.tree(owner)));
         }
     }
 

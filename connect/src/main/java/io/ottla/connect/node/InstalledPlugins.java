@@ -1,7 +1,7 @@
 package io.ottla.connect.node;
 
-import io.ottla.connect.link.Threads;
 import io.ottla.connect.plugin.PluginIndex;
+import io.ottla.parts.worker.Threads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.ottla.connect.node;
 
-import io.ottla.connect.link.Threads;
+import io.ottla.parts.worker.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

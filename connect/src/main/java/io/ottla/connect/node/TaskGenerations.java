@@ -1,11 +1,11 @@
 package io.ottla.connect.node;
 
-import io.ottla.connect.link.Message;
-import io.ottla.connect.link.Threads;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.Entry;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Unit;
+import io.ottla.parts.worker.Threads;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

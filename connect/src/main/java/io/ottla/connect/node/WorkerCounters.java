@@ -1,8 +1,8 @@
 package io.ottla.connect.node;
 
-import io.ottla.connect.link.Message;
-import io.ottla.connect.link.Threads;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Unit;
+import io.ottla.parts.worker.Threads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

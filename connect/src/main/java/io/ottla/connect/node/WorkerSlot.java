@@ -1,11 +1,11 @@
 package io.ottla.connect.node;
 
 import io.ottla.clients.Backoff;
-import io.ottla.connect.link.Message;
-import io.ottla.connect.link.Threads;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
+import io.ottla.parts.worker.RestartTimer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,31 +16,28 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps one worker process running, and restarts it with back-off. Guarded by {@link Workers}. */
 final class WorkerSlot {
-    private static final Logger log = LoggerFactory.getLogger(WorkerSlot.class);
 
     private final Supplier<WorkerJvm> launcher;
-    private final Backoff backoff;
+    private final RestartTimer restart;
     private List<Assignment> assignments = List.of();
     private @Nullable WorkerJvm jvm;
     private @Nullable String lastExit;
-    private long restartAtMs = Long.MIN_VALUE;
+
     /** For each assigned unit, how many exits of the process it has seen. */
     private final Map<Unit, Integer> exits = new HashMap<>();
 
     WorkerSlot(Supplier<WorkerJvm> launcher, Backoff backoff) {
         this.launcher = launcher;
-        this.backoff = backoff;
+        restart = new RestartTimer(backoff);
     }
 
     WorkerJvm started() {
         if (jvm == null) {
             jvm = launcher.get();
-            jvm.link().send(new Message.Crashed(List.copyOf(exits.keySet())));
+            jvm.pipe().send(new Message.Crashed(List.copyOf(exits.keySet())));
         }
         return jvm;
     }
@@ -55,15 +52,13 @@ final class WorkerSlot {
         Optional<String> suspect = exited.suspect();
         lastExit = exited.exitReason();
         assignments.forEach(assignment -> exits.merge(assignment.unit(), 1, Integer::sum));
-        long delayMs = backoff.afterFailure(exited.uptimeMs());
-        restartAtMs = Threads.nowMs() + delayMs;
-        log.warn("{}; restarting the process in {} ms", lastExit, delayMs);
+        restart.exited(lastExit, exited.uptimeMs());
         return suspect;
     }
 
     /** Keeps the reason visible for a connector that moves here, and delays its start. */
     void inheritExits(WorkerSlot from, long delayMs) {
-        restartAtMs = Threads.nowMs() + delayMs;
+        restart.delay(delayMs);
         lastExit = from.lastExit;
         exits.putAll(from.exits);
     }
@@ -77,7 +72,7 @@ final class WorkerSlot {
     void assign(List<Assignment> next, Map<String, String> logLevels) {
         assignments = next;
         exits.keySet().retainAll(next.stream().map(Assignment::unit).collect(Collectors.toSet()));
-        if (jvm != null || Threads.nowMs() >= restartAtMs) {
+        if (jvm != null || restart.remainingMs() == 0) {
             started().assign(new Message.Assign(next, logLevels));
         }
     }

@@ -2,12 +2,13 @@ package io.ottla.connect.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.clients.Backoff;
-import io.ottla.connect.link.Link;
-import io.ottla.connect.link.Message;
-import io.ottla.connect.link.Threads;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Unit;
+import io.ottla.parts.worker.Pipe;
+import io.ottla.parts.worker.PipeMessage;
+import io.ottla.parts.worker.Threads;
 import io.ottla.web.endpoint.HttpError;
 import java.util.HashMap;
 import java.util.List;
@@ -49,8 +50,8 @@ public final class Workers {
     public JsonNode invoke(Message.Operation operation, String name, Map<String, String> config, Object argument) {
         // Validation shows the settings to the plugin and to the caller, and needs no login.
         Map<String, String> sent = operation == Message.Operation.VALIDATE ? config : owners.withLogin(name, config);
-        Message.Reply reply =
-                sharedLink().ask(id -> new Message.Invoke(id, operation, name, sent, ConnectJson.tree(argument)));
+        PipeMessage.Reply reply =
+                sharedPipe().ask(id -> new Message.Invoke(id, operation, name, sent, ConnectJson.tree(argument)));
         if (reply.status() != 200) {
             throw HttpError.of(reply.status(), reply.body().asText());
         }
@@ -112,13 +113,13 @@ public final class Workers {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    private synchronized Link sharedLink() {
+    private synchronized Pipe sharedPipe() {
         if (closed) {
             throw HttpError.of(503, "This node is stopping; use another node");
         }
         neededUntilMs = Threads.nowMs() + IDLE_MS;
         supervise();
-        return shared.started().link();
+        return shared.started().pipe();
     }
 
     private void reap() {

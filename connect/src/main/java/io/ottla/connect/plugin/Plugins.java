@@ -2,7 +2,7 @@ package io.ottla.connect.plugin;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.ottla.connect.link.Threads;
+import io.ottla.parts.worker.Threads;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HashMap;

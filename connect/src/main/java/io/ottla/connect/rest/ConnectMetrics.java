@@ -1,6 +1,6 @@
 package io.ottla.connect.rest;
 
-import io.ottla.connect.link.Message;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.node.ConnectNode;
 import io.ottla.connect.state.Status;
 import io.prometheus.metrics.model.registry.MultiCollector;

@@ -6,7 +6,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.Location;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.definition.OwnerLogin;
-import io.ottla.connect.link.Message;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Status;

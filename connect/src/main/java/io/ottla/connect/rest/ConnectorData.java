@@ -2,10 +2,10 @@ package io.ottla.connect.rest;
 
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.connect.link.Message;
-import io.ottla.connect.link.Threads;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Target;
+import io.ottla.parts.worker.Threads;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.HttpError;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.ottla.connect.rest;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.connect.link.Message;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.plugin.PluginKind;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.ConnectJson;

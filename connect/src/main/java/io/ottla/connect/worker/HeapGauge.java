@@ -1,6 +1,6 @@
 package io.ottla.connect.worker;
 
-import io.ottla.connect.link.Threads;
+import io.ottla.parts.worker.Threads;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;

@@ -2,11 +2,12 @@ package io.ottla.connect.worker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.host.PluginHost;
-import io.ottla.connect.link.Link;
-import io.ottla.connect.link.Message;
-import io.ottla.connect.link.Threads;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.offsets.OffsetEntry;
 import io.ottla.connect.state.ConnectJson;
+import io.ottla.parts.worker.Pipe;
+import io.ottla.parts.worker.PipeMessage;
+import io.ottla.parts.worker.Threads;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,9 +23,9 @@ final class Invocations {
 
     private final ExecutorService pool = Threads.pool("connect-plugin-call", 64, 64);
     private final PluginHost host;
-    private final Link node;
+    private final Pipe node;
 
-    Invocations(PluginHost host, Link node) {
+    Invocations(PluginHost host, Pipe node) {
         this.host = host;
         this.node = node;
     }
@@ -34,14 +35,14 @@ final class Invocations {
             Future<?> call = pool.submit(() -> node.send(reply(request)));
             CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS).execute(() -> call.cancel(true));
         } catch (RejectedExecutionException full) {
-            node.send(new Message.Reply(
+            node.send(new PipeMessage.Reply(
                     request.id(), 503, ConnectJson.tree("Too many plugin calls are in progress; retry later")));
         }
     }
 
-    private Message.Reply reply(Message.Invoke request) {
+    private PipeMessage.Reply reply(Message.Invoke request) {
         try {
-            return new Message.Reply(request.id(), 200, ConnectJson.tree(invoke(request)));
+            return new PipeMessage.Reply(request.id(), 200, ConnectJson.tree(invoke(request)));
         } catch (Throwable failure) {
             int status =
                     switch (request.operation()) {
@@ -50,7 +51,7 @@ final class Invocations {
                         default -> failure instanceof IllegalArgumentException ? 400 : 500;
                     };
             String message = failure.getMessage();
-            return new Message.Reply(
+            return new PipeMessage.Reply(
                     request.id(),
                     status,
                     ConnectJson.tree(message == null || failure instanceof Error ? failure.toString() : message));

@@ -4,9 +4,9 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import com.sun.management.ThreadMXBean;
-import io.ottla.connect.link.Link;
-import io.ottla.connect.link.Message;
-import io.ottla.connect.link.Threads;
+import io.ottla.connect.ipc.Message;
+import io.ottla.parts.worker.Pipe;
+import io.ottla.parts.worker.Threads;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
     /** Encoded in advance, because nothing can be allocated later. Threads that a plugin starts inherit it. */
     private static final InheritableThreadLocal<byte[]> NOTICE = new InheritableThreadLocal<>();
 
-    private final Link node;
+    private final Pipe node;
     private final Map<String, ConnectorThreads> groups = new ConcurrentHashMap<>();
     private volatile byte @Nullable [] topAllocator;
 
@@ -35,11 +35,11 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
 
         ConnectorThreads(String connector) {
             super(Threads.SHARED, connector);
-            notice = Link.encode(new Message.OutOfMemory(connector));
+            notice = Pipe.encode(new Message.OutOfMemory(connector));
         }
     }
 
-    MemoryGuard(Link node) {
+    MemoryGuard(Pipe node) {
         this.node = node;
     }
 
@@ -104,7 +104,7 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
     }
 
     void runFor(String connector, Runnable work) {
-        NOTICE.set(Link.encode(new Message.OutOfMemory(connector)));
+        NOTICE.set(Pipe.encode(new Message.OutOfMemory(connector)));
 
         try {
             work.run();

@@ -2,9 +2,7 @@ package io.ottla.connect.worker;
 
 import io.ottla.connect.host.ConnectorRun;
 import io.ottla.connect.host.PluginHost;
-import io.ottla.connect.link.Link;
-import io.ottla.connect.link.Message;
-import io.ottla.connect.link.Threads;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.run.ControlledRun;
 import io.ottla.connect.run.Run;
 import io.ottla.connect.run.TaskListener;
@@ -13,13 +11,15 @@ import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Leases;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
+import io.ottla.parts.worker.Pipe;
+import io.ottla.parts.worker.Threads;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** Creates connectors and tasks from plugins, and forwards their events to the node. */
-record PluginRuns(PluginHost host, Link node, MemoryGuard memory, Leases leases, Set<Unit> crashed) implements Runs {
+record PluginRuns(PluginHost host, Pipe node, MemoryGuard memory, Leases leases, Set<Unit> crashed) implements Runs {
 
     @Override
     public Run create(Assignment assignment, Consumer<Status.State> onState) {
@@ -46,7 +46,7 @@ record PluginRuns(PluginHost host, Link node, MemoryGuard memory, Leases leases,
         return memory.groupOf(unit.connector());
     }
 
-    private record Events(Assignment assignment, Consumer<Status.State> onState, Link node, Leases leases)
+    private record Events(Assignment assignment, Consumer<Status.State> onState, Pipe node, Leases leases)
             implements TaskListener, ConnectorRun.Listener {
         @Override
         public void running() {

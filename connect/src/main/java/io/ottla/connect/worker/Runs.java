@@ -1,10 +1,10 @@
 package io.ottla.connect.worker;
 
-import io.ottla.connect.link.Threads;
 import io.ottla.connect.run.Run;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
+import io.ottla.parts.worker.Threads;
 import java.util.function.Consumer;
 
 /** Creates one attempt to run a unit. No plugin code runs until the attempt's thread starts. */

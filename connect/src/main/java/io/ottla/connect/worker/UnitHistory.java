@@ -1,7 +1,7 @@
 package io.ottla.connect.worker;
 
 import io.ottla.connect.host.ConnectorRun;
-import io.ottla.connect.link.Message;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.run.Run;
 import io.ottla.connect.run.TaskReport;
 import io.ottla.connect.run.TaskRun;

@@ -3,14 +3,12 @@ package io.ottla.connect.worker;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
 import io.ottla.connect.host.PluginHost;
-import io.ottla.connect.link.Link;
-import io.ottla.connect.link.Message;
-import io.ottla.connect.link.Threads;
+import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Leases;
 import io.ottla.connect.state.Unit;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.InputStream;
+import io.ottla.parts.worker.Pipe;
+import io.ottla.parts.worker.PipeMessage;
+import io.ottla.parts.worker.Threads;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class WorkerMain {
     private static final long EXIT_MARGIN_MS = 1_000;
 
-    private final Link node;
+    private final Pipe node;
     private final Leases leases = new Leases();
     private final Set<Unit> crashed = ConcurrentHashMap.newKeySet();
     private @Nullable Started started;
@@ -39,19 +37,13 @@ public final class WorkerMain {
         }
     }
 
-    private WorkerMain(Link node) {
+    private WorkerMain(Pipe node) {
         this.node = node;
     }
 
     /** Serves the node on standard input and output. Takes no arguments. */
     public static void main(String[] arguments) {
-        InputStream in = System.in;
-        // Plugins must not touch the pipes.
-        System.setIn(InputStream.nullInputStream());
-        System.setOut(System.err);
-        Link node = new Link(
-                new FileOutputStream(FileDescriptor.out),
-                () -> Runtime.getRuntime().halt(1));
+        Pipe node = Pipe.toNode();
         MemoryGuard memory = new MemoryGuard(node);
         Thread.setDefaultUncaughtExceptionHandler(memory);
         memory.watchLog();
@@ -59,7 +51,7 @@ public final class WorkerMain {
         WorkerMain worker = new WorkerMain(node);
         int exitCode = 1;
         try {
-            node.read(in, message -> worker.receive(message, memory));
+            node.read(message -> worker.receive(message, memory));
             // After a crash of the node, a slow stop would overlap with the successors, and sinks would leave their
             // groups.
             if (worker.stopRequested) {
@@ -74,17 +66,17 @@ public final class WorkerMain {
         }
     }
 
-    private void receive(Message message, MemoryGuard memory) {
+    private void receive(PipeMessage message, MemoryGuard memory) {
         if (message instanceof Message.Start settings) {
             try {
                 started = start(settings, memory);
             } catch (RuntimeException | LinkageError e) {
-                node.write(Link.encode(new Message.StartFailed(e.toString())));
+                node.write(Pipe.encode(new PipeMessage.StartFailed(e.toString())));
                 throw e;
             }
         } else if (message instanceof Message.Crashed previous) {
             crashed.addAll(previous.units());
-        } else if (message instanceof Message.Stop) {
+        } else if (message instanceof PipeMessage.Stop) {
             stopRequested = true;
             leases.keepUntilExit(Threads.nowMs());
         } else if (started != null && message instanceof Message.Lease lease) {

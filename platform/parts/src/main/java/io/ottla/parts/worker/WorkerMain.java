@@ -1,75 +1,54 @@
 package io.ottla.parts.worker;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
-/**
- * The entry point of a worker process. Settings come on standard input, where other users cannot see them. The kernel
- * closes that pipe when the node ends, even by {@code kill -9}, and the worker then ends too.
- */
+/** The entry point of a {@link WorkerProcess}. It ends when its pipe closes. */
 public final class WorkerMain {
-    static final String READY = "ottla-worker-ready ";
     static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+    private static final long HEARTBEAT_MS = 1_000;
+
+    /** The first message to a worker. */
+    record Start(String workerClass, Map<String, String> settings) implements PipeMessage {}
+
+    /** The worker serves at this address. It repeats the message as its heartbeat. */
+    record Serving(String address) implements PipeMessage {}
 
     private WorkerMain() {}
 
-    /** Runs the {@link Worker} whose class the only argument names. */
-    public static void main(String[] arguments) throws IOException {
-        DataInputStream fromNode = new DataInputStream(System.in);
-        PrintStream toNode = System.out;
-        System.setIn(InputStream.nullInputStream());
-        System.setOut(System.err);
-        Map<String, String> settings = read(fromNode);
-        new Thread(() -> start(arguments[0], settings, toNode), "worker-start").start();
+    /** Runs the {@link Worker} that the node names. Takes no arguments. */
+    public static void main(String[] arguments) {
+        Pipe node = Pipe.toNode();
         try {
-            fromNode.transferTo(OutputStream.nullOutputStream());
+            node.read(message -> {
+                if (message instanceof Start start) {
+                    new Thread(() -> serve(start, node), "worker-main").start();
+                }
+            });
         } finally {
             exit(0);
         }
     }
 
-    static void write(Map<String, String> settings, OutputStream toWorker) throws IOException {
-        Properties properties = new Properties();
-        settings.forEach(properties::setProperty);
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        properties.store(bytes, null);
-        new DataOutputStream(toWorker).writeInt(bytes.size());
-        bytes.writeTo(toWorker);
-        toWorker.flush();
-    }
-
-    private static Map<String, String> read(DataInputStream fromNode) throws IOException {
-        Properties properties = new Properties();
-        properties.load(new ByteArrayInputStream(fromNode.readNBytes(fromNode.readInt())));
-        return properties.stringPropertyNames().stream()
-                .collect(Collectors.toMap(name -> name, properties::getProperty));
-    }
-
-    private static void start(String className, Map<String, String> settings, PrintStream toNode) {
+    private static void serve(Start start, Pipe node) {
+        byte[] heartbeat;
         try {
-            Worker worker = Class.forName(className)
+            Worker worker = Class.forName(start.workerClass())
                     .asSubclass(Worker.class)
                     .getConstructor()
                     .newInstance();
-            String address = worker.start(settings);
+            heartbeat = Pipe.encode(new Serving(worker.start(start.settings())));
             Runtime.getRuntime().addShutdownHook(new Thread(worker::stop, "worker-stop"));
-            toNode.println(READY + address);
-            toNode.flush();
         } catch (Exception | LinkageError e) {
-            System.err.println("worker " + className + " cannot start: " + e);
+            node.write(Pipe.encode(new PipeMessage.StartFailed(e.toString())));
             exit(1);
+            return;
+        }
+        while (true) {
+            node.write(heartbeat);
+            Threads.pause(HEARTBEAT_MS);
         }
     }
 

@@ -1,66 +1,55 @@
 package io.ottla.parts.worker;
 
+import io.ottla.clients.Backoff;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Supervises the child JVM of one {@link Worker}: starts it at first use, restarts it with a doubling pause, and ends it
- * on close. The worker's output goes to the node's standard error. Thread-safe.
+ * Keeps one {@link Worker} running in a {@link ChildJvm}: starts it at first use, restarts it after an exit or a hang, and
+ * ends it on close. Thread-safe.
  */
 public final class WorkerProcess implements HealthCheck, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(WorkerProcess.class);
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
-    private static final Duration STABLE_AFTER = Duration.ofMinutes(2);
+    private static final long FIRST_PAUSE_MS = 250;
+    private static final long LONGEST_PAUSE_MS = 30_000;
+    private static final long STABLE_AFTER_MS = 120_000;
 
     private final String name;
-    private final ProcessBuilder command;
-    private final Map<String, String> settings;
+    private final ChildJvm.Command command;
+    private final WorkerMain.Start start;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile CompletableFuture<String> address = new CompletableFuture<>();
     private volatile Health health = Health.ready();
-    private @Nullable Process process;
+    private @Nullable ChildJvm child;
     private boolean used;
 
     /** A worker that is not started yet. It gets this JVM's class path. */
     public WorkerProcess(String name, Class<? extends Worker> worker, int heapMb, Map<String, String> settings) {
-        this.name = name;
-        this.settings = Map.copyOf(settings);
-        command = javaCommand(
-                List.of("-Xmx" + heapMb + "m", "-XX:+ExitOnOutOfMemoryError"),
-                WorkerMain.class.getName(),
-                worker.getName());
+        this(name, worker, heapMb, settings, ChildJvm.SILENCE_LIMIT);
     }
 
-    /** The command for a child JVM with this JVM's class path and standard error. */
-    public static ProcessBuilder javaCommand(List<String> options, String... mainClassAndArguments) {
-        List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path")));
-        words.addAll(options);
-        Collections.addAll(words, mainClassAndArguments);
-        ProcessBuilder command = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT);
-        // These hold the node's heap size, agents and debug ports.
-        command.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
-        return command;
+    WorkerProcess(
+            String name,
+            Class<? extends Worker> worker,
+            int heapMb,
+            Map<String, String> settings,
+            Duration silenceLimit) {
+        this.name = name;
+        start = new WorkerMain.Start(worker.getName(), Map.copyOf(settings));
+        command = new ChildJvm.Command(
+                name,
+                WorkerMain.class.getName(),
+                List.of("-Xmx" + heapMb + "m", "-XX:+ExitOnOutOfMemoryError"),
+                WorkerMain.STOP_TIMEOUT,
+                silenceLimit);
     }
 
     /** What the running worker, or the next one, returned from {@link Worker#start}. Fails if that start fails. */
@@ -70,9 +59,7 @@ public final class WorkerProcess implements HealthCheck, AutoCloseable {
         }
         if (!used) {
             used = true;
-            Thread supervisor = new Thread(this::supervise, "ottla-" + name);
-            supervisor.setDaemon(true);
-            supervisor.start();
+            Threads.daemon("ottla-" + name, this::supervise).start();
         }
         return address.copy();
     }
@@ -88,25 +75,18 @@ public final class WorkerProcess implements HealthCheck, AutoCloseable {
         return health;
     }
 
-    static Duration nextPause(Duration last, Duration uptime) {
-        return last.isZero() || uptime.compareTo(STABLE_AFTER) >= 0
-                ? FIRST_PAUSE
-                : Collections.min(List.of(last.multipliedBy(2), LONGEST_PAUSE));
-    }
-
     private void supervise() {
-        Duration pause = Duration.ZERO;
+        RestartTimer restart = new RestartTimer(new Backoff(FIRST_PAUSE_MS, LONGEST_PAUSE_MS, STABLE_AFTER_MS));
         try {
-            while (!closed.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
-                long start = System.nanoTime();
+            while (!closed.await(restart.remainingMs(), TimeUnit.MILLISECONDS)) {
+                long startedMs = Threads.nowMs();
                 CompletableFuture<String> attempt = address;
                 String end = name + " " + run(attempt);
                 health = Health.notReady(end);
                 address = new CompletableFuture<>();
                 attempt.completeExceptionally(new IllegalStateException(end));
-                pause = nextPause(pause, Duration.ofNanos(System.nanoTime() - start));
                 if (!isClosed()) {
-                    log.warn("{}; restarting it in {} ms", end, pause.toMillis());
+                    restart.exited(end, Threads.nowMs() - startedMs);
                 }
             }
         } catch (InterruptedException e) {
@@ -119,37 +99,26 @@ public final class WorkerProcess implements HealthCheck, AutoCloseable {
     /** Runs one process to its end, and returns why it ended. */
     private String run(CompletableFuture<String> ready) throws InterruptedException {
         try {
-            Process child = spawn();
-            ready.orTimeout(START_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).whenComplete((line, failure) -> {
-                if (failure != null) {
-                    kill(child);
-                }
-            });
-            try (BufferedReader output = child.inputReader()) {
-                WorkerMain.write(settings, child.getOutputStream());
-                for (String line = output.readLine(); line != null; line = output.readLine()) {
-                    if (line.startsWith(WorkerMain.READY)) {
-                        health = Health.ready();
-                        ready.complete(line.substring(WorkerMain.READY.length()));
-                    } else {
-                        log.info("{}: {}", name, line);
-                    }
-                }
-                return "exited with code " + child.waitFor();
-            } finally {
-                child.destroyForcibly();
-            }
+            ChildJvm running = spawn(ready);
+            running.awaitExit();
+            return running.exitReason();
         } catch (IOException e) {
             return "failed: " + e.getMessage();
         }
     }
 
-    private synchronized Process spawn() throws IOException {
+    private synchronized ChildJvm spawn(CompletableFuture<String> ready) throws IOException {
         if (isClosed()) {
             throw new IOException("the node is stopping");
         }
-        process = command.start();
-        return process;
+        child = ChildJvm.start(command, (message, pipe) -> {
+            if (message instanceof WorkerMain.Serving serving) {
+                health = Health.ready();
+                ready.complete(serving.address());
+            }
+        });
+        child.pipe().send(start);
+        return child;
     }
 
     private boolean isClosed() {
@@ -160,28 +129,16 @@ public final class WorkerProcess implements HealthCheck, AutoCloseable {
         return new IllegalStateException(name + " is stopped");
     }
 
-    private static void kill(Process child) {
-        child.descendants().forEach(ProcessHandle::destroyForcibly);
-        child.destroyForcibly();
-    }
-
     /** Asks the worker to stop, and kills it after five seconds. */
     @Override
     public void close() {
-        Process child;
+        ChildJvm running;
         synchronized (this) {
             closed.countDown();
-            child = process;
+            running = child;
         }
-        if (child != null) {
-            // Process.destroy would also close the pipes, which the supervisor takes for a failure.
-            child.toHandle().destroy();
-            child.onExit()
-                    .completeOnTimeout(child, WorkerMain.STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
-            if (child.isAlive()) {
-                kill(child);
-            }
+        if (running != null) {
+            running.stop().join();
         }
     }
 }

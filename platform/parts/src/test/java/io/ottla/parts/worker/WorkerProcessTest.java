@@ -12,11 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs real child JVMs. */
 @Timeout(120)
@@ -44,6 +43,17 @@ class WorkerProcessTest {
                 throw new UncheckedIOException(e);
             }
         }
+    }
+
+    /** Never finishes its start. */
+    public static final class Stuck implements Worker {
+        @Override
+        public String start(Map<String, String> settings) {
+            return new CompletableFuture<String>().join();
+        }
+
+        @Override
+        public void stop() {}
     }
 
     /** Plays the node: a process that has a worker and never closes it. */
@@ -88,21 +98,43 @@ class WorkerProcessTest {
     @Test
     void reportsAFailedStart() {
         try (WorkerProcess worker = new WorkerProcess("sample", Sample.class, 32, Map.of())) {
-            assertThatThrownBy(() -> address(worker)).hasMessageContaining("sample exited with code 1");
+            assertThatThrownBy(() -> address(worker))
+                    .hasMessageContaining("sample cannot start")
+                    .hasMessageContaining("no file is set");
             assertThat(worker.check()).isInstanceOf(Health.NotReady.class);
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"0,1,250", "250,1,500", "16000,1,30000", "30000,120,250"})
-    void thePauseDoublesUntilAWorkerStaysUp(long lastMillis, long uptimeSeconds, long expected) {
-        assertThat(WorkerProcess.nextPause(Duration.ofMillis(lastMillis), Duration.ofSeconds(uptimeSeconds)))
-                .hasMillis(expected);
+    @Test
+    void killsAndRestartsAFrozenWorker() throws Exception {
+        try (WorkerProcess worker = worker(Sample.class, Duration.ofSeconds(10))) {
+            String first = address(worker);
+            ProcessHandle frozen = process(worker);
+            assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + frozen.pid())
+                            .start()
+                            .waitFor())
+                    .isZero();
+            await().atMost(SOON).until(() -> !address(worker).equals(first));
+            assertThat(frozen.isAlive()).isFalse();
+            assertThat(worker.check()).isEqualTo(Health.ready());
+        }
+    }
+
+    @Test
+    void killsAWorkerThatHangsInItsStart() {
+        try (WorkerProcess worker = worker(Stuck.class, Duration.ofSeconds(2))) {
+            assertThatThrownBy(() -> address(worker))
+                    .hasMessageContaining("sample was killed after 2 s without a response");
+        }
     }
 
     private WorkerProcess worker(Class<? extends Worker> type) {
+        return worker(type, ChildJvm.SILENCE_LIMIT);
+    }
+
+    private WorkerProcess worker(Class<? extends Worker> type, Duration silenceLimit) {
         return new WorkerProcess(
-                "sample", type, 48, Map.of("stopped", folder.resolve("stopped").toString()));
+                "sample", type, 48, Map.of("stopped", folder.resolve("stopped").toString()), silenceLimit);
     }
 
     private static ProcessHandle process(WorkerProcess worker) {

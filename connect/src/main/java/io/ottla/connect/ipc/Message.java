@@ -1,16 +1,15 @@
-package io.ottla.connect.link;
+package io.ottla.connect.ipc;
 
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
+import io.ottla.parts.worker.PipeMessage;
 import java.util.List;
 import java.util.Map;
 
-/** A message between a node and its worker process. Both run the same build. */
-@JsonTypeInfo(use = JsonTypeInfo.Id.CLASS)
-public sealed interface Message {
+/** A message between a node and its Connect worker. */
+public sealed interface Message extends PipeMessage {
     /** The first message to a worker. A first back-off of 0 ms turns restarts off. */
     record Start(Map<String, String> properties, long backoffMs, long maxBackoffMs, long stopTimeoutMs)
             implements Message {}
@@ -24,14 +23,8 @@ public sealed interface Message {
     /** These units were running when the previous process exited. */
     record Crashed(List<Unit> units) implements Message {}
 
-    /** The node closes the pipe next, and waits for the units to stop. */
-    record Stop() implements Message {}
-
     /** A unit has started, or has failed before that. */
     record Startup(Unit unit, boolean succeeded) implements Message {}
-
-    /** The worker cannot start, and exits next. */
-    record StartFailed(String reason) implements Message {}
 
     /** A request to run plugin code. The argument depends on the operation. */
     record Invoke(long id, Operation operation, String name, Map<String, String> config, JsonNode argument)
@@ -39,9 +32,6 @@ public sealed interface Message {
 
     /** A task asks whether it is still the owner. */
     record Confirm(long id, Assignment assignment) implements Message {}
-
-    /** The response to a request, with an HTTP status. The body of a failure is its message. */
-    record Reply(long id, int status, JsonNode body) implements Message {}
 
     /** A unit's status, and its metrics by group and name. */
     record Report(Unit unit, Status status, Map<String, Map<String, Double>> metrics) implements Message {}

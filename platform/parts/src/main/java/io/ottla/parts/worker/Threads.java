@@ -1,4 +1,4 @@
-package io.ottla.connect.link;
+package io.ottla.parts.worker;
 
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -8,8 +8,8 @@ import org.apache.kafka.common.errors.InterruptException;
 
 /** Creates daemon threads and bounded pools for blocking work. */
 public final class Threads {
-    /** The group of the threads that belong to no connector. */
-    public static final ThreadGroup SHARED = new ThreadGroup("connect");
+    /** The group of the threads that belong to no plugin. */
+    public static final ThreadGroup SHARED = new ThreadGroup("ottla-parts");
 
     private Threads() {}
 
