@@ -2,11 +2,11 @@ package io.ottla.connect.node;
 
 import static io.ottla.clients.KafkaResults.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.clients.BackgroundReader;
 import io.ottla.clients.ClusterClients;
-import io.ottla.clients.ExistingTopic;
-import io.ottla.clients.OffsetBarrier;
 import io.ottla.clients.TopicState;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Entry;
@@ -16,19 +16,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,12 +42,11 @@ final class EntryLog {
             1_500);
 
     private static final Logger log = LoggerFactory.getLogger(EntryLog.class);
-    private static final Duration POLL = Duration.ofSeconds(1);
 
     private final List<TopicPartition> partitions;
     private final String topic;
     private final Admin admin;
-    private final Map<TopicPartition, OffsetBarrier> barriers = new ConcurrentHashMap<>();
+    private volatile @Nullable BackgroundReader background;
 
     interface Reader {
         void apply(long offset, Entry entry);
@@ -72,28 +66,15 @@ final class EntryLog {
         settings.put("fetch.max.wait.ms", requestTimeoutMs / 4);
         settings.put("auto.offset.reset", "earliest");
         var consumer = clients.consumer("connect-" + topic, settings);
-        consumer.assign(partitions);
-        Runnable read = () -> {
-            while (true) {
-                try {
-                    consumer.poll(POLL).forEach(record -> apply(record, reader));
-                    partitions.forEach(partition -> barrier(partition).moveTo(consumer.position(partition)));
-                } catch (WakeupException closed) {
-                    consumer.close(CloseOptions.timeout(Duration.ZERO));
-                    return;
-                } catch (KafkaException e) {
-                    log.warn("cannot read topic {}; retrying: {}", topic, e.getMessage());
-                    Threads.pause(POLL.toMillis());
-                }
-            }
-        };
-        Threads.daemon("connect-" + topic, read).start();
+        BackgroundReader started = new BackgroundReader(
+                new TopicState(consumer, partitions, TIMEOUT, record -> apply(record, reader)), TIMEOUT);
+        background = started;
+        Threads.daemon("connect-" + topic, started::run).start();
     }
 
-    /** Reads to the high watermark. The last stable offset would miss a commit whose marker is still in flight. */
+    /** Waits for every record that was committed before this call. */
     void catchUp() {
-        result(ExistingTopic.endOffsets(admin, partitions, IsolationLevel.READ_UNCOMMITTED))
-                .forEach(this::await);
+        background().awaitEnd(admin);
     }
 
     List<Future<RecordMetadata>> send(Producer<byte[], byte[]> producer, List<Entry> entries) {
@@ -112,7 +93,7 @@ final class EntryLog {
     void readBack(List<Future<RecordMetadata>> sent) {
         for (Future<RecordMetadata> future : sent) {
             RecordMetadata written = result(future);
-            await(new TopicPartition(topic, written.partition()), written.offset() + 1);
+            background().await(new TopicPartition(topic, written.partition()), written.offset() + 1);
         }
     }
 
@@ -125,13 +106,7 @@ final class EntryLog {
         }
     }
 
-    private OffsetBarrier barrier(TopicPartition partition) {
-        return barriers.computeIfAbsent(partition, unused -> new OffsetBarrier(TIMEOUT));
-    }
-
-    private void await(TopicPartition partition, long offset) {
-        if (!barrier(partition).await(offset)) {
-            throw new TimeoutException("reading " + partition + " timed out before offset " + offset);
-        }
+    private BackgroundReader background() {
+        return requireNonNull(background, "the topic is not followed yet");
     }
 }

@@ -1,10 +1,10 @@
 package io.ottla.connect.offsets;
 
-import io.ottla.clients.ExistingTopic;
+import io.ottla.clients.TopicState;
 import io.ottla.connect.definition.BrokerCalls;
 import io.ottla.connect.definition.ClientFactory;
 import io.ottla.connect.definition.PluginEnvironment;
-import io.ottla.connect.run.PluginTimer;
+import io.ottla.parts.worker.Threads;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -14,25 +14,25 @@ import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
 
 /** One offsets topic with all its partitions. It connects at first use and reads only on demand. Thread-safe. */
 public final class OffsetTopic implements AutoCloseable {
     /** Longer than a transaction's default timeout, since an open transaction delays the read. */
-    private static final long STALL_TIMEOUT_MS = 90_000;
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(90);
 
     final String name;
     final OffsetTable table = new OffsetTable();
     private final Lazy<Admin> admin;
     private final Lazy<Producer<byte[], byte[]>> producer;
     private final Lazy<Consumer<byte[], byte[]>> consumer;
+    private @Nullable TopicState state;
     private volatile boolean closed;
 
     OffsetTopic(
@@ -80,40 +80,33 @@ public final class OffsetTopic implements AutoCloseable {
                 settings,
                 settings);
     }
-    /** Reads to the high watermarks. The last stable offset could hide commits behind another task's open transaction. */
+    /** The table with every committed offset, also those behind another task's open transaction. */
     synchronized OffsetTable readToEnd() {
         Consumer<byte[], byte[]> reader = consumer.get();
-        long progressMs = PluginTimer.nowMs();
-        while (reader.assignment().isEmpty()) {
-            List<PartitionInfo> partitions = reader.partitionsFor(name);
-            if (partitions.isEmpty()) {
-                checkProgress(progressMs);
-                Utils.sleep(100);
-            } else {
-                reader.assign(partitions.stream()
-                        .map(info -> new TopicPartition(name, info.partition()))
-                        .toList());
-            }
+        if (state == null) {
+            state = new TopicState(reader, awaitPartitions(reader), STALL_TIMEOUT, table::apply);
         }
-        var ends = BrokerCalls.await(
-                ExistingTopic.endOffsets(admin.get(), reader.assignment(), IsolationLevel.READ_UNCOMMITTED),
-                "find the end of topic " + name);
-        while (ends.entrySet().stream().anyMatch(end -> reader.position(end.getKey()) < end.getValue())) {
-            checkProgress(progressMs);
-            ConsumerRecords<byte[], byte[]> records = reader.poll(Duration.ofMillis(50));
-            records.forEach(table::apply);
-            if (!records.isEmpty()) {
-                progressMs = PluginTimer.nowMs();
-            }
+        try {
+            state.readToEnd(admin.get(), () -> closed);
+        } catch (InterruptException e) {
+            throw e;
+        } catch (KafkaException e) {
+            throw new ConnectException("cannot read topic " + name + " to its end: " + e.getMessage(), e);
         }
         return table;
     }
 
-    private void checkProgress(long sinceMs) {
-        if (closed || PluginTimer.nowMs() - sinceMs > STALL_TIMEOUT_MS) {
-            throw new ConnectException(
-                    "cannot read topic " + name + " to its end; check that it exists and has no open transaction");
+    /** A broker may learn of a new topic late. */
+    private List<TopicPartition> awaitPartitions(Consumer<byte[], byte[]> reader) {
+        long deadlineMs = Threads.nowMs() + STALL_TIMEOUT.toMillis();
+        while (!closed && Threads.nowMs() < deadlineMs) {
+            List<TopicPartition> partitions = TopicState.partitionsOf(reader, name);
+            if (!partitions.isEmpty()) {
+                return partitions;
+            }
+            Threads.pause(100);
         }
+        throw new ConnectException("cannot read topic " + name + " to its end; check that it exists");
     }
 
     void write(String connector, Map<Map<String, ?>, Map<String, ?>> offsets, Duration timeout) {

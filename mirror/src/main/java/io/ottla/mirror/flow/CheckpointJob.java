@@ -3,6 +3,7 @@ package io.ottla.mirror.flow;
 import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.clients.TopicState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +35,7 @@ final class CheckpointJob extends FlowJob {
 
     private record Key(String group, TopicPartition remote) {}
 
-    private record Clients(InternalTopic syncs, InternalTopic checkpoints, Producer<byte[], byte[]> producer) {}
+    private record Clients(TopicState syncs, TopicState checkpoints, Producer<byte[], byte[]> producer) {}
 
     CheckpointJob(Flow flow) {
         super(flow, "checkpoints");
@@ -88,36 +89,37 @@ final class CheckpointJob extends FlowJob {
         if (clients == null) {
             target.ensureCompacted(topic, 1, "checkpoints.topic");
             clients = new Clients(
-                    new InternalTopic(syncCluster(), flow.rules().syncTopic()),
-                    new InternalTopic(target, topic),
+                    syncCluster().reader(flow.rules().syncTopic(), skippingMalformed(this::addSync)),
+                    target.reader(topic, skippingMalformed(this::addCheckpoint)),
                     target.producer(Map.of()));
         }
         Clients open = clients;
-        open.syncs()
-                .readToEnd(
-                        settings.timeout(),
-                        record -> parse(record, () -> {
-                            var sync = MirrorRecords.readSync(record);
-                            histories
-                                    .computeIfAbsent(sync.getKey(), unused -> new OffsetHistory(SYNCS_PER_PARTITION))
-                                    .add(sync.getValue());
-                        }));
-        open.checkpoints()
-                .readToEnd(
-                        settings.timeout(),
-                        record -> parse(record, () -> {
-                            Checkpoint checkpoint = Checkpoint.deserializeRecord(record);
-                            written.put(new Key(checkpoint.consumerGroupId(), checkpoint.topicPartition()), checkpoint);
-                        }));
+        open.syncs().readToEnd(syncCluster().admin());
+        open.checkpoints().readToEnd(target.admin());
         return open;
     }
 
-    private void parse(ConsumerRecord<byte[], byte[]> record, Runnable parser) {
-        try {
-            parser.run();
-        } catch (RuntimeException e) {
-            flow.problems().report("topic " + record.topic(), "skipped records that are not in MirrorMaker's format");
-        }
+    private void addSync(ConsumerRecord<byte[], byte[]> record) {
+        var sync = MirrorRecords.readSync(record);
+        histories
+                .computeIfAbsent(sync.getKey(), unused -> new OffsetHistory(SYNCS_PER_PARTITION))
+                .add(sync.getValue());
+    }
+
+    private void addCheckpoint(ConsumerRecord<byte[], byte[]> record) {
+        Checkpoint checkpoint = Checkpoint.deserializeRecord(record);
+        written.put(new Key(checkpoint.consumerGroupId(), checkpoint.topicPartition()), checkpoint);
+    }
+
+    private TopicState.Builder skippingMalformed(TopicState.Builder builder) {
+        return record -> {
+            try {
+                builder.apply(record);
+            } catch (RuntimeException e) {
+                flow.problems()
+                        .report("topic " + record.topic(), "skipped records that are not in MirrorMaker's format");
+            }
+        };
     }
 
     private List<Checkpoint> translate(String group, Set<TopicPartition> online) {

@@ -3,6 +3,7 @@ package io.ottla.mirror.flow;
 import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.clients.ClusterClients;
+import io.ottla.clients.TopicState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -86,6 +87,16 @@ final class Cluster implements AutoCloseable {
         Consumer<byte[], byte[]> consumer = clients("consumer").consumer(clientId + "|" + consumers.size(), all);
         consumers.add(consumer);
         return consumer;
+    }
+
+    /** A reader of all partitions of one of the flow's own topics. */
+    TopicState reader(String topic, TopicState.Builder builder) {
+        Consumer<byte[], byte[]> consumer = consumer(Map.of("fetch.max.wait.ms", 50));
+        List<TopicPartition> partitions = TopicState.partitionsOf(consumer, topic);
+        if (partitions.isEmpty()) {
+            throw new KafkaException("topic " + topic + " does not exist yet");
+        }
+        return new TopicState(consumer, partitions, settings.timeout(), builder);
     }
 
     String id() {

@@ -4,6 +4,7 @@ import static io.ottla.clients.KafkaResults.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.clients.TopicState;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -52,7 +53,7 @@ final class StartOffsets {
 
     private static Map<String, byte[]> stored(FlowSettings settings, Cluster target) {
         Map<String, byte[]> stored = new HashMap<>();
-        new InternalTopic(target, settings.progressTopic()).readToEnd(settings.timeout(), record -> {
+        TopicState progress = target.reader(settings.progressTopic(), record -> {
             String key = record.key() == null ? "" : new String(record.key(), UTF_8);
             if (record.value() == null) {
                 stored.remove(key);
@@ -60,6 +61,7 @@ final class StartOffsets {
                 stored.put(key, record.value());
             }
         });
+        progress.readToEnd(target.admin());
         return stored;
     }
 

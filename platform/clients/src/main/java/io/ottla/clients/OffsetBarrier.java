@@ -9,13 +9,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** Completes stages when a reader has passed their offsets. Callers that wait for one offset share an entry. Thread-safe. */
-public final class OffsetBarrier {
+final class OffsetBarrier {
     private final NavigableMap<Long, CompletableFuture<Void>> waiting = new TreeMap<>();
     private final Duration timeout;
     private long position;
 
     /** A barrier at offset 0. */
-    public OffsetBarrier(Duration timeout) {
+    OffsetBarrier(Duration timeout) {
         this.timeout = timeout;
     }
 
@@ -30,7 +30,7 @@ public final class OffsetBarrier {
     }
 
     /** Blocks until all records below the offset were read. Returns false if the reader makes no progress for the timeout. */
-    public boolean await(long offset) {
+    boolean await(long offset) {
         while (true) {
             long before = position();
             if (KafkaResults.result(
@@ -48,7 +48,7 @@ public final class OffsetBarrier {
     }
 
     /** Sets the reader's next offset. */
-    public void moveTo(long next) {
+    void moveTo(long next) {
         List<CompletableFuture<Void>> passed;
         synchronized (this) {
             position = next;

@@ -10,25 +10,22 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a {@link TopicState} current on a thread of its own, and writes to its topic with a barrier. It has its own
+ * Runs a {@link BackgroundReader} for a {@link CompactedTopic}, and writes to its topic with a barrier. It has its own
  * producer, so users' records cannot delay its writes. Stages complete on client threads: do not block in them.
  * Thread-safe.
  */
 public final class TopicFollower implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TopicFollower.class);
-    private static final Duration POLL = Duration.ofSeconds(1);
+
     private static final int FETCH_WAIT_MS = 500;
     private static final int MAX_QUEUED_WRITES = 10_000;
 
@@ -37,11 +34,16 @@ public final class TopicFollower implements AutoCloseable {
     private final Admin admin;
     private final Producer<byte[], byte[]> producer;
     private final Consumer<byte[], byte[]> consumer;
-    private final OffsetBarrier barrier;
+    private final BackgroundReader reader;
     private final ThreadPoolExecutor writes;
-    private volatile boolean closed;
 
-    private TopicFollower(ClusterClients clients, String name, Admin admin, CompactedTopic topic, Duration timeout) {
+    private TopicFollower(
+            ClusterClients clients,
+            String name,
+            Admin admin,
+            CompactedTopic topic,
+            Duration timeout,
+            TopicState.Builder builder) {
         this.topic = topic;
         this.timeout = timeout;
         this.admin = admin;
@@ -58,7 +60,7 @@ public final class TopicFollower implements AutoCloseable {
                         "request.timeout.ms",
                         millis / 2));
         consumer = clients.consumer(name, TopicState.consumerSettings(FETCH_WAIT_MS, timeout));
-        barrier = new OffsetBarrier(timeout);
+        reader = new BackgroundReader(new TopicState(consumer, List.of(topic.partition()), timeout, builder), timeout);
         writes = new ThreadPoolExecutor(
                 0,
                 1,
@@ -80,9 +82,9 @@ public final class TopicFollower implements AutoCloseable {
         Runnable run = () -> {
             try (Admin admin = clients.admin(name, timeout)) {
                 topic.ensure(admin);
-                TopicFollower follower = new TopicFollower(clients, name, admin, topic, timeout);
+                TopicFollower follower = new TopicFollower(clients, name, admin, topic, timeout, builder);
                 started.complete(follower);
-                follower.follow(builder);
+                follower.follow();
             } catch (RuntimeException e) {
                 if (!started.completeExceptionally(e)) {
                     log.error("stopped following topic {}", topic.name(), e);
@@ -96,7 +98,7 @@ public final class TopicFollower implements AutoCloseable {
     /** Completes when the state holds everything that any node wrote before this call. */
     public CompletionStage<Void> upToDate() {
         return ExistingTopic.endOffsets(admin, List.of(topic.partition()), IsolationLevel.READ_COMMITTED)
-                .thenCompose(ends -> barrier.reached(requireNonNull(ends.get(topic.partition()))));
+                .thenCompose(ends -> reader.reached(topic.partition(), requireNonNull(ends.get(topic.partition()))));
     }
 
     /** Writes a record. Completes when the state holds it and all records before it. */
@@ -111,34 +113,16 @@ public final class TopicFollower implements AutoCloseable {
         });
         return CompletableFuture.runAsync(send, writes)
                 .thenCompose(sent -> written)
-                .thenCompose(barrier::reached);
+                .thenCompose(next -> reader.reached(topic.partition(), next));
     }
 
-    private void follow(TopicState.Builder builder) {
-        try (TopicState state = new TopicState(consumer, topic.partition(), timeout, builder)) {
-            while (!closed) {
-                step(state);
-            }
+    private void follow() {
+        try {
+            reader.run(() -> consumer.partitionsFor(topic.name(), timeout).isEmpty()
+                    && topic.ensure(admin).isNew());
         } finally {
             writes.shutdown();
             producer.close(Duration.ZERO);
-        }
-    }
-
-    private void step(TopicState state) {
-        try {
-            if (consumer.partitionsFor(topic.name(), timeout).isEmpty()
-                    && topic.ensure(admin).isNew()) {
-                barrier.moveTo(0);
-                state.startOver();
-            }
-            barrier.moveTo(state.poll(POLL));
-        } catch (WakeupException stopping) {
-            closed = true;
-        } catch (KafkaException e) {
-            barrier.moveTo(0);
-            log.warn("cannot read topic {}; retrying in {} ms: {}", topic.name(), POLL.toMillis(), e.getMessage());
-            LockSupport.parkNanos(POLL.toNanos());
         }
     }
 
@@ -150,7 +134,6 @@ public final class TopicFollower implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        consumer.wakeup();
+        reader.stop();
     }
 }

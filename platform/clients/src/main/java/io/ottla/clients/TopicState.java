@@ -1,37 +1,44 @@
 package io.ottla.clients;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds state from the committed records of a {@link CompactedTopic}. It reads only when it is called, and starts over
- * when the topic was recreated or truncated. Used by one thread; {@link TopicFollower} runs one in the background.
+ * Builds state from the committed records of a topic's partitions. It reads only when it is called. With
+ * {@link #consumerSettings} it starts over when the topic was recreated or truncated. Used by one thread;
+ * {@link BackgroundReader} keeps one current.
  */
 public final class TopicState implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TopicState.class);
-    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final Consumer<byte[], byte[]> consumer;
-    private final TopicPartition partition;
+    private final List<TopicPartition> partitions;
     private final Duration timeout;
     private final Builder builder;
 
-    /** Receives the records in the order of their offsets. */
+    /** Receives each partition's records in the order of their offsets. */
     public interface Builder {
         /** Applies one record. It must skip a record that it cannot parse. */
         void apply(ConsumerRecord<byte[], byte[]> record);
 
-        /** Drops all state; the topic is read again from its beginning. */
-        void clear();
+        /** Drops all state; the topic is read again from its beginning. By default it is read on top of the old state. */
+        default void clear() {}
     }
 
     /** A read timed out while it was making progress. The next read continues where this one stopped. */
@@ -44,24 +51,35 @@ public final class TopicState implements AutoCloseable {
     }
 
     /**
-     * Empty state, positioned at the beginning of the partition.
+     * Empty state, positioned at the beginning of the partitions.
      *
-     * @param consumer created with {@link #consumerSettings}; closed with this object
-     * @param timeout the longest time that one call blocks
+     * @param consumer reads committed records, and is closed with this object
+     * @param timeout how long a read may make no progress
      */
-    public TopicState(Consumer<byte[], byte[]> consumer, TopicPartition partition, Duration timeout, Builder builder) {
+    public TopicState(
+            Consumer<byte[], byte[]> consumer,
+            Collection<TopicPartition> partitions,
+            Duration timeout,
+            Builder builder) {
         this.consumer = consumer;
-        this.partition = partition;
+        this.partitions = List.copyOf(partitions);
         this.timeout = timeout;
         this.builder = builder;
-        consumer.assign(Set.of(partition));
-        consumer.seekToBeginning(Set.of(partition));
+        consumer.assign(partitions);
+        consumer.seekToBeginning(partitions);
+    }
+
+    /** All partitions of a topic; none if the consumer's broker does not know it. Blocks. */
+    public static List<TopicPartition> partitionsOf(Consumer<?, ?> consumer, String topic) {
+        return consumer.partitionsFor(topic).stream()
+                .map(info -> new TopicPartition(topic, info.partition()))
+                .toList();
     }
 
     /**
      * The settings of the consumer.
      *
-     * @param fetchWaitMs keep it short for {@link #readToEnd}: the request for the end offset queues behind a waiting fetch
+     * @param fetchWaitMs keep it short for {@link #readToStableEnd}: the request for the end offset queues behind a waiting fetch
      */
     public static Map<String, Object> consumerSettings(int fetchWaitMs, Duration timeout) {
         return Map.of(
@@ -77,53 +95,117 @@ public final class TopicState implements AutoCloseable {
                 fetchWaitMs + (int) timeout.toMillis() / 2);
     }
 
-    /** Reads everything that was committed before this call, and returns the end offset. */
-    public long readToEnd() {
-        long end = consumer.endOffsets(Set.of(partition), timeout).getOrDefault(partition, 0L);
-        if (position() > end) {
-            startOver();
-        }
-        readTo(end);
-        return end;
+    /**
+     * Reads every record that was committed before this call. It reads to the high watermarks, and so waits for open
+     * transactions: the last stable offset would hide what was committed behind them, and a commit whose marker is in flight.
+     *
+     * @throws TimeoutException if no partition comes closer to its end for the timeout
+     */
+    public void readToEnd(Admin admin) {
+        readToEnd(admin, () -> false);
     }
 
-    /**
-     * The barrier after a write: reads all records below this offset.
-     *
-     * @throws TimeoutException if they do not arrive in time; {@link StillLoading} if some did
-     */
-    public void readTo(long end) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        long start = position();
-        for (long at = start; at < end; ) {
-            at = poll(POLL);
-            if (at < end && System.nanoTime() - deadline >= 0) {
-                String message =
-                        "read " + partition + " to offset " + at + " of " + end + " in " + timeout.toMillis() + " ms";
-                throw at > start ? new StillLoading(message) : new TimeoutException(message);
+    /** The same, but it throws a {@link KafkaException} as soon as the read is cancelled. */
+    public void readToEnd(Admin admin, BooleanSupplier isCancelled) {
+        Map<TopicPartition, Long> ends = highWatermarks(admin);
+        while (true) {
+            try {
+                readTo(ends, isCancelled);
+                return;
+            } catch (StillLoading progress) {
+                log.debug("still loading: {}", progress.getMessage());
             }
         }
     }
 
-    /** Applies the records that arrive within this time, and returns the next offset. */
-    long poll(Duration wait) {
+    /** For any thread. A consumer of committed records cannot ask for these. */
+    Map<TopicPartition, Long> highWatermarks(Admin admin) {
+        return KafkaResults.result(ExistingTopic.endOffsets(admin, partitions, IsolationLevel.READ_UNCOMMITTED));
+    }
+
+    /**
+     * Reads to the last stable offsets, and returns them. It does not wait for an open transaction, so it suits a topic whose
+     * writers fence each other. It throws as {@link #readTo} does.
+     */
+    public Map<TopicPartition, Long> readToStableEnd() {
+        Map<TopicPartition, Long> ends = consumer.endOffsets(partitions, timeout);
+        if (partitions.stream().anyMatch(partition -> position(partition) > ends.getOrDefault(partition, 0L))) {
+            startOver();
+        }
+        readTo(ends);
+        return ends;
+    }
+
+    /**
+     * The barrier after a write: reads all records below these offsets.
+     *
+     * @throws TimeoutException if they do not arrive within the timeout; {@link StillLoading} if some did
+     */
+    public void readTo(Map<TopicPartition, Long> ends) {
+        readTo(ends, () -> false);
+    }
+
+    private void readTo(Map<TopicPartition, Long> ends, BooleanSupplier isCancelled) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        Map<TopicPartition, Long> atStart = unread(ends);
+        for (Map<TopicPartition, Long> left = atStart; !left.isEmpty(); ) {
+            if (isCancelled.getAsBoolean()) {
+                throw new KafkaException("the read of " + left.keySet() + " was cancelled");
+            }
+            poll(POLL);
+            left = unread(ends);
+            if (!left.isEmpty() && System.nanoTime() - deadline >= 0) {
+                String message = "cannot read " + left.keySet() + " to the end in " + timeout.toMillis() + " ms";
+                throw left.equals(atStart)
+                        ? new TimeoutException(message + ": a partition is offline or a transaction is still open")
+                        : new StillLoading(message);
+            }
+        }
+    }
+
+    /** How many offsets each partition lacks. Records beyond one partition's end are no progress for another. */
+    private Map<TopicPartition, Long> unread(Map<TopicPartition, Long> ends) {
+        Map<TopicPartition, Long> left = new HashMap<>();
+        ends.forEach((partition, end) -> left.put(partition, end - position(partition)));
+        left.values().removeIf(offsets -> offsets <= 0);
+        return left;
+    }
+
+    /** Applies the records that arrive within this time. */
+    void poll(Duration wait) {
         try {
             consumer.poll(wait).forEach(builder::apply);
-            return position();
         } catch (InvalidOffsetException gone) {
-            startOver();
-            throw new TimeoutException(partition + " was recreated or truncated during the read", gone);
+            throw lost(gone);
         }
     }
 
     void startOver() {
-        log.warn("{}: the next offset no longer exists; rebuilding the state from the beginning", partition);
+        log.warn("{}: the next offset no longer exists; rebuilding the state from the beginning", partitions);
         builder.clear();
-        consumer.seekToBeginning(Set.of(partition));
+        consumer.seekToBeginning(partitions);
     }
 
-    private long position() {
-        return consumer.position(partition, timeout);
+    List<TopicPartition> partitions() {
+        return partitions;
+    }
+
+    long position(TopicPartition partition) {
+        try {
+            return consumer.position(partition, timeout);
+        } catch (InvalidOffsetException gone) {
+            throw lost(gone);
+        }
+    }
+
+    private TimeoutException lost(InvalidOffsetException gone) {
+        startOver();
+        return new TimeoutException(gone.partitions() + " was recreated or truncated during the read", gone);
+    }
+
+    /** For any thread: the current or the next read throws a WakeupException. */
+    void wakeup() {
+        consumer.wakeup();
     }
 
     @Override

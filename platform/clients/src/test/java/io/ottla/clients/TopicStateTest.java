@@ -17,22 +17,22 @@ class TopicStateTest implements TopicState.Builder {
     private static final TopicPartition PARTITION = new TopicPartition("state", 0);
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
     private final List<Long> applied = new ArrayList<>();
-    private final TopicState state = new TopicState(consumer, PARTITION, Duration.ZERO, this);
+    private final TopicState state = new TopicState(consumer, List.of(PARTITION), Duration.ZERO, this);
 
     @Test
     void aReadThatTimedOutContinuesWhereItStopped() {
         topicHas(2);
-        assertThatThrownBy(state::readToEnd).isInstanceOf(TopicState.StillLoading.class);
-        assertThat(state.readToEnd()).isEqualTo(2);
+        assertThatThrownBy(state::readToStableEnd).isInstanceOf(TopicState.StillLoading.class);
+        assertThat(state.readToStableEnd()).isEqualTo(Map.of(PARTITION, 2L));
         assertThat(applied).containsExactly(0L, 1L);
     }
 
     @Test
     void startsOverWhenTheTopicWasRecreated() {
         topicHas(1);
-        state.readToEnd();
+        state.readToStableEnd();
         topicHas(0);
-        state.readToEnd();
+        state.readToStableEnd();
         assertThat(applied).isEmpty();
     }
 

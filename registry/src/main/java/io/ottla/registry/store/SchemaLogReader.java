@@ -6,6 +6,8 @@ import io.ottla.registry.state.Replay;
 import io.ottla.schemas.InvalidSchema;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -38,7 +40,7 @@ final class SchemaLogReader implements TopicState.Builder, AutoCloseable {
 
     SchemaLogReader(RegistrySettings settings, Consumer<byte[], byte[]> consumer) {
         this.partition = new TopicPartition(settings.topic(), 0);
-        this.state = new TopicState(consumer, partition, settings.timeout(), this);
+        this.state = new TopicState(consumer, List.of(partition), settings.timeout(), this);
     }
 
     /** The state as far as it was read. */
@@ -52,7 +54,7 @@ final class SchemaLogReader implements TopicState.Builder, AutoCloseable {
      * @throws org.apache.kafka.common.KafkaException if the cluster does not give it
      */
     RegistryImage readToEnd() {
-        end = state.readToEnd();
+        end = state.readToStableEnd().getOrDefault(partition, 0L);
         return image;
     }
 
@@ -63,7 +65,7 @@ final class SchemaLogReader implements TopicState.Builder, AutoCloseable {
 
     /** Reads up to an offset, which must become readable: that of a committed record, plus one. */
     RegistryImage readTo(long offset) {
-        state.readTo(offset);
+        state.readTo(Map.of(partition, offset));
         return image;
     }
 
