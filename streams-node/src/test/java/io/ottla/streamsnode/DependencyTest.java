@@ -46,4 +46,8 @@ class DependencyTest {
             .should()
             .callCodeUnitWhere(
                     target(owner(assignableTo(ObjectMapper.class))).and(target(nameMatching("<init>|builder"))));
+
+    @ArchTest
+    static final ArchRule callsOtherNodesOnlyByPeerClient =
+            noClasses().should().dependOnClassesThat().haveFullyQualifiedName("akka.http.javadsl.Http");
 }

@@ -1,15 +1,10 @@
 package io.ottla.console.monitor;
 
-import akka.actor.typed.ActorSystem;
-import akka.http.javadsl.Http;
-import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
-import akka.http.javadsl.settings.ConnectionPoolSettings;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.PartContext;
-import io.ottla.web.AkkaStages;
-import io.ottla.web.peer.PassedCall;
+import io.ottla.web.peer.PeerClient;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,9 +29,11 @@ public final class PeerSamples {
     private static final long MAX_BYTES = 32L << 20;
 
     private final PartContext node;
+    private final PeerClient client;
 
     PeerSamples(PartContext node) {
         this.node = node;
+        client = new PeerClient(node.system(), node.peers(), node.peerTls());
     }
 
     /** Blocks. Nodes that do not answer in time are left out. */
@@ -47,9 +44,8 @@ public final class PeerSamples {
             if (peer.up() && peer.id() != ownId) {
                 asked.put(
                         peer.id(),
-                        node.peers()
-                                .url(peer.id())
-                                .thenCompose(this::fetch)
+                        client.send(peer.id(), PATH, HttpRequest.create(), PRINCIPAL)
+                                .thenCompose(this::body)
                                 .toCompletableFuture()
                                 .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS));
             }
@@ -66,31 +62,13 @@ public final class PeerSamples {
         return samples;
     }
 
-    private CompletionStage<byte[]> fetch(String url) {
-        ActorSystem<?> system = node.system();
-        var config = system.settings().config();
-        HttpRequest request = HttpRequest.GET(url + PATH);
-        HttpHeader proof = PassedCall.header(
-                node.peers().key(), request.method(), request.getUri(), PRINCIPAL, System.currentTimeMillis());
-        Http http = Http.get(system);
-        return AkkaStages.inPlace(http.singleRequest(
-                        request.addHeader(proof),
-                        node.peerTls().orElseGet(http::defaultClientHttpsContext),
-                        ConnectionPoolSettings.create(
-                                config.getConfig("ottla.http.peer-client").withFallback(config)),
-                        system.classicSystem().log()))
-                .thenCompose(this::body);
-    }
-
     private CompletionStage<byte[]> body(HttpResponse response) {
-        return AkkaStages.inPlace(
-                        response.entity().withSizeLimit(MAX_BYTES).toStrict(TIMEOUT_MS, MAX_BYTES, node.system()))
-                .thenApply(entity -> {
-                    if (!response.status().isSuccess()) {
-                        throw new IllegalStateException(
-                                "it answered " + response.status().intValue());
-                    }
-                    return entity.getData().toArray();
-                });
+        return client.body(response, MAX_BYTES, TIMEOUT_MS).thenApply(body -> {
+            if (!response.status().isSuccess()) {
+                throw new IllegalStateException(
+                        "it answered " + response.status().intValue());
+            }
+            return body.toArray();
+        });
     }
 }

@@ -64,7 +64,7 @@ public final class RunningFront implements AutoCloseable {
         return front.refusedHeads();
     }
 
-    ActorSystem<Void> system() {
+    public ActorSystem<Void> system() {
         return system;
     }
 

@@ -12,6 +12,7 @@ import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.Handler;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.peer.PeerClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,13 +25,15 @@ final class Processes {
     private static final long RELAY_MS = 1000;
 
     private final PartContext node;
-    private final SignedClient client;
+    private final PeerClient client;
+    private final Answers bodies;
     private final long timeoutMs;
 
     Processes(PartContext node, long timeoutMs) {
         this.node = node;
         this.timeoutMs = timeoutMs;
-        client = new SignedClient(node);
+        client = new PeerClient(node.system(), node.peers(), node.peerTls()).retrying();
+        bodies = new Answers(client);
     }
 
     /** What other nodes call. */
@@ -40,34 +43,33 @@ final class Processes {
     }
 
     /** Asks all processes. Completes when all nodes have answered or timed out, or the answers so far are enough. */
-    CompletionStage<List<JsonNode>> ask(SignedClient.Request request) {
+    CompletionStage<List<JsonNode>> ask(InternalRequest request) {
         List<CompletionStage<List<JsonNode>>> answers = new ArrayList<>();
         answers.add(askLocal(request));
         for (int id : node.liveNodes()) {
             if (id != node.peers().ownId()) {
-                answers.add(client.elements(client.toNode(id, request), "node " + id, timeoutMs + RELAY_MS));
+                answers.add(bodies.elements(request.toNode(client, id), "node " + id, timeoutMs + RELAY_MS));
             }
         }
         return gather(answers, request);
     }
 
     /** Opens a change stream at the process that gave an earlier answer. */
-    CompletionStage<HttpResponse> follow(JsonNode answer, SignedClient.Request request) {
-        SignedClient.Request addressed =
-                request.with("port", answer.path("port").asText());
+    CompletionStage<HttpResponse> follow(JsonNode answer, InternalRequest request) {
+        InternalRequest addressed = request.with("port", answer.path("port").asText());
         int id = answer.path("node").asInt();
-        return id == node.peers().ownId() ? followLocal(addressed) : streamed(client.toNode(id, addressed));
+        return id == node.peers().ownId() ? followLocal(addressed) : streamed(addressed.toNode(client, id));
     }
 
-    private CompletionStage<HttpResponse> followLocal(SignedClient.Request request) {
+    private CompletionStage<HttpResponse> followLocal(InternalRequest request) {
         return streamed(registered()
-                .thenCompose(all -> client.toProcess(
+                .thenCompose(all -> request.toProcess(
+                        client,
                         all.stream()
                                 .filter(process -> String.valueOf(process.port())
                                         .equals(request.parameters().get("port")))
                                 .findFirst()
-                                .orElseThrow(),
-                        request)));
+                                .orElseThrow())));
     }
 
     private static CompletionStage<HttpResponse> streamed(CompletionStage<HttpResponse> answer) {
@@ -77,7 +79,7 @@ final class Processes {
                         .response());
     }
 
-    private CompletionStage<List<JsonNode>> askLocal(SignedClient.Request request) {
+    private CompletionStage<List<JsonNode>> askLocal(InternalRequest request) {
         return registered()
                 .thenCompose(all -> gather(
                         all.stream()
@@ -86,9 +88,9 @@ final class Processes {
                         request));
     }
 
-    private CompletionStage<List<JsonNode>> askProcess(Registration process, SignedClient.Request request) {
+    private CompletionStage<List<JsonNode>> askProcess(Registration process, InternalRequest request) {
         int id = node.peers().ownId();
-        return client.elements(client.toProcess(process, request), process + " beside node " + id, timeoutMs)
+        return bodies.elements(request.toProcess(client, process), process + " beside node " + id, timeoutMs)
                 .thenApply(answers -> answers.stream()
                         .<JsonNode>map(answer -> ((ObjectNode) answer)
                                 .put("node", id)
@@ -103,12 +105,12 @@ final class Processes {
                 node.system().dispatchers().lookup(DispatcherSelector.blocking()));
     }
 
-    private static SignedClient.Request relayed(Call call) {
-        return new SignedClient.Request(call.request().getUri().path(), Wire.parameters(call), call.caller());
+    private static InternalRequest relayed(Call call) {
+        return new InternalRequest(call.request().getUri().path(), Wire.parameters(call), call.caller());
     }
 
     private static CompletionStage<List<JsonNode>> gather(
-            List<CompletionStage<List<JsonNode>>> answers, SignedClient.Request request) {
+            List<CompletionStage<List<JsonNode>>> answers, InternalRequest request) {
         List<JsonNode> arrived = new CopyOnWriteArrayList<>();
         CompletableFuture<Void> early = new CompletableFuture<>();
         CompletableFuture<?>[] each = answers.stream()

@@ -88,11 +88,11 @@ record StreamsRoutes(Processes processes) {
 
     private CompletionStage<Applications> askAll(Call call, String path) {
         return processes
-                .ask(new SignedClient.Request(path, call.parameters(), call.caller()))
+                .ask(new InternalRequest(path, call.parameters(), call.caller()))
                 .thenApply(Applications::new);
     }
 
-    private static SignedClient.Request storeRequest(Call call, String path) {
+    private static InternalRequest storeRequest(Call call, String path) {
         Map<String, String> parameters = new HashMap<>(Wire.parameters(call));
         for (String name : parameters.keySet()) {
             if (!StoreQuery.PARAMETERS.contains(name)) {
@@ -100,7 +100,7 @@ record StreamsRoutes(Processes processes) {
             }
         }
         parameters.putAll(call.parameters());
-        return new SignedClient.Request(path, parameters, call.caller());
+        return new InternalRequest(path, parameters, call.caller());
     }
 
     private static String id(Call call) {

@@ -10,6 +10,7 @@ import akka.http.javadsl.model.headers.RawHeader;
 import akka.util.ByteString;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.peer.PeerClient;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

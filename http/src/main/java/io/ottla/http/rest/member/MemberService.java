@@ -18,6 +18,7 @@ import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.peer.PassedCall;
+import io.ottla.web.peer.PeerClient;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +52,7 @@ public final class MemberService implements AutoCloseable {
     public MemberService(RestSettings settings, ActorSystem<?> system) {
         this.ownership = new Ownership(settings, system);
         this.members = ownership.members();
-        PeerClient client = new PeerClient(system, settings);
+        PeerClient client = new PeerClient(system, settings.peers(), settings.tls());
         this.forwarder = new Forwarder(client);
         this.receipts = new Receipts(settings.peers(), client);
     }

@@ -13,6 +13,7 @@ import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.peer.PassedCall;
+import io.ottla.web.peer.PeerClient;
 import io.ottla.web.peer.PeerNodes;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,11 @@
-package io.ottla.http.rest.member;
+package io.ottla.web.peer;
 
 import akka.NotUsed;
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.HttpsConnectionContext;
+import akka.http.javadsl.model.HttpEntity;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpMethod;
 import akka.http.javadsl.model.HttpMethods;
@@ -23,11 +24,11 @@ import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
-import io.ottla.http.rest.settings.RestSettings;
+import akka.util.ByteString;
+import com.typesafe.config.Config;
 import io.ottla.web.AkkaStages;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.StreamGuard;
-import io.ottla.web.peer.PassedCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,20 +38,39 @@ import java.util.function.Function;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscriber;
 
-/** Sends HTTP requests to other nodes in the name of a caller whom this node has authenticated. Thread-safe. */
-final class PeerClient {
+/**
+ * Sends HTTP requests to other nodes, signed as a {@link PassedCall} in the name of a caller whom this node has authenticated.
+ * Its connections have the settings {@code ottla.http.peer-client}. Thread-safe.
+ */
+public final class PeerClient {
     private static final Duration LIVENESS_INTERVAL = Duration.ofSeconds(1);
 
     private final ActorSystem<?> system;
-    private final RestSettings settings;
+    private final PeerNodes peers;
+    private final Optional<HttpsConnectionContext> tls;
     private final ConnectionPoolSettings pool;
 
-    PeerClient(ActorSystem<?> system, RestSettings settings) {
+    /** A client that never repeats a request. It needs the TLS context if the nodes' HTTP ports use TLS. */
+    public PeerClient(ActorSystem<?> system, PeerNodes peers, Optional<HttpsConnectionContext> tls) {
+        this(system, peers, tls, poolSettings(system.settings().config()));
+    }
+
+    private PeerClient(
+            ActorSystem<?> system, PeerNodes peers, Optional<HttpsConnectionContext> tls, ConnectionPoolSettings pool) {
         this.system = system;
-        this.settings = settings;
-        var config = system.settings().config();
-        this.pool = ConnectionPoolSettings.create(
+        this.peers = peers;
+        this.tls = tls;
+        this.pool = pool;
+    }
+
+    private static ConnectionPoolSettings poolSettings(Config config) {
+        return ConnectionPoolSettings.create(
                 config.getConfig("ottla.http.peer-client").withFallback(config));
+    }
+
+    /** A client that repeats a GET once if its connection fails. Not for a GET that takes records. */
+    public PeerClient retrying() {
+        return new PeerClient(system, peers, tls, pool.withMaxRetries(1));
     }
 
     /**
@@ -58,23 +78,32 @@ final class PeerClient {
      *
      * @param target the path and the query
      */
-    CompletionStage<HttpResponse> send(int nodeId, String target, HttpRequest request, String caller) {
-        return whileAlive(
-                nodeId,
-                url -> AkkaStages.inPlace(Http.get(system)
-                        .singleRequest(
-                                request.withUri(url + target).addHeader(proof(request.method(), url + target, caller)),
-                                tls(),
-                                pool,
-                                system.classicSystem().log())));
+    public CompletionStage<HttpResponse> send(int nodeId, String target, HttpRequest request, String caller) {
+        return whileAlive(nodeId, url -> sendSigned(request.withUri(url + target), peers.key(), caller));
+    }
+
+    /** The same for a process beside a node, which has a key of its own. The request holds the whole URL. */
+    public CompletionStage<HttpResponse> sendSigned(HttpRequest request, NodeKey key, String caller) {
+        return AkkaStages.inPlace(Http.get(system)
+                .singleRequest(
+                        request.addHeader(proof(key, request.method(), request.getUri(), caller)),
+                        tls(),
+                        pool,
+                        system.classicSystem().log()));
+    }
+
+    /** The whole body of a response. Fails if it is longer or takes longer than allowed. */
+    public CompletionStage<ByteString> body(HttpResponse response, long maxBytes, long timeoutMs) {
+        return AkkaStages.inPlace(response.entity().withSizeLimit(maxBytes).toStrict(timeoutMs, maxBytes, system))
+                .thenApply(HttpEntity.Strict::getData);
     }
 
     /** Joins the caller's WebSocket to one at the node, with back-pressure in both directions. */
-    CompletionStage<HttpResponse> socket(
+    public CompletionStage<HttpResponse> socket(
             int nodeId, String target, List<HttpHeader> headers, Call call, WebSocketUpgrade upgrade) {
         return whileAlive(nodeId, url -> {
             WebSocketRequest request = WebSocketRequest.create(url.replaceFirst("^http", "ws") + target)
-                    .addHeader(proof(HttpMethods.GET, url + target, call.caller()));
+                    .addHeader(proof(peers.key(), HttpMethods.GET, Uri.create(url + target), call.caller()));
             for (HttpHeader header : headers) {
                 request = request.addHeader(header);
             }
@@ -102,8 +131,8 @@ final class PeerClient {
     }
 
     /** Whether that node is alive and has the same URL as this one. */
-    CompletionStage<Boolean> hasOwnUrl(int nodeId) {
-        var peers = settings.peers();
+    public CompletionStage<Boolean> hasOwnUrl(int nodeId) {
+
         return peers.url(nodeId)
                 .thenCombine(peers.url(peers.ownId()), String::equals)
                 .exceptionally(unknown -> false);
@@ -113,8 +142,8 @@ final class PeerClient {
     private CompletionStage<HttpResponse> whileAlive(
             int nodeId, Function<String, CompletionStage<HttpResponse>> request) {
         CompletableFuture<HttpResponse> response =
-                settings.peers().url(nodeId).thenCompose(request).toCompletableFuture();
-        Runnable check = () -> settings.peers().url(nodeId).whenComplete((url, gone) -> {
+                peers.url(nodeId).thenCompose(request).toCompletableFuture();
+        Runnable check = () -> peers.url(nodeId).whenComplete((url, gone) -> {
             if (gone != null) {
                 response.completeExceptionally(gone);
             }
@@ -124,11 +153,11 @@ final class PeerClient {
         return response.whenComplete((answer, failure) -> checks.cancel());
     }
 
-    private HttpHeader proof(HttpMethod method, String url, String caller) {
-        return PassedCall.header(settings.peers().key(), method, Uri.create(url), caller, System.currentTimeMillis());
+    private static HttpHeader proof(NodeKey key, HttpMethod method, Uri target, String caller) {
+        return PassedCall.header(key, method, target, caller, System.currentTimeMillis());
     }
 
     private HttpsConnectionContext tls() {
-        return settings.tls().orElseGet(Http.get(system)::defaultClientHttpsContext);
+        return tls.orElseGet(Http.get(system)::defaultClientHttpsContext);
     }
 }
