@@ -5,17 +5,13 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import io.ottla.connect.node.ConnectNode;
 import io.ottla.connect.state.Target;
-import io.ottla.parts.worker.Threads;
 import io.ottla.web.Caller;
+import io.ottla.web.endpoint.CallPool;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.Handler;
 import io.ottla.web.endpoint.HttpError;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,9 +21,11 @@ import org.apache.kafka.common.KafkaException;
 public final class ConnectApi {
     private static final String ONE = "/connectors/{connector}";
 
+    private static final String OVERLOADED = "Too many Connect requests are waiting; retry later";
+
     private final Supplier<ConnectNode> node;
-    private final ExecutorService reads = Threads.pool("connect-rest-read", 16, 1_000);
-    private final ExecutorService changes = Threads.pool("connect-rest-change", 16, 1_000);
+    private final CallPool reads = new CallPool("connect-rest-read", 16, 1_000, OVERLOADED);
+    private final CallPool changes = new CallPool("connect-rest-change", 16, 1_000, OVERLOADED);
 
     /** Only a call asks for the node, so listing the endpoints does not load Connect. */
     public ConnectApi(Supplier<ConnectNode> node) {
@@ -134,10 +132,21 @@ public final class ConnectApi {
     }
 
     private Handler read(Function<Request, HttpResponse> handler) {
-        return call -> submit(reads, handler, new Request(call, ByteString.emptyByteString(), node.get()));
+        return Endpoint.blocking(
+                reads, call -> serve(handler, new Request(call, ByteString.emptyByteString(), node.get())));
     }
 
     private Handler change(Function<Request, HttpResponse> handler) {
+        Handler allowed = Endpoint.blockingWithBody(changes, (call, body) -> {
+            // A browser sends forms and plain text to other sites without asking them first.
+            if (!body.isEmpty()
+                    && call.type()
+                            .filter(type -> !type.subType().endsWith("json"))
+                            .isPresent()) {
+                throw HttpError.of(415, "Send the body with Content-Type: application/json");
+            }
+            return serve(handler, new Request(call, body, node.get()));
+        });
         return call -> {
             if (!node.get().settings().allowsRemoteChanges() && !isTrusted(call.request())) {
                 throw HttpError.of(
@@ -145,33 +154,15 @@ public final class ConnectApi {
                         "Without authentication only callers on loopback may change connectors;"
                                 + " turn authentication on, or set ottla.connect.allow.remote.changes=true");
             }
-            return call.body().thenCompose(body -> {
-                // A browser sends forms and plain text to other sites without asking them first.
-                if (!body.isEmpty()
-                        && call.type()
-                                .filter(type -> !type.subType().endsWith("json"))
-                                .isPresent()) {
-                    throw HttpError.of(415, "Send the body with Content-Type: application/json");
-                }
-                return submit(changes, handler, new Request(call, body, node.get()));
-            });
+            return allowed.handle(call);
         };
     }
 
-    private static CompletionStage<HttpResponse> submit(
-            ExecutorService pool, Function<Request, HttpResponse> handler, Request request) {
+    private static HttpResponse serve(Function<Request, HttpResponse> handler, Request request) {
         try {
-            return CompletableFuture.supplyAsync(
-                    () -> {
-                        try {
-                            return handler.apply(request);
-                        } catch (KafkaException e) {
-                            throw HttpError.of(500, "Connect could not complete the request: " + e.getMessage());
-                        }
-                    },
-                    pool);
-        } catch (RejectedExecutionException full) {
-            throw HttpError.of(503, "Too many Connect requests are waiting; retry later");
+            return handler.apply(request);
+        } catch (KafkaException e) {
+            throw HttpError.of(500, "Connect could not complete the request: " + e.getMessage());
         }
     }
 }

@@ -6,6 +6,7 @@ import akka.actor.typed.DispatcherSelector;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
+import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.ottla.console.monitor.ClusterMonitor;
 import io.ottla.console.monitor.ConsoleJson;
@@ -17,7 +18,9 @@ import io.ottla.parts.PartContext;
 import io.ottla.registry.store.RegistrySettings;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
+import io.ottla.web.endpoint.CallPool;
 import io.ottla.web.endpoint.Endpoint;
+import io.ottla.web.endpoint.Handler;
 import io.ottla.web.endpoint.HttpError;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -25,10 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
@@ -58,11 +61,14 @@ final class Backend implements AutoCloseable {
             "default.api.timeout.ms",
             String.valueOf(TIMEOUT.toMillis()));
 
+    private static final int CLIENT_IDLE_SECONDS = 40;
+    private static final int QUEUED_CALLS = 64;
+
     private final PartContext node;
     private final ClusterMonitor monitor;
-    private final CallPool clientCalls = new CallPool(8, TIMEOUT);
-    private final CallPool monitorCalls = new CallPool(4, TIMEOUT);
-    private final CallPool localCalls = new CallPool(2, TIMEOUT);
+    private final CallPool clientCalls = pool(8);
+    private final CallPool monitorCalls = pool(4);
+    private final CallPool localCalls = pool(2);
     private final IdleClients<Admin> admins;
     private final IdleClients<Consumer<byte[], byte[]>> consumers;
     private final AtomicInteger clientNumber = new AtomicInteger();
@@ -71,11 +77,20 @@ final class Backend implements AutoCloseable {
         this.node = node;
         monitor = new ClusterMonitor(node);
         Executor later = CompletableFuture.delayedExecutor(
-                CallPool.IDLE_SECONDS,
+                CLIENT_IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 node.system().dispatchers().lookup(DispatcherSelector.blocking()));
         admins = new IdleClients<>(caller -> node.clients().as(caller).admin(clientId(), TIMEOUT), later);
         consumers = new IdleClients<>(caller -> node.clients().as(caller).consumer(clientId(), CONSUMER), later);
+    }
+
+    private static CallPool pool(int size) {
+        return new CallPool(
+                "ottla-console",
+                size,
+                QUEUED_CALLS,
+                "This node has too many console requests; retry, or use another node",
+                TIMEOUT);
     }
 
     private String clientId() {
@@ -92,21 +107,26 @@ final class Backend implements AutoCloseable {
 
     /** An endpoint whose reader may block, and returns a value for {@link ConsoleJson}. */
     Endpoint get(String path, String summary, Function<Call, Object> reader) {
-        return Endpoint.get(path, summary, call -> answer(() -> reader.apply(call)));
+        return Endpoint.get(path, summary, reading(clientCalls, reader));
     }
 
     /** The same for a reader that waits only for the monitor. Calls to a dead broker do not delay it. */
     Endpoint getMonitored(String path, String summary, Function<Call, Object> reader) {
-        return Endpoint.get(path, summary, call -> monitorCalls.submit(() -> respond(() -> reader.apply(call))));
+        return Endpoint.get(path, summary, reading(monitorCalls, reader));
     }
 
     /** The same for a reader of this node's own state. The monitors of other nodes wait for it. */
     Endpoint getLocal(String path, String summary, Function<Call, Object> reader) {
-        return Endpoint.get(path, summary, call -> localCalls.submit(() -> respond(() -> reader.apply(call))));
+        return Endpoint.get(path, summary, reading(localCalls, reader));
     }
 
-    CompletionStage<HttpResponse> answer(Supplier<Object> work) {
-        return clientCalls.submit(() -> respond(work));
+    /** A handler whose work takes the body and may block. */
+    Handler withBody(BiFunction<Call, ByteString, Object> work) {
+        return Endpoint.blockingWithBody(clientCalls, (call, body) -> respond(() -> work.apply(call, body)));
+    }
+
+    private static Handler reading(CallPool pool, Function<Call, Object> reader) {
+        return Endpoint.blocking(pool, call -> respond(() -> reader.apply(call)));
     }
 
     private static HttpResponse respond(Supplier<Object> work) {

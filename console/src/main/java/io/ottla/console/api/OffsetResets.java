@@ -54,8 +54,7 @@ record OffsetResets(Backend backend) {
                 Endpoint.post(
                                 "/group/offsets",
                                 "Apply or undo a reset",
-                                call -> call.body()
-                                        .thenCompose(body -> backend.answer(() -> apply(call, parse(body.toArray())))))
+                                backend.withBody((call, body) -> apply(call, parse(body.toArray()))))
                         .asking("group")
                         .taking("ConsoleResetPlan")
                         .answering("ConsoleResetUndo")

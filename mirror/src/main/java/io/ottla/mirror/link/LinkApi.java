@@ -4,22 +4,20 @@ import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.server.Route;
+import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.clients.ClusterClients;
 import io.ottla.parts.PartContext;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
+import io.ottla.web.endpoint.CallPool;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.Endpoints;
 import io.ottla.web.endpoint.Handler;
 import io.ottla.web.endpoint.HttpError;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -42,9 +40,9 @@ public final class LinkApi implements AutoCloseable {
     private final PartContext node;
 
     /** Reads can wait for a dead source. They must not delay a failover. */
-    private final ExecutorService reads = pool("ottla-link-reads");
+    private final CallPool reads = pool("ottla-link-reads");
 
-    private final ExecutorService changes = pool("ottla-link-commands");
+    private final CallPool changes = pool("ottla-link-commands");
     private @Nullable Route route;
 
     /** Starts no thread before the first call. */
@@ -83,10 +81,11 @@ public final class LinkApi implements AutoCloseable {
     }
 
     private Handler handler(Function<LinkRequest, HttpResponse> work) {
-        return call -> call.body()
-                .thenCompose(body -> CompletableFuture.supplyAsync(
-                        () -> serve(call, parse(body.utf8String()), work),
-                        call.request().method().equals(HttpMethods.GET) ? reads : changes));
+        BiFunction<Call, ByteString, HttpResponse> serving =
+                (call, body) -> serve(call, parse(body.utf8String()), work);
+        Handler read = Endpoint.blockingWithBody(reads, serving);
+        Handler change = Endpoint.blockingWithBody(changes, serving);
+        return call -> (call.request().method().equals(HttpMethods.GET) ? read : change).handle(call);
     }
 
     private HttpResponse serve(Call call, JsonNode body, Function<LinkRequest, HttpResponse> work) {
@@ -127,25 +126,17 @@ public final class LinkApi implements AutoCloseable {
         }
     }
 
-    private static ExecutorService pool(String name) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+    private static CallPool pool(String name) {
+        return new CallPool(
+                name,
                 THREADS,
-                THREADS,
-                10,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(QUEUED_CALLS),
-                task -> new Thread(task, name),
-                (task, full) -> {
-                    throw HttpError.of(
-                            503, "This node has too many link requests, or is stopping: retry, or use another node");
-                });
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+                QUEUED_CALLS,
+                "This node has too many link requests, or is stopping: retry, or use another node");
     }
 
     @Override
     public void close() {
-        reads.shutdownNow();
-        changes.shutdownNow();
+        reads.close();
+        changes.close();
     }
 }

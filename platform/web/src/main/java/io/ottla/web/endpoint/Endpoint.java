@@ -4,9 +4,11 @@ import akka.http.javadsl.model.ContentType;
 import akka.http.javadsl.model.HttpMethod;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpResponse;
+import akka.util.ByteString;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -69,6 +71,16 @@ public record Endpoint(
     /** An endpoint that removes. */
     public static Endpoint delete(String path, String summary, Handler handler) {
         return of(HttpMethods.DELETE, path, summary, handler);
+    }
+
+    /** A handler whose work may block, and runs on the pool. */
+    public static Handler blocking(CallPool pool, Function<Call, HttpResponse> work) {
+        return call -> pool.submit(() -> work.apply(call));
+    }
+
+    /** The same with the request's body. It arrives first, so a slow client holds no thread. */
+    public static Handler blockingWithBody(CallPool pool, BiFunction<Call, ByteString, HttpResponse> work) {
+        return call -> call.body().thenCompose(body -> pool.submit(() -> work.apply(call, body)));
     }
 
     /** The same, taking a body of this schema. */

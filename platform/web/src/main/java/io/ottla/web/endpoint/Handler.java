@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 @FunctionalInterface
 public interface Handler {
     /**
-     * Answers a call. Runs on the dispatcher that serves requests, so it must not block.
+     * Answers a call. Runs on the dispatcher that serves requests, so it must not block; see {@link Endpoint#blocking}.
      *
      * @throws HttpError to answer with an error body; failing the stage with one is the same
      */
