@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -35,7 +36,7 @@ class DependencyTest {
             .resideInAnyPackage("io.ottla.connect.node", "io.ottla.connect.rest")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.ottla.connect.host", "io.ottla.connect.run", "io.ottla.connect.worker");
+            .resideInAnyPackage("io.ottla.connect.task", "io.ottla.connect.worker");
 
     @ArchTest
     static final ArchRule onlyFormatsHaveAJsonMapper = noClasses()
@@ -48,4 +49,8 @@ class DependencyTest {
     @ArchTest
     static final ArchRule startsProcessesOnlyByChildJvm =
             noClasses().should().dependOnClassesThat().belongToAnyOf(ProcessBuilder.class);
+
+    @ArchTest
+    static final ArchRule packagesFormNoCycle =
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 }

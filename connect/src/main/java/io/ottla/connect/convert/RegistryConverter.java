@@ -2,7 +2,6 @@ package io.ottla.connect.convert;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.ottla.connect.pipeline.ServiceUnavailable;
 import io.ottla.schemas.LruCache;
 import io.ottla.serdes.registry.RegistryException;
 import java.util.Map;

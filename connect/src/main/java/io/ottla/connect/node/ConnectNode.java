@@ -101,7 +101,7 @@ public final class ConnectNode implements AutoCloseable {
         if (active == null) {
             return activating ? Optional.of(obstacle) : Optional.empty();
         }
-        return active.stores().hasKafkaWorkers()
+        return active.internalTopics().hasKafkaWorkers()
                 ? Optional.of("Kafka Connect workers of group " + settings.group() + " are running")
                 : Optional.empty();
     }
@@ -179,9 +179,9 @@ public final class ConnectNode implements AutoCloseable {
         }
         ClusterClients attempt = settings.clients();
         try {
-            Stores stores = new Stores(settings, attempt, host.workerId());
-            stores.load(attempt, levels);
-            join(stores, attempt);
+            InternalTopics internalTopics = new InternalTopics(settings, attempt, host.workerId());
+            internalTopics.load(attempt, levels);
+            join(internalTopics, attempt);
         } catch (RuntimeException e) {
             obstacle = String.valueOf(e.getMessage());
             attempt.close();
@@ -189,8 +189,8 @@ public final class ConnectNode implements AutoCloseable {
         }
     }
 
-    private synchronized void join(Stores stores, ClusterClients opened) {
-        Coordinator joined = new Coordinator(settings, host.workerId(), stores, workers(), plugins);
+    private synchronized void join(InternalTopics internalTopics, ClusterClients opened) {
+        Coordinator joined = new Coordinator(settings, host.workerId(), internalTopics, workers(), plugins);
         clients = opened;
         coordinator = joined;
         joined.start();

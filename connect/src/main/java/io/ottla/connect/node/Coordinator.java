@@ -35,7 +35,7 @@ public final class Coordinator {
 
     private final ConnectSettings settings;
     private final String self;
-    private final Stores stores;
+    private final InternalTopics internalTopics;
     private final Workers workers;
     private final Predicate<StoredConnector> transactional;
     private final TaskGenerations generations;
@@ -45,19 +45,24 @@ public final class Coordinator {
     private volatile long leaseEndMs = Threads.nowMs();
     private long caughtUpNanos = System.nanoTime();
 
-    Coordinator(ConnectSettings settings, String self, Stores stores, Workers workers, InstalledPlugins plugins) {
+    Coordinator(
+            ConnectSettings settings,
+            String self,
+            InternalTopics internalTopics,
+            Workers workers,
+            InstalledPlugins plugins) {
         this.settings = settings;
         this.self = self;
-        this.stores = stores;
+        this.internalTopics = internalTopics;
         this.workers = workers;
         transactional = connector ->
                 settings.isExactlyOnce() && !plugins.type(connector.config()).equals("sink");
-        generations = new TaskGenerations(stores, workers, transactional);
+        generations = new TaskGenerations(internalTopics, workers, transactional);
     }
 
     /** The internal topics. */
-    public Stores stores() {
-        return stores;
+    public InternalTopics internalTopics() {
+        return internalTopics;
     }
 
     /** Commits and fences tasks. */
@@ -70,8 +75,8 @@ public final class Coordinator {
         jobs.every(ROUND_MS / 2, "assignment", this::assign);
         jobs.every(ROUND_MS / 2, "status", this::publishStatus);
         jobs.every(GROUP_CHECK_MS, "take-over", () -> {
-            stores.checkKafkaWorkers();
-            stores.requireNoKafkaWorkers();
+            internalTopics.checkKafkaWorkers();
+            internalTopics.requireNoKafkaWorkers();
         });
     }
 
@@ -95,7 +100,7 @@ public final class Coordinator {
         generations.stop();
         events.shutdownNow();
         try {
-            stores.leave();
+            internalTopics.leave();
         } catch (KafkaException e) {
             log.info("cannot leave the Connect cluster; this node's session will expire: {}", e.getMessage());
         }
@@ -110,14 +115,18 @@ public final class Coordinator {
             long askedNanos = System.nanoTime();
             inBackground(() -> confirm(confirm, askedNanos, worker));
         } else if (message instanceof Message.SecretsExpired expired) {
-            inBackground(() -> stores.configs()
+            inBackground(() -> internalTopics
+                    .configs()
                     .connector(expired.connector())
-                    .ifPresent(connector -> stores.restart(connector.units())));
+                    .ifPresent(connector -> internalTopics.restart(connector.units())));
         } else if (message instanceof Message.TopicUsed used && settings.isEnabled("topic.tracking.enable")) {
             inBackground(() -> {
-                if (stores.placement().epoch(used.unit()).isPresent()
-                        && !stores.statuses().topics(used.unit().connector()).contains(used.topic())) {
-                    stores.writeStatus(
+                if (internalTopics.placement().epoch(used.unit()).isPresent()
+                        && !internalTopics
+                                .statuses()
+                                .topics(used.unit().connector())
+                                .contains(used.topic())) {
+                    internalTopics.writeStatus(
                             List.of(StatusState.topicUsed(used.unit(), used.topic(), System.currentTimeMillis())));
                 }
             });
@@ -125,19 +134,20 @@ public final class Coordinator {
     }
 
     private void round() {
-        Placement placement = stores.placement();
+        Placement placement = internalTopics.placement();
         // The tasks of a deleted connector need a lease until they have stopped.
         if (!placement.isEmpty() || !units().isEmpty() || !workers.reports().isEmpty()) {
             long sentMs = Threads.nowMs();
-            stores.writePlacement(List.of(placement.heartbeat()));
+            internalTopics.writePlacement(List.of(placement.heartbeat()));
             leaseEndMs = Leases.endMs(sentMs, settings.sessionTimeoutMs());
-            stores.writePlacement(placement.round(units(), workers.reports().keySet()));
+            internalTopics.writePlacement(
+                    placement.round(units(), workers.reports().keySet()));
         }
         lastRoundMs = Threads.nowMs();
     }
 
     private List<Unit> units() {
-        return stores.configs().connectors().stream()
+        return internalTopics.configs().connectors().stream()
                 .flatMap(connector -> connector.units().stream())
                 .toList();
     }
@@ -145,7 +155,7 @@ public final class Coordinator {
     private void assign() {
         boolean suspended = isSuspended();
         List<StoredConnector> connectors =
-                suspended ? List.of() : stores.configs().connectors();
+                suspended ? List.of() : internalTopics.configs().connectors();
         List<Assignment> next = connectors.stream().flatMap(this::assignments).toList();
         // A lost unit must be abandoned before the new assignments stop it cleanly.
         renewLeases(suspended);
@@ -154,26 +164,27 @@ public final class Coordinator {
     }
 
     private boolean isSuspended() {
-        return stores.hasKafkaWorkers() || Threads.nowMs() - lastRoundMs > ISOLATION_LIMIT_MS;
+        return internalTopics.hasKafkaWorkers() || Threads.nowMs() - lastRoundMs > ISOLATION_LIMIT_MS;
     }
 
     private void renewLeases(boolean suspended) {
         workers.renewLeases(
-                leaseEndMs, running -> suspended || stores.placement().hasLost(running.unit(), running.epoch()));
+                leaseEndMs,
+                running -> suspended || internalTopics.placement().hasLost(running.unit(), running.epoch()));
     }
 
     private Stream<Assignment> assignments(StoredConnector connector) {
-        return Assignment.of(connector, stores.placement(), transactional.test(connector)).stream();
+        return Assignment.of(connector, internalTopics.placement(), transactional.test(connector)).stream();
     }
 
     private void publishStatus() {
-        if (!stores.hasKafkaWorkers()) {
+        if (!internalTopics.hasKafkaWorkers()) {
             Map<Unit, Status> local = new HashMap<>();
             workers.reports().forEach((unit, report) -> local.put(unit, report.status()));
             generations
                     .failures()
                     .forEach((name, failure) -> local.put(Unit.of(name), Status.of(Status.State.FAILED, failure)));
-            stores.writeStatus(stores.statuses().updates(self, local, stores.placement()));
+            internalTopics.writeStatus(internalTopics.statuses().updates(self, local, internalTopics.placement()));
         }
     }
 
@@ -181,7 +192,7 @@ public final class Coordinator {
     private synchronized void catchUpSince(long askedNanos) {
         if (caughtUpNanos - askedNanos <= 0) {
             long began = System.nanoTime();
-            stores.catchUp();
+            internalTopics.catchUp();
             caughtUpNanos = began;
         }
     }
@@ -191,7 +202,10 @@ public final class Coordinator {
         boolean owner = false;
         try {
             catchUpSince(askedNanos);
-            owner = stores.configs().connector(request.assignment().unit().connector()).stream()
+            owner = internalTopics
+                    .configs()
+                    .connector(request.assignment().unit().connector())
+                    .stream()
                     .flatMap(this::assignments)
                     .anyMatch(request.assignment()::continues);
         } finally {

@@ -24,7 +24,7 @@ public final class TaskGenerations {
     private static final Logger log = LoggerFactory.getLogger(TaskGenerations.class);
     private static final long RETRY_MS = 2_000;
 
-    private final Stores stores;
+    private final InternalTopics internalTopics;
     private final Workers workers;
     private final Predicate<StoredConnector> transactional;
     private final Map<String, Message.TaskConfigs> generated = new ConcurrentHashMap<>();
@@ -32,8 +32,8 @@ public final class TaskGenerations {
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
     private final ExecutorService pool = Threads.pool("connect-task-generations", 8, 100_000);
 
-    TaskGenerations(Stores stores, Workers workers, Predicate<StoredConnector> transactional) {
-        this.stores = stores;
+    TaskGenerations(InternalTopics internalTopics, Workers workers, Predicate<StoredConnector> transactional) {
+        this.internalTopics = internalTopics;
         this.workers = workers;
         this.transactional = transactional;
     }
@@ -45,7 +45,7 @@ public final class TaskGenerations {
                 workers.invoke(
                         Message.Operation.FENCE, connector.name(), connector.config(), connector.producersToFence());
             }
-            stores.change(
+            internalTopics.change(
                     connector.name(),
                     latest -> latest.map(now ->
                                     ConfigRecords.fenced(now, connector.tasks().version()))
@@ -87,12 +87,13 @@ public final class TaskGenerations {
                 Function<Optional<StoredConnector>, List<Entry>> records =
                         latest -> latest.map(now -> ConfigRecords.tasks(now, tasks.version(), tasks.configs()))
                                 .orElse(List.of());
-                if (!records.apply(stores.currentConfigs().connector(name)).isEmpty()) {
-                    stores.change(name, records);
+                if (!records.apply(internalTopics.currentConfigs().connector(name))
+                        .isEmpty()) {
+                    internalTopics.change(name, records);
                 }
                 generated.remove(name, tasks);
             }
-            stores.currentConfigs().connector(name).ifPresent(this::fence);
+            internalTopics.currentConfigs().connector(name).ifPresent(this::fence);
             failures.remove(name);
         } catch (RuntimeException e) {
             String failure = "Cannot commit or fence the tasks of connector " + name + "; retrying: " + e.getMessage();
@@ -106,7 +107,7 @@ public final class TaskGenerations {
     }
 
     private boolean owns(String name) {
-        return stores.placement().epoch(Unit.of(name)).isPresent();
+        return internalTopics.placement().epoch(Unit.of(name)).isPresent();
     }
 
     private boolean needsFencing(StoredConnector connector) {

@@ -3,7 +3,7 @@ package io.ottla.connect.pipeline;
 import io.ottla.connect.definition.Component;
 import io.ottla.connect.definition.ConnectorDefinition;
 import io.ottla.connect.pipeline.RecordFailure.Stage;
-import io.ottla.connect.run.TaskScope;
+import io.ottla.connect.task.TaskScope;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.connect.definition.BrokerCalls;
 import io.ottla.connect.definition.ConnectorDefinition;
-import io.ottla.connect.run.TaskMeter.Measure;
-import io.ottla.connect.run.TaskScope;
+import io.ottla.connect.task.TaskMeter.Measure;
+import io.ottla.connect.task.TaskScope;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

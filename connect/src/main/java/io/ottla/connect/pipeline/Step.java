@@ -1,12 +1,13 @@
 package io.ottla.connect.pipeline;
 
 import io.ottla.clients.Backoff;
+import io.ottla.connect.convert.ServiceUnavailable;
 import io.ottla.connect.definition.Component;
 import io.ottla.connect.plugin.Loaded;
-import io.ottla.connect.run.ControlledRun;
-import io.ottla.connect.run.PluginTimer;
-import io.ottla.connect.run.TaskMeter;
-import io.ottla.connect.run.TaskScope;
+import io.ottla.connect.task.PluginTimer;
+import io.ottla.connect.task.RunControl;
+import io.ottla.connect.task.TaskMeter;
+import io.ottla.connect.task.TaskScope;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -66,7 +67,7 @@ record Step<T>(TaskScope scope, RecordFailure.Stage stage, Loaded<T> plugin) {
         }
         scope.control().await(Math.min(left, backoff.nextMs()));
         if (scope.control().isStopping()) {
-            throw new ControlledRun.Stopped();
+            throw new RunControl.Stopped();
         }
         scope.meter().add(TaskMeter.Measure.RETRIES, 1);
     }

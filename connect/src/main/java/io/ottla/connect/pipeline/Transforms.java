@@ -4,7 +4,7 @@ import io.ottla.connect.definition.Component;
 import io.ottla.connect.definition.ConnectorDefinition;
 import io.ottla.connect.definition.ConnectorKeys;
 import io.ottla.connect.plugin.Loaded;
-import io.ottla.connect.run.TaskScope;
+import io.ottla.connect.task.TaskScope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -33,7 +33,7 @@ final class ConnectorChanges {
         String name = body.hasNonNull("name") ? body.path("name").asText().strip() : "";
         Target target = initialState(body);
         Map<String, String> config = validated(request, name, Request.config(body.path("config")));
-        request.node().activate().stores().change(name, existing -> {
+        request.node().activate().internalTopics().change(name, existing -> {
             if (existing.isPresent()) {
                 throw HttpError.of(409, "Connector " + name + " already exists");
             }
@@ -47,7 +47,7 @@ final class ConnectorChanges {
         Map<String, String> config = validated(request, name, Request.config(request.json()));
         return request.node()
                 .activate()
-                .stores()
+                .internalTopics()
                 .change(
                         name,
                         existing -> existing.isPresent()
@@ -66,7 +66,7 @@ final class ConnectorChanges {
             patch.forEach((key, value) -> merged.compute(key, (same, old) -> value));
             Map<String, String> config = validated(request, base.name(), merged);
             Predicate<StoredConnector> unchanged = latest -> latest.version() == base.version();
-            Optional<StoredConnector> found = request.stores()
+            Optional<StoredConnector> found = request.internalTopics()
                     .change(
                             base.name(),
                             latest -> latest.filter(unchanged).isPresent()
@@ -81,7 +81,7 @@ final class ConnectorChanges {
 
     static HttpResponse delete(Request request) {
         request.change(connector -> ConfigRecords.delete(connector.name()));
-        request.stores().resetTopics(request.name());
+        request.internalTopics().resetTopics(request.name());
         return Responses.empty(204);
     }
 
@@ -89,7 +89,7 @@ final class ConnectorChanges {
         request.change(connector -> ConfigRecords.target(connector.name(), target));
         if (target == Target.STOPPED) {
             // An owner that reads a stop and a resume together must still generate the tasks again.
-            request.stores().restart(List.of(Unit.of(request.name())));
+            request.internalTopics().restart(List.of(Unit.of(request.name())));
         }
         return Responses.empty(target == Target.STOPPED ? 204 : 202);
     }
@@ -100,17 +100,17 @@ final class ConnectorChanges {
         boolean onlyFailed = request.flag("onlyFailed");
         List<Unit> units = connector.units().stream()
                 .filter(unit -> includeTasks || !unit.hasTask())
-                .filter(unit ->
-                        !onlyFailed || request.stores().status(unit).status().state() == Status.State.FAILED)
+                .filter(unit -> !onlyFailed
+                        || request.internalTopics().status(unit).status().state() == Status.State.FAILED)
                 .toList();
-        request.stores().restart(units);
+        request.internalTopics().restart(units);
         return includeTasks || onlyFailed
                 ? Responses.ok(Responses.status(request, connector, units)).withStatus(202)
                 : Responses.empty(204);
     }
 
     static HttpResponse restartTask(Request request) {
-        request.stores().restart(List.of(request.task()));
+        request.internalTopics().restart(List.of(request.task()));
         return Responses.empty(204);
     }
 

@@ -48,7 +48,7 @@ final class ConnectorData {
         requireEnabled(request, "topic.tracking.enable");
         List<String> topics = request.node()
                 .ifUsed()
-                .map(active -> active.stores().statuses().topics(request.name()))
+                .map(active -> active.internalTopics().statuses().topics(request.name()))
                 .orElse(List.of());
         List<String> visible = topics.stream()
                 .filter(topic -> request.call().rights().may(AclOperation.DESCRIBE, AclResource.topic(topic)))
@@ -59,13 +59,13 @@ final class ConnectorData {
     static HttpResponse resetTopics(Request request) {
         requireEnabled(request, "topic.tracking.enable");
         requireEnabled(request, "topic.tracking.allow.reset");
-        request.node().ifUsed().ifPresent(active -> active.stores().resetTopics(request.name()));
+        request.node().ifUsed().ifPresent(active -> active.internalTopics().resetTopics(request.name()));
         return Responses.empty(202);
     }
 
     /** Waits for the tasks to end, because their last commit would overwrite the new offsets. */
     private static StoredConnector stoppedAndFenced(Request request) {
-        request.stores().requireNoKafkaWorkers();
+        request.internalTopics().requireNoKafkaWorkers();
         long deadlineMs = Threads.nowMs() + STOP_WAIT_MS;
         while (Threads.nowMs() < deadlineMs) {
             StoredConnector connector = request.connector();
@@ -75,7 +75,7 @@ final class ConnectorData {
                         "Connectors must be in the STOPPED state before their offsets can be modified; stop "
                                 + connector.name() + " first");
             }
-            if (!request.stores().statuses().hasTasks(connector.name())) {
+            if (!request.internalTopics().statuses().hasTasks(connector.name())) {
                 request.node().activate().generations().fence(connector);
                 return connector;
             }

@@ -22,7 +22,7 @@ final class ConnectorReads {
         }
         List<StoredConnector> connectors = request.node()
                 .ifUsed()
-                .map(active -> active.stores().currentConfigs().connectors())
+                .map(active -> active.internalTopics().currentConfigs().connectors())
                 .orElse(List.of());
         if (expand.isEmpty()) {
             return Responses.ok(connectors.stream().map(StoredConnector::name).toList());

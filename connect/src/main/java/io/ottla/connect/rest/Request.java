@@ -3,7 +3,7 @@ package io.ottla.connect.rest;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.node.ConnectNode;
-import io.ottla.connect.node.Stores;
+import io.ottla.connect.node.InternalTopics;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Entry;
 import io.ottla.connect.state.StoredConnector;
@@ -31,12 +31,12 @@ record Request(Call call, ByteString body, ConnectNode node) {
                 .orElseThrow(() -> HttpError.of(400, "The request body must be a JSON object"));
     }
 
-    Stores stores() {
-        return node.ifUsed().orElseThrow(this::notFound).stores();
+    InternalTopics internalTopics() {
+        return node.ifUsed().orElseThrow(this::notFound).internalTopics();
     }
 
     StoredConnector connector() {
-        return stores().currentConfigs().connector(name()).orElseThrow(this::notFound);
+        return internalTopics().currentConfigs().connector(name()).orElseThrow(this::notFound);
     }
 
     Unit task() {
@@ -49,7 +49,7 @@ record Request(Call call, ByteString body, ConnectNode node) {
 
     /** Changes the connector, which must exist. */
     void change(Function<StoredConnector, List<Entry>> decision) {
-        stores().change(name(), latest -> decision.apply(latest.orElseThrow(this::notFound)));
+        internalTopics().change(name(), latest -> decision.apply(latest.orElseThrow(this::notFound)));
     }
 
     static Map<String, String> config(JsonNode json) {

@@ -46,7 +46,7 @@ final class Responses {
 
     /** Progress is shown only on request, because strict clients reject unknown fields. */
     static JsonNode unitStatus(Request request, Unit unit, boolean restarting) {
-        StatusState.Stored stored = request.stores().status(unit);
+        StatusState.Stored stored = request.internalTopics().status(unit);
         ObjectNode json = unit.hasTask() ? ConnectJson.object().put("id", unit.task()) : ConnectJson.object();
         json.setAll(stored.status().json(stored.worker()));
         if (restarting) {

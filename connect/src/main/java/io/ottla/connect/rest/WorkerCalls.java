@@ -100,7 +100,9 @@ final class WorkerCalls {
         if (!request.call().query("scope").orElse("").equalsIgnoreCase("cluster")) {
             return Responses.ok(changed);
         }
-        request.node().ifUsed().ifPresent(active -> active.stores().write(() -> ConfigRecords.logLevel(name, level)));
+        request.node()
+                .ifUsed()
+                .ifPresent(active -> active.internalTopics().write(() -> ConfigRecords.logLevel(name, level)));
         return Responses.empty(204);
     }
 

@@ -1,6 +1,6 @@
 package io.ottla.connect.sink;
 
-import io.ottla.connect.run.TaskScope;
+import io.ottla.connect.task.TaskScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.ottla.connect.pipeline.Converters;
 import io.ottla.connect.pipeline.FailedRecords;
 import io.ottla.connect.pipeline.RecordFailure;
-import io.ottla.connect.run.TaskScope;
+import io.ottla.connect.task.TaskScope;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;

@@ -3,9 +3,9 @@ package io.ottla.connect.sink;
 import static java.util.Objects.requireNonNullElse;
 
 import io.ottla.connect.offsets.state.SinkProgress;
-import io.ottla.connect.run.PluginTimer;
-import io.ottla.connect.run.TaskMeter;
-import io.ottla.connect.run.TaskScope;
+import io.ottla.connect.task.PluginTimer;
+import io.ottla.connect.task.TaskMeter;
+import io.ottla.connect.task.TaskScope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

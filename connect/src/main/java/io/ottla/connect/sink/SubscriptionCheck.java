@@ -1,7 +1,7 @@
 package io.ottla.connect.sink;
 
 import io.ottla.connect.definition.BrokerCalls;
-import io.ottla.connect.run.TaskScope;
+import io.ottla.connect.task.TaskScope;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

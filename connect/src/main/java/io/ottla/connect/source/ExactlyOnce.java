@@ -4,11 +4,11 @@ import io.ottla.connect.definition.BrokerCalls;
 import io.ottla.connect.offsets.SourceOffsets;
 import io.ottla.connect.pipeline.FailedRecords;
 import io.ottla.connect.pipeline.RecordFailure;
-import io.ottla.connect.run.ControlledRun;
-import io.ottla.connect.run.PluginTimer;
-import io.ottla.connect.run.TaskMeter.Measure;
-import io.ottla.connect.run.TaskScope;
 import io.ottla.connect.source.TransactionRequests.Request;
+import io.ottla.connect.task.PluginTimer;
+import io.ottla.connect.task.RunControl;
+import io.ottla.connect.task.TaskMeter.Measure;
+import io.ottla.connect.task.TaskScope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -148,7 +148,7 @@ final class ExactlyOnce implements Delivery {
 
     private void commit() {
         if (scope.control().isAbandoned()) {
-            throw new ControlledRun.Stopped();
+            throw new RunControl.Stopped();
         }
         committedMs = PluginTimer.nowMs();
         if (!open.isEmpty()) {

@@ -1,6 +1,6 @@
 package io.ottla.connect.source;
 
-import io.ottla.connect.run.TaskScope;
+import io.ottla.connect.task.TaskScope;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;

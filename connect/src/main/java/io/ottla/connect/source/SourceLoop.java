@@ -9,10 +9,10 @@ import io.ottla.connect.pipeline.Converters;
 import io.ottla.connect.pipeline.FailedRecords;
 import io.ottla.connect.pipeline.RecordFailure;
 import io.ottla.connect.pipeline.Transforms;
-import io.ottla.connect.run.ControlledRun;
-import io.ottla.connect.run.PluginTimer;
-import io.ottla.connect.run.TaskMeter;
-import io.ottla.connect.run.TaskScope;
+import io.ottla.connect.task.PluginTimer;
+import io.ottla.connect.task.RunControl;
+import io.ottla.connect.task.TaskMeter;
+import io.ottla.connect.task.TaskScope;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Polls a source task and passes its records through transforms and converters to a {@link Delivery}. */
 public final class SourceLoop {
     private final TaskScope scope;
-    private final ControlledRun control;
+    private final RunControl control;
     private final Converters converters;
     private final Transforms<SourceRecord> transforms;
     private final SourceOffsets offsets;

@@ -1,7 +1,7 @@
 package io.ottla.connect.source;
 
-import io.ottla.connect.run.PluginTimer;
-import io.ottla.connect.run.TaskScope;
+import io.ottla.connect.task.PluginTimer;
+import io.ottla.connect.task.TaskScope;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.connect.errors.ConnectException;
 

@@ -1,7 +1,6 @@
 package io.ottla.connect.worker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.connect.host.PluginHost;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.offsets.OffsetEntry;
 import io.ottla.connect.state.ConnectJson;
@@ -17,7 +16,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Runs the plugin calls that the node requests. A call that times out is interrupted. */
+/** RunFactory the plugin calls that the node requests. A call that times out is interrupted. */
 final class Invocations {
     private static final int TIMEOUT_SECONDS = 60;
 

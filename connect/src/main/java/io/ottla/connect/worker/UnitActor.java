@@ -10,8 +10,6 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ottla.clients.Backoff;
 import io.ottla.connect.ipc.Message;
-import io.ottla.connect.run.ControlledRun;
-import io.ottla.connect.run.Run;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Target;
@@ -46,7 +44,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
     private record Ended(@Nullable String trace) implements Command {}
 
     /** What all units of a worker share. */
-    record Environment(Message.Start settings, Runs runs, Consumer<Message> node) {}
+    record Environment(Message.Start settings, RunFactory runs, Consumer<Message> node) {}
 
     private final TimerScheduler<Command> timers;
     private final Environment environment;
@@ -132,7 +130,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
         return enter(state);
     }
 
-    /** Runs on the unit's thread. The trace is rendered here, because an exception's methods are plugin code. */
+    /** RunFactory on the unit's thread. The trace is rendered here, because an exception's methods are plugin code. */
     private void execute(Run attempt, ActorRef<Command> self) {
         String trace = null;
         try {

@@ -1,12 +1,9 @@
 package io.ottla.connect.worker;
 
-import io.ottla.connect.host.ConnectorRun;
 import io.ottla.connect.ipc.Message;
-import io.ottla.connect.run.Run;
-import io.ottla.connect.run.TaskReport;
-import io.ottla.connect.run.TaskRun;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
+import io.ottla.connect.task.TaskReport;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -2,7 +2,6 @@ package io.ottla.connect.worker;
 
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
-import io.ottla.connect.host.PluginHost;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Leases;
 import io.ottla.connect.state.Unit;
@@ -94,7 +93,7 @@ public final class WorkerMain {
         PluginHost host = new PluginHost(settings.properties());
         ActorSystem<Supervisor.Command> system = ActorSystem.create(
                 Supervisor.create(new UnitActor.Environment(
-                        settings, new PluginRuns(host, node, memory, leases, crashed), this::send)),
+                        settings, new PluginRunFactory(host, node, memory, leases, crashed), this::send)),
                 "connect",
                 ConfigFactory.load("connect-worker"));
         Started worker = new Started(system, new Invocations(host, node), settings.stopTimeoutMs());

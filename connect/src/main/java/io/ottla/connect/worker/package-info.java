@@ -1,2 +1,2 @@
-/** The worker process: actors that supervise the threads on which plugin code runs. */
+/** The worker process, and the life cycle of connectors and tasks in it. */
 package io.ottla.connect.worker;

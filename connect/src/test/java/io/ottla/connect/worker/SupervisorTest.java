@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import io.ottla.connect.ipc.Message;
-import io.ottla.connect.run.Run;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Target;
 import io.ottla.connect.state.Unit;

@@ -1,6 +1,7 @@
 package io.ottla.clients;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -22,4 +23,8 @@ class DependencyTest {
                     "io.ottla.http..",
                     "io.ottla.registry..",
                     "akka..");
+
+    @ArchTest
+    static final ArchRule packagesFormNoCycle =
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 }

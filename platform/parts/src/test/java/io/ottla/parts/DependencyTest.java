@@ -1,6 +1,7 @@
 package io.ottla.parts;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -14,4 +15,8 @@ class DependencyTest {
             .should()
             .dependOnClassesThat()
             .haveNameMatching("io[.]ottla[.](?!(parts|clients|web|text)[.]).*");
+
+    @ArchTest
+    static final ArchRule packagesFormNoCycle =
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 }

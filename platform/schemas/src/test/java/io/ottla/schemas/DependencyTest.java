@@ -35,4 +35,8 @@ class DependencyTest {
     @ArchTest
     static final ArchRule languagesAreIndependent =
             slices().matching("io.ottla.schemas.(*)").should().notDependOnEachOther();
+
+    @ArchTest
+    static final ArchRule packagesFormNoCycle =
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 }

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -45,4 +46,8 @@ class DependencyTest {
             .should()
             .callCodeUnitWhere(
                     target(owner(assignableTo(ObjectMapper.class))).and(target(nameMatching("<init>|builder"))));
+
+    @ArchTest
+    static final ArchRule packagesFormNoCycle =
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 }

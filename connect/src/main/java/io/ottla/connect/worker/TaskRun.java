@@ -1,7 +1,9 @@
-package io.ottla.connect.run;
+package io.ottla.connect.worker;
+
+import io.ottla.connect.task.TaskReport;
 
 /** One life of a task. */
-public interface TaskRun extends Run {
+interface TaskRun extends Run {
     /** What the task is doing. It answers while the plugin is blocked, too. */
     TaskReport report();
 }

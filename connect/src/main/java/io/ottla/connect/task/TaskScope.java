@@ -1,4 +1,4 @@
-package io.ottla.connect.run;
+package io.ottla.connect.task;
 
 import static java.util.Objects.requireNonNull;
 
@@ -18,7 +18,7 @@ public final class TaskScope {
     private static final long LEASE_POLL_NANOS = 20_000_000;
     private final TaskSpec spec;
     private final ConnectorDefinition connector;
-    private final ControlledRun control;
+    private final RunControl control;
     private final TaskMeter meter;
     private final TaskListener listener;
     private final Set<String> topics = new HashSet<>();
@@ -32,11 +32,7 @@ public final class TaskScope {
     }
     /** The scope of a task that is about to start. */
     public TaskScope(
-            TaskSpec spec,
-            ConnectorDefinition connector,
-            ControlledRun control,
-            TaskMeter meter,
-            TaskListener listener) {
+            TaskSpec spec, ConnectorDefinition connector, RunControl control, TaskMeter meter, TaskListener listener) {
         this.spec = spec;
         this.connector = connector;
         this.control = control;
@@ -52,7 +48,7 @@ public final class TaskScope {
         return connector;
     }
     /** The requests and resources of the run. */
-    public ControlledRun control() {
+    public RunControl control() {
         return control;
     }
     /** The measurements. */
@@ -123,7 +119,7 @@ public final class TaskScope {
     /** Waits until the task may write, and ends the run if it was abandoned. */
     public void requireLease() {
         if (!awaitLease()) {
-            throw new ControlledRun.Stopped();
+            throw new RunControl.Stopped();
         }
     }
 

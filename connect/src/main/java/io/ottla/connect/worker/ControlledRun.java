@@ -1,9 +1,11 @@
-package io.ottla.connect.run;
+package io.ottla.connect.worker;
 
 import io.ottla.connect.definition.ConnectorDefinition;
 import io.ottla.connect.definition.PluginEnvironment;
 import io.ottla.connect.plugin.Loaded;
 import io.ottla.connect.plugin.PluginInfo;
+import io.ottla.connect.task.PluginTimer;
+import io.ottla.connect.task.RunControl;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Carries requests from other threads to the thread that runs a plugin, and closes what the run has opened. */
-public abstract class ControlledRun implements Run {
+abstract class ControlledRun implements Run, RunControl {
     private final PluginTimer timer = new PluginTimer();
     private final Supplier<ConnectorDefinition> definition;
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
@@ -35,10 +37,7 @@ public abstract class ControlledRun implements Run {
     private @Nullable Thread thread;
     private boolean woken;
     private boolean closing;
-    /** Unwinds a run that is stopped while it waits to retry a record. It is not a failure. */
-    public static final class Stopped extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
+
     /** The definition is resolved on the run's thread, because config providers may block. */
     protected ControlledRun(Supplier<ConnectorDefinition> definition) {
         this.definition = definition;
@@ -84,16 +83,19 @@ public abstract class ControlledRun implements Run {
     private synchronized void attach(@Nullable Thread owner) {
         thread = owner;
     }
-    /** Closes the resource when the run ends, in reverse order. For the run's own thread. */
+
+    @Override
     public final <T extends AutoCloseable> T own(T resource) {
         resources.push(resource);
         return resource;
     }
-    /** Runs the action when the run ends, in the same order as {@link #own}. */
+
+    @Override
     public final void atEnd(Runnable action) {
         resources.push(action::run);
     }
-    /** Closes the producer when the run ends or is abandoned. Unsent records are dropped. */
+
+    @Override
     public final Producer<byte[], byte[]> ownProducer(Producer<byte[], byte[]> producer) {
         Runnable close = () -> producer.close(Duration.ZERO);
         atEnd(close);
@@ -103,7 +105,8 @@ public abstract class ControlledRun implements Run {
         }
         return producer;
     }
-    /** A place for a plugin's own metrics. */
+
+    @Override
     public final PluginMetricsImpl pluginMetrics(Map<String, String> tags) {
         return new PluginMetricsImpl(metrics, new TreeMap<>(tags));
     }
@@ -154,7 +157,8 @@ public abstract class ControlledRun implements Run {
         woken = true;
         notifyAll();
     }
-    /** Waits until the time has passed or another thread makes a request. */
+
+    @Override
     public final synchronized void await(long millis) {
         long began = PluginTimer.nowMs();
         try {
@@ -171,24 +175,27 @@ public abstract class ControlledRun implements Run {
         retry = true;
     }
 
-    /** Whether an earlier run has failed. */
+    @Override
     public final boolean isRetry() {
         return retry;
     }
 
-    /** Whether a pause is requested. */
+    @Override
     public final boolean isPaused() {
         return paused;
     }
-    /** Whether a stop is requested. */
+
+    @Override
     public final boolean isStopping() {
         return stopping;
     }
-    /** Whether a successor may be running already. */
+
+    @Override
     public final boolean isAbandoned() {
         return abandoned;
     }
-    /** The timer of plugin calls. */
+
+    @Override
     public final PluginTimer timer() {
         return timer;
     }

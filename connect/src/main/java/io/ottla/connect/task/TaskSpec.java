@@ -1,4 +1,4 @@
-package io.ottla.connect.run;
+package io.ottla.connect.task;
 
 import java.util.Map;
 

@@ -1,16 +1,14 @@
-package io.ottla.connect.host;
+package io.ottla.connect.worker;
 
 import io.ottla.connect.definition.ConnectorDefinition;
 import io.ottla.connect.offsets.OffsetTopic;
-import io.ottla.connect.run.ControlledRun;
-import io.ottla.connect.run.TaskListener;
-import io.ottla.connect.run.TaskMeter;
-import io.ottla.connect.run.TaskReport;
-import io.ottla.connect.run.TaskRun;
-import io.ottla.connect.run.TaskScope;
-import io.ottla.connect.run.TaskSpec;
 import io.ottla.connect.sink.SinkLoop;
 import io.ottla.connect.source.SourceLoop;
+import io.ottla.connect.task.TaskListener;
+import io.ottla.connect.task.TaskMeter;
+import io.ottla.connect.task.TaskReport;
+import io.ottla.connect.task.TaskScope;
+import io.ottla.connect.task.TaskSpec;
 import java.util.function.Supplier;
 
 /** Runs a source or sink task. A task that begins paused is not started until it is resumed. */

@@ -1,4 +1,4 @@
-package io.ottla.connect.run;
+package io.ottla.connect.task;
 
 /** Receives the events of a task on the task's thread. */
 public interface TaskListener {

@@ -1,4 +1,4 @@
-package io.ottla.connect.pipeline;
+package io.ottla.connect.convert;
 
 import org.apache.kafka.connect.errors.RetriableException;
 

@@ -1,13 +1,12 @@
-package io.ottla.connect.host;
+package io.ottla.connect.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.connect.definition.ClientFactory;
-import io.ottla.connect.run.TaskListener;
-import io.ottla.connect.run.TaskRun;
-import io.ottla.connect.run.TaskSpec;
+import io.ottla.connect.task.TaskListener;
+import io.ottla.connect.task.TaskSpec;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.ottla.connect.host;
+package io.ottla.connect.worker;
 
 import io.ottla.connect.definition.BrokerCalls;
 import io.ottla.connect.definition.ClientFactory;
@@ -9,9 +9,8 @@ import io.ottla.connect.definition.Validation;
 import io.ottla.connect.offsets.OffsetEditor;
 import io.ottla.connect.offsets.OffsetEntry;
 import io.ottla.connect.offsets.OffsetTopic;
-import io.ottla.connect.run.TaskListener;
-import io.ottla.connect.run.TaskRun;
-import io.ottla.connect.run.TaskSpec;
+import io.ottla.connect.task.TaskListener;
+import io.ottla.connect.task.TaskSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -21,7 +20,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /** Runs plugin code for a worker process. Thread-safe. All methods except {@link #connector} and {@link #task} may block. */
-public final class PluginHost implements AutoCloseable {
+final class PluginHost implements AutoCloseable {
     private final PluginEnvironment environment;
     private final OffsetTopic offsets;
     /** A host with Kafka Connect's worker settings. */

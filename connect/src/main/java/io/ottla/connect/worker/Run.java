@@ -1,7 +1,7 @@
-package io.ottla.connect.run;
+package io.ottla.connect.worker;
 
 /** One life of a connector or task. One thread calls {@link #run}; any thread may call the rest, which never blocks. */
-public interface Run {
+interface Run {
     /** Runs until stopped. A failure is thrown after the cleanup. */
     void run();
     /** Suspends the flow of records. */

@@ -1,16 +1,12 @@
 package io.ottla.connect.worker;
 
-import io.ottla.connect.host.ConnectorRun;
-import io.ottla.connect.host.PluginHost;
 import io.ottla.connect.ipc.Message;
-import io.ottla.connect.run.ControlledRun;
-import io.ottla.connect.run.Run;
-import io.ottla.connect.run.TaskListener;
-import io.ottla.connect.run.TaskSpec;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Leases;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
+import io.ottla.connect.task.TaskListener;
+import io.ottla.connect.task.TaskSpec;
 import io.ottla.parts.worker.Pipe;
 import io.ottla.parts.worker.Threads;
 import java.util.List;
@@ -19,7 +15,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Creates connectors and tasks from plugins, and forwards their events to the node. */
-record PluginRuns(PluginHost host, Pipe node, MemoryGuard memory, Leases leases, Set<Unit> crashed) implements Runs {
+record PluginRunFactory(PluginHost host, Pipe node, MemoryGuard memory, Leases leases, Set<Unit> crashed)
+        implements RunFactory {
 
     @Override
     public Run create(Assignment assignment, Consumer<Status.State> onState) {

@@ -1,11 +1,10 @@
-package io.ottla.connect.host;
+package io.ottla.connect.worker;
 
 import io.ottla.connect.definition.ConnectorDefinition;
 import io.ottla.connect.definition.Secrets;
 import io.ottla.connect.offsets.OffsetTopic;
 import io.ottla.connect.offsets.SourceOffsets;
-import io.ottla.connect.run.ControlledRun;
-import io.ottla.connect.run.PluginTimer;
+import io.ottla.connect.task.PluginTimer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,7 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a connector object and generates its task configurations. A pause stops the object; a resume starts it again. */
-public final class ConnectorRun extends ControlledRun {
+final class ConnectorRun extends ControlledRun {
     private static final int MAX_TASKS = 1_000;
     private final AtomicBoolean reconfigure = new AtomicBoolean();
     private final Map<String, String> stored;

@@ -1,6 +1,5 @@
 package io.ottla.connect.worker;
 
-import io.ottla.connect.run.Run;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
@@ -8,10 +7,10 @@ import io.ottla.parts.worker.Threads;
 import java.util.function.Consumer;
 
 /** Creates one attempt to run a unit. No plugin code runs until the attempt's thread starts. */
-interface Runs {
+interface RunFactory {
     Run create(Assignment assignment, Consumer<Status.State> onState);
 
-    /** Runs an attempt on the calling thread. */
+    /** RunFactory an attempt on the calling thread. */
     default void execute(Unit unit, Run run) {
         run.run();
     }
