@@ -22,6 +22,7 @@
 
   <modules>
     <module>platform/text</module>
+    <module>platform/keys</module>
     <module>storage</module>
     <module>actors</module>
     <module>protocol</module>
@@ -144,6 +145,11 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>text</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>keys</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

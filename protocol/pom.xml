@@ -16,6 +16,10 @@
       <artifactId>actors</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>keys</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
     </dependency>

@@ -17,6 +17,10 @@
       <artifactId>text</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>keys</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-typed_${scala.binary}</artifactId>
     </dependency>

@@ -1,6 +1,10 @@
 package io.ottla.protocol.sasl;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.time.Backoff;
+import io.ottla.keys.IssuerKeys;
+import java.io.IOException;
+import java.net.URI;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
@@ -13,7 +17,6 @@ import org.jose4j.jwt.MalformedClaimException;
 import org.jose4j.jwt.consumer.ErrorCodes;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
-import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
 import org.jose4j.lang.UnresolvableKeyException;
 
 /** Verifies signed JWTs by the {@code sasl.oauthbearer.*} settings. Thread-safe. */
@@ -27,11 +30,30 @@ public final class BearerTokens {
 
     BearerTokens(BrokerSettings settings) {
         this.settings = settings;
-        this.keys = new IssuerKeys(settings);
+        this.keys = issuerKeys(settings);
         this.issuer = settings.findString(SETTING + "expected.issuer").filter(name -> !name.isEmpty());
         this.audiences = settings.getList(SETTING + "expected.audience");
         requireExpected("issuer", issuer.isPresent());
         requireExpected("audience", !audiences.isEmpty());
+    }
+
+    private static IssuerKeys issuerKeys(BrokerSettings settings) {
+        String endpoint = SETTING + "jwks.endpoint.";
+        String url = settings.findString(endpoint + "url")
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "OAUTHBEARER accepts only signed tokens; set " + endpoint + "url"));
+        Backoff backoff = new Backoff(
+                settings.getLong(endpoint + "retry.backoff.ms"), settings.getLong(endpoint + "retry.backoff.max.ms"));
+        try {
+            return new IssuerKeys(
+                    endpoint + "url",
+                    URI.create(url.replace(" ", "%20")),
+                    settings.getLong(endpoint + "refresh.ms"),
+                    previousMs -> Math.max(1, backoff.nextMs(previousMs)));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    endpoint + "url must be the https:, http: or file: address of a readable JSON Web Key Set", e);
+        }
     }
 
     private void requireExpected(String claim, boolean given) {
@@ -48,14 +70,14 @@ public final class BearerTokens {
 
     /** Whether the issuer's keys have been read. */
     public boolean hasKeys() {
-        return !keys.current().isEmpty();
+        return keys.size() > 0;
     }
 
     /** Returns the login that a token grants. Does no I/O. */
     public Login verify(String token) throws LoginFailure {
         int skewSeconds = settings.getInt(SETTING + "clock.skew.seconds");
         JwtConsumerBuilder rules = new JwtConsumerBuilder()
-                .setVerificationKeyResolver(new JwksVerificationKeyResolver(keys.current()))
+                .setVerificationKeyResolver(keys)
                 .setAllowedClockSkewInSeconds(skewSeconds)
                 .setRequireIssuedAt()
                 .setRequireExpirationTime();
@@ -101,8 +123,8 @@ public final class BearerTokens {
     /** The library's messages quote the token. */
     private String reason(InvalidJwtException e) {
         if (e.getCause() instanceof UnresolvableKeyException) {
-            keys.missed();
-            return "the token's key is not among the " + keys.current().size() + " keys read from the issuer";
+
+            return "the token's key is not among the " + keys.size() + " keys read from the issuer";
         }
         if (e.hasExpired()) {
             return "the token has expired";

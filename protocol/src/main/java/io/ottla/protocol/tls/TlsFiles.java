@@ -1,12 +1,12 @@
 package io.ottla.protocol.tls;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.keys.Reloader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.KeyException;
 import java.security.KeyStore;
@@ -43,22 +43,12 @@ public final class TlsFiles {
 
     /** A value that changes when the key store file is written or replaced, also behind a symbolic link. */
     public static String keysVersion(BrokerSettings settings) {
-        return new TlsFiles(settings).location(KEYS).map(TlsFiles::fileVersion).orElse("");
+        return new TlsFiles(settings).location(KEYS).map(Reloader::versionOf).orElse("");
     }
 
     /** Like {@link #keysVersion} for the trust store. */
     public static String trustVersion(BrokerSettings settings) {
-        return new TlsFiles(settings).location(TRUST).map(TlsFiles::fileVersion).orElse("");
-    }
-
-    private static String fileVersion(String file) {
-        try {
-            BasicFileAttributes attributes = Files.readAttributes(Path.of(file), BasicFileAttributes.class);
-            return attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size() + " "
-                    + Files.isReadable(Path.of(file));
-        } catch (IOException | IllegalArgumentException e) {
-            return "unreadable";
-        }
+        return new TlsFiles(settings).location(TRUST).map(Reloader::versionOf).orElse("");
     }
 
     Keys keys() {

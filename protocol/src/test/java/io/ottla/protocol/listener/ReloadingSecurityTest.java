@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.security.SecurityImage;
+import io.ottla.keys.Reloader;
 import io.ottla.protocol.sasl.Credentials;
 import io.ottla.protocol.tls.TestKeys;
 import java.io.IOException;
@@ -144,7 +145,7 @@ class ReloadingSecurityTest {
     }
 
     private static void retry(ReloadingSecurity security, BrokerSettings settings) {
-        for (int i = 0; i < ReloadingSecurity.REFRESHES_PER_RETRY; i++) {
+        for (int i = 0; i < Reloader.REFRESHES_PER_RETRY; i++) {
             security.refresh(settings);
         }
     }

@@ -1,11 +1,11 @@
 package io.ottla.web.access;
 
+import io.ottla.keys.Reloader;
 import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
@@ -26,13 +26,13 @@ final class Secrets {
     private static final long LONGEST_FILE = 1 << 20;
 
     private final Path file;
-    private volatile Content content;
+    private final Reloader reloader;
+    private volatile Map<String, String> hashes;
 
-    private record Content(FileTime written, Map<String, String> hashes) {}
-
-    private Secrets(Path file, Content content) {
+    private Secrets(Path file) {
         this.file = file;
-        this.content = content;
+        reloader = new Reloader("The HTTP port", "users or tokens", Reloader.versionOf(file.toString()));
+        hashes = load(file);
     }
 
     /**
@@ -41,8 +41,12 @@ final class Secrets {
      * @throws IllegalArgumentException that says what is wrong with it
      */
     static Secrets of(Path file) {
+        return new Secrets(file);
+    }
+
+    private static Map<String, String> load(Path file) {
         try {
-            return new Secrets(file, read(file));
+            return read(file);
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
         }
@@ -50,19 +54,14 @@ final class Secrets {
 
     /** Reads the file again if it has changed; what cannot be read leaves everything as it was. May block. */
     void refresh() {
-        try {
-            if (!Files.getLastModifiedTime(file).equals(content.written())) {
-                content = read(file);
-                log.atInfo().addKeyValue("file", file).log("Users or tokens of the HTTP port were read anew");
-            }
-        } catch (IOException | IllegalArgumentException e) {
-            log.atWarn().addKeyValue("file", file).log("Users or tokens stay as they were: {}", e.getMessage());
+        if (reloader.refresh(Reloader.versionOf(file.toString()), () -> hashes = load(file))) {
+            log.atInfo().addKeyValue("file", file).log("Users or tokens of the HTTP port were read anew");
         }
     }
 
     /** Whether this is the secret of that name. */
     boolean holds(String name, String secret) {
-        String hash = content.hashes().getOrDefault(name, "");
+        String hash = hashes.getOrDefault(name, "");
         return MessageDigest.isEqual(bytes(hash), bytes(hash(secret)));
     }
 
@@ -70,7 +69,7 @@ final class Secrets {
     Optional<String> holder(String secret) {
         byte[] hash = bytes(hash(secret));
         Optional<String> holder = Optional.empty();
-        for (Map.Entry<String, String> known : content.hashes().entrySet()) {
+        for (Map.Entry<String, String> known : hashes.entrySet()) {
             if (MessageDigest.isEqual(bytes(known.getValue()), hash)) {
                 holder = Optional.of(known.getKey());
             }
@@ -78,11 +77,11 @@ final class Secrets {
         return holder;
     }
 
-    private static Content read(Path file) throws IOException {
+    private static Map<String, String> read(Path file) throws IOException {
         if (Files.size(file) > LONGEST_FILE) {
             throw new IllegalArgumentException(file + " is longer than " + LONGEST_FILE + " bytes");
         }
-        FileTime written = Files.getLastModifiedTime(file);
+
         Map<String, String> hashes = new HashMap<>();
         int number = 0;
         for (String line : TextFiles.read(file).lines().toList()) {
@@ -95,7 +94,7 @@ final class Secrets {
                 hashes.put(parts[0], hashed(parts[1]));
             }
         }
-        return new Content(written, Map.copyOf(hashes));
+        return Map.copyOf(hashes);
     }
 
     private static Optional<String[]> entry(String line) {

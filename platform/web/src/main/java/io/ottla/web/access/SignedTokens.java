@@ -1,23 +1,20 @@
 package io.ottla.web.access;
 
-import io.ottla.text.TextSource;
+import io.ottla.keys.IssuerKeys;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
-import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jwt.MalformedClaimException;
 import org.jose4j.jwt.NumericDate;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumer;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
-import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
-import org.jose4j.lang.JoseException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,8 +25,8 @@ import org.slf4j.LoggerFactory;
 final class SignedTokens implements HealthCheck {
     private static final Logger log = LoggerFactory.getLogger(SignedTokens.class);
     private static final int CLOCK_SKEW_SECONDS = 30;
-    /** A new key of the issuer counts after so long at the latest; when keys could not be had they are asked for at once. */
-    private static final long FETCH_NANOS = Duration.ofMinutes(5).toNanos();
+    /** A withdrawn key is refused after this time at the latest. */
+    private static final long REFRESH_MS = Duration.ofMinutes(5).toMillis();
 
     private static final String[] ALGORITHMS = {
         AlgorithmIdentifiers.RSA_USING_SHA256,
@@ -44,16 +41,13 @@ final class SignedTokens implements HealthCheck {
         AlgorithmIdentifiers.EDDSA,
     };
 
-    private final JwtSettings settings;
-    private final TextSource source;
+    private final IssuerKeys keys;
+    private final JwtConsumer verifier;
     private final LongSupplier nanoTime;
-    private volatile @Nullable JwtConsumer consumer;
-    private String known = "";
-    private long fetchedNanos;
 
-    private SignedTokens(JwtSettings settings, LongSupplier nanoTime) {
-        this.settings = settings;
-        this.source = new TextSource(settings.keys());
+    private SignedTokens(JwtSettings settings, IssuerKeys keys, LongSupplier nanoTime) {
+        this.keys = keys;
+        this.verifier = verifier(settings, keys);
         this.nanoTime = nanoTime;
     }
 
@@ -63,31 +57,24 @@ final class SignedTokens implements HealthCheck {
      * @throws IllegalArgumentException that says what is wrong with the settings or the file
      */
     static SignedTokens of(JwtSettings settings, LongSupplier nanoTime) {
-        SignedTokens tokens = new SignedTokens(settings, nanoTime);
-        if (tokens.source.isFile()) {
-            try {
-                tokens.read();
-            } catch (IOException e) {
-                throw new IllegalArgumentException("cannot read keys from " + tokens.source + ": " + e, e);
-            }
+        try {
+            // A failed read is repeated at the next refresh.
+            return new SignedTokens(
+                    settings,
+                    new IssuerKeys("ottla.http.bearer.jwks.url", settings.keys(), REFRESH_MS, previousMs -> 0),
+                    nanoTime);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot read keys from " + settings.keys() + ": " + e, e);
         }
-        return tokens;
     }
 
     /** Reads the keys again when it is time; what cannot be read leaves everything as it was. Blocks. */
-    synchronized void refresh() {
-        if (!source.isFile() && consumer != null && nanoTime.getAsLong() - fetchedNanos < FETCH_NANOS) {
-            return;
-        }
-        try {
-            read();
-        } catch (IOException | RuntimeException e) {
-            log.atWarn().addKeyValue("keys", source).log("Keys of bearer tokens stay as they were: {}", e.toString());
-        }
+    void refresh() {
+        keys.refresh(TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong()));
     }
 
     boolean hasKeys() {
-        return consumer != null;
+        return keys.size() > 0;
     }
 
     @Override
@@ -104,10 +91,7 @@ final class SignedTokens implements HealthCheck {
 
     /** The subject of a token that counts. */
     Optional<String> subject(String token) {
-        JwtConsumer verifier = consumer;
-        if (verifier == null) {
-            return Optional.empty();
-        }
+
         try {
             return Optional.of(verifier.processToClaims(token).getSubject());
         } catch (InvalidJwtException | MalformedClaimException e) {
@@ -132,38 +116,15 @@ final class SignedTokens implements HealthCheck {
         }
     }
 
-    private synchronized void read() throws IOException {
-        String document = source.read();
-        if (consumer == null || !document.equals(known)) {
-            consumer = consumer(document);
-            known = document;
-            log.atInfo().addKeyValue("keys", source).log("Keys of bearer tokens were read");
-        }
-        fetchedNanos = nanoTime.getAsLong();
-    }
-
-    private JwtConsumer consumer(String document) throws IOException {
+    private static JwtConsumer verifier(JwtSettings settings, IssuerKeys keys) {
         JwtConsumerBuilder builder = new JwtConsumerBuilder()
                 .setRequireExpirationTime()
                 .setRequireSubject()
                 .setAllowedClockSkewInSeconds(CLOCK_SKEW_SECONDS)
                 .setJwsAlgorithmConstraints(ConstraintType.PERMIT, ALGORITHMS)
-                .setVerificationKeyResolver(
-                        new JwksVerificationKeyResolver(keys(document).getJsonWebKeys()));
+                .setVerificationKeyResolver(keys);
         settings.issuer().ifPresent(builder::setExpectedIssuer);
         settings.audience().ifPresentOrElse(builder::setExpectedAudience, builder::setSkipDefaultAudienceValidation);
         return builder.build();
-    }
-
-    private static JsonWebKeySet keys(String document) throws IOException {
-        try {
-            JsonWebKeySet keys = new JsonWebKeySet(document);
-            if (keys.getJsonWebKeys().isEmpty()) {
-                throw new IOException("it is a JSON Web Key Set without keys that can be used");
-            }
-            return keys;
-        } catch (JoseException | RuntimeException e) {
-            throw new IOException("it is not a JSON Web Key Set", e);
-        }
     }
 }

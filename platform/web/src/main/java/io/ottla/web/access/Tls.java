@@ -1,15 +1,23 @@
 package io.ottla.web.access;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.http.javadsl.ConnectionContext;
 import akka.http.javadsl.HttpsConnectionContext;
+import io.ottla.keys.Reloader;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * TLS by the settings that Kafka's own ports have: keys and certificates as PEM, PKCS12 or JKS.
@@ -19,6 +27,7 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
  * @param reload reads changed files again, for new connections; blocks
  */
 public record Tls(HttpsConnectionContext server, HttpsConnectionContext client, Runnable reload) {
+    private static final Logger log = LoggerFactory.getLogger(Tls.class);
     private static final String KEYSTORE = SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG;
     private static final String CLIENT_AUTH = "ssl.client.auth";
 
@@ -30,16 +39,29 @@ public record Tls(HttpsConnectionContext server, HttpsConnectionContext client, 
      */
     public static Optional<Tls> of(Map<String, String> settings, UnaryOperator<Map<String, String>> prepare) {
         return settings.containsKey(KEYSTORE)
-                ? Optional.of(new Tls(new ReloadingStores(settings, () -> factory(prepare.apply(settings)))))
+                ? Optional.of(reloading(settings, () -> factory(prepare.apply(settings))))
                 : Optional.empty();
     }
 
-    private Tls(ReloadingStores stores) {
-        this(
-                ConnectionContext.httpsServer(() -> stores.engines().createServerSslEngine("", 0)),
+    private static Tls reloading(Map<String, String> settings, Supplier<DefaultSslEngineFactory> load) {
+        List<String> files = settings.entrySet().stream()
+                .filter(setting -> setting.getKey().endsWith(".location"))
+                .map(Map.Entry::getValue)
+                .toList();
+        Supplier<List<String>> version =
+                () -> files.stream().map(Reloader::versionOf).toList();
+        Reloader reloader = new Reloader("The HTTP port", "certificates", version.get());
+        AtomicReference<DefaultSslEngineFactory> engines = new AtomicReference<>(load.get());
+        return new Tls(
+                ConnectionContext.httpsServer(
+                        () -> requireNonNull(engines.get()).createServerSslEngine("", 0)),
                 ConnectionContext.httpsClient(
-                        (host, port) -> stores.engines().createClientSslEngine(host, port, "https")),
-                stores::reload);
+                        (host, port) -> requireNonNull(engines.get()).createClientSslEngine(host, port, "https")),
+                () -> {
+                    if (reloader.refresh(version.get(), () -> engines.set(load.get()))) {
+                        log.info("The HTTP port has reloaded {}", files);
+                    }
+                });
     }
 
     private static DefaultSslEngineFactory factory(Map<String, String> settings) {
