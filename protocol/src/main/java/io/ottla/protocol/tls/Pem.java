@@ -20,7 +20,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads and writes PEM text. Line breaks and text between the blocks do not matter. Messages never quote the input. */
+/**
+ * Reads and writes PEM text. Line breaks and text between the blocks do not matter, which rules out Bouncy Castle's reader:
+ * environment variables often lose them. Certificates and plain PKCS#8 keys need only the JDK, so a node with those loads
+ * none of that library; {@link OpenSslKeys} uses it for other keys. Messages never quote the input.
+ */
 public final class Pem {
     static final String SUPPORTED_KEYS = "use RSA without PSS, EdDSA, or EC with the named curve P-256, P-384 or P-521";
 
@@ -29,9 +33,6 @@ public final class Pem {
     private static final Pattern KEY =
             Pattern.compile("-----BEGIN (RSA |EC |ENCRYPTED |)PRIVATE KEY-----(.*?)-----END", Pattern.DOTALL);
     private static final Pattern ENCRYPTION_HEADER = Pattern.compile("DEK-Info:([\\w-]+),");
-    private static final String RSA_ALGORITHM = "06092a864886f70d0101010500";
-    private static final String EC_ALGORITHM = "06072a8648ce3d0201";
-    private static final int CURVE_TAG = 0xa0;
 
     private Pem() {}
 
@@ -110,7 +111,7 @@ public final class Pem {
         return body.replaceAll("\\\\[nr]|[\\\\\\s\\h]", "");
     }
 
-    private static byte[] decode(String body, String password) throws GeneralSecurityException {
+    private static byte[] decode(String body, String password) throws GeneralSecurityException, IOException {
         Matcher header = ENCRYPTION_HEADER.matcher(body);
         if (!header.find()) {
             return Base64.getDecoder().decode(body);
@@ -118,30 +119,17 @@ public final class Pem {
         String cipher = header.group(1);
         int ivEnd = header.end() + (cipher.startsWith("DES") ? 16 : 32);
         byte[] iv = HexFormat.of().parseHex(body.substring(header.end(), ivEnd));
-        return EncryptedKeys.traditional(cipher, iv, Base64.getDecoder().decode(body.substring(ivEnd)), password);
+        return OpenSslKeys.decrypt(cipher, iv, Base64.getDecoder().decode(body.substring(ivEnd)), password);
     }
 
     private static byte[] toPkcs8(String kind, byte[] key, String password)
             throws GeneralSecurityException, IOException {
         return switch (kind) {
-            case "ENCRYPTED" -> EncryptedKeys.pkcs8(key, password);
-            case "RSA" -> wrap(RSA_ALGORITHM, key);
-            case "EC" ->
-                wrap(
-                        EC_ALGORITHM
-                                + Der.parse(key)
-                                        .childWithTag(CURVE_TAG)
-                                        .orElseThrow()
-                                        .hex(),
-                        key);
+            case "ENCRYPTED" -> OpenSslKeys.fromEncrypted(key, password);
+            case "RSA" -> OpenSslKeys.fromRsa(key);
+            case "EC" -> OpenSslKeys.fromEc(key);
             default -> key;
         };
-    }
-
-    private static byte[] wrap(String algorithmHex, byte[] key) {
-        byte[] versionZero = {2, 1, 0};
-        byte[] algorithm = Der.encode(Der.SEQUENCE, HexFormat.of().parseHex(algorithmHex));
-        return Der.encode(Der.SEQUENCE, versionZero, algorithm, Der.encode(Der.OCTET_STRING, key));
     }
 
     private static PrivateKey parse(byte[] pkcs8) throws GeneralSecurityException {
