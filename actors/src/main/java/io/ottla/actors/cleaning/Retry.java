@@ -1,5 +1,6 @@
 package io.ottla.actors.cleaning;
 
+import io.ottla.actors.time.Backoff;
 import java.time.Duration;
 
 /**
@@ -20,7 +21,7 @@ record Retry(int attempts, long pauseMs, long endedAtMs) {
 
     /** One more attempt has not succeeded. */
     Retry next(long nowMs, Duration backoff, Duration longest) {
-        long doubledMs = 2 * Math.min(pauseMs, longest.toMillis() / 2);
+        long doubledMs = new Backoff(backoff.toMillis(), longest.toMillis()).nextMs(pauseMs);
         return new Retry(attempts + 1, Math.max(backoff.toMillis(), doubledMs), nowMs);
     }
 

@@ -12,6 +12,7 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.IsrChange;
+import io.ottla.actors.time.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class IsrProposer extends AbstractBehavior<IsrProposer.Command> {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+    private static final Backoff BACKOFF = new Backoff(50, 1_000);
 
     /** So many fit into one message between nodes. */
     private static final int MAX_IN_REQUEST = 500;
@@ -41,7 +41,7 @@ final class IsrProposer extends AbstractBehavior<IsrProposer.Command> {
     private final ActorRef<Controller.Command> controller;
     private final Map<PartitionHandle, IsrChange> waiting = new LinkedHashMap<>();
     private Map<PartitionHandle, IsrChange> underWay = Map.of();
-    private Duration pause = FIRST_PAUSE;
+    private long pauseMs;
 
     /** Whether a request is under way, or the pause after one that failed. */
     private boolean busy;
@@ -139,11 +139,11 @@ final class IsrProposer extends AbstractBehavior<IsrProposer.Command> {
         if (answer == null || answer.error() != Errors.NONE) {
             underWay.forEach(waiting::putIfAbsent);
             underWay = Map.of();
-            getContext().scheduleOnce(pause, getContext().getSelf(), new PauseOver());
-            pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause.multipliedBy(2);
+            pauseMs = BACKOFF.nextMs(pauseMs);
+            getContext().scheduleOnce(Duration.ofMillis(pauseMs), getContext().getSelf(), new PauseOver());
             return this;
         }
-        pause = FIRST_PAUSE;
+        pauseMs = 0;
         Map<Named, Errors> errors = new HashMap<>();
         answer.results().forEach(result -> errors.put(new Named(result.topicId(), result.partition()), result.error()));
         underWay.forEach((partition, change) -> {

@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.time.Backoff;
 import io.ottla.storage.DiskErrors;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Wanted {
     private static final int MOST_FAILURES = 10;
-    private static final long LONGEST_PAUSE_MS = 60_000;
-    private static final long FIRST_PAUSE_MS = 500;
+    private static final Backoff BACKOFF = new Backoff(500, 60_000);
 
     /** What worked for so long has no failures behind it. */
     private static final long FORGIVEN_AFTER_MS = 3_600_000;
@@ -58,7 +58,7 @@ final class Wanted {
         if (!DiskErrors.isShortage(cause)) {
             failures++;
         }
-        pauseMs = Math.min(LONGEST_PAUSE_MS, Math.max(FIRST_PAUSE_MS, 2 * pauseMs));
+        pauseMs = BACKOFF.nextMs(pauseMs);
         return failures > MOST_FAILURES ? -1 : pauseMs;
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.time.Backoff;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,9 +78,7 @@ public final class LivenessBook {
             entry.fencedAtEvent = image.sequenceNr();
             boolean calm = nowMs - entry.servesSinceMs >= timing.calmMs();
             entry.mayServeMs = nowMs + (calm ? 0 : entry.delayMs);
-            entry.delayMs = calm || entry.delayMs == 0
-                    ? timing.firstDelayMs()
-                    : Math.min(timing.lastDelayMs(), 2 * entry.delayMs);
+            entry.delayMs = new Backoff(timing.firstDelayMs(), timing.lastDelayMs()).nextMs(calm ? 0 : entry.delayMs);
         } else if (!broker.fenced() && entry.fenced) {
             entry.fenced = false;
             entry.servesSinceMs = nowMs;

@@ -1,5 +1,7 @@
 package io.ottla.actors.membership.state;
 
+import io.ottla.actors.time.Backoff;
+
 /**
  * Limits how long two mutually unreachable members can block a join, leave or hand-over (safety rule M3). The younger
  * is downed after 10 s; the wait doubles the next time.
@@ -10,6 +12,7 @@ public final class PairPatience {
     static final long FIRST_MS = 10_000;
     static final long LAST_MS = 600_000;
 
+    private static final Backoff BACKOFF = new Backoff(FIRST_MS, LAST_MS);
     private static final long NOTHING_WAITS = -1;
 
     private long waitingSinceMs = NOTHING_WAITS;
@@ -32,7 +35,7 @@ public final class PairPatience {
             return false;
         }
         waitingSinceMs = NOTHING_WAITS;
-        patienceMs = Math.min(2 * patienceMs, LAST_MS);
+        patienceMs = BACKOFF.nextMs(patienceMs);
         return true;
     }
 }
