@@ -9,6 +9,7 @@ import io.ottla.actors.mirror.LinkPolicy;
 import io.ottla.actors.mirror.LinkSecrets;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.mirror.MirrorProgress;
+import io.ottla.parts.MirrorState;
 import io.ottla.parts.NodeMirrors;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -80,8 +81,8 @@ record BrokerMirrors(Broker broker) implements NodeMirrors {
         if (progress == null) {
             return Optional.empty();
         }
-        String state = LinkDescriptions.state(mirror, id.partition());
-        boolean current = progress.lagRecords() == 0 && state.equals(MirrorImage.State.MIRRORING.name());
+        MirrorState state = MirrorState.of(LinkDescriptions.state(mirror, id.partition()));
+        boolean current = progress.lagRecords() == 0 && state == MirrorState.MIRRORING;
         long lagMs = current || progress.syncedAtMs() == 0 ? 0 : broker.clock().millis() - progress.syncedAtMs();
         return Optional.of(new NodeMirrors.Progress(
                 mirror.link(),

@@ -3,11 +3,13 @@ package io.ottla.mirror.link;
 import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.parts.MirrorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -61,7 +63,7 @@ record LinkAdmin(Admin admin) {
                         .collect(Collectors.toSet()));
     }
 
-    void changeLink(String name, String action, Map<String, String> set, Collection<String> unset, boolean dryRun) {
+    void changeLink(String name, LinkAction action, Map<String, String> set, Collection<String> unset, boolean dryRun) {
         List<AlterConfigOp> changes = operations(action, set);
         unset.forEach(key -> changes.add(new AlterConfigOp(new ConfigEntry(key, ""), AlterConfigOp.OpType.DELETE)));
         var unused = alter("/links/", Map.of(name, changes), dryRun).all();
@@ -86,27 +88,27 @@ record LinkAdmin(Admin admin) {
 
     /** Applies an action with arguments for each topic, and returns the refusals. */
     Map<String, KafkaException> changeMirrors(
-            String action, Map<String, Map<String, String>> arguments, boolean dryRun) {
+            MirrorAction action, Map<String, Map<String, String>> arguments, boolean dryRun) {
         Map<String, List<AlterConfigOp>> changes = new HashMap<>();
         arguments.forEach((topic, values) -> changes.put(topic, operations(action, values)));
         return alter("/mirrors/", changes, dryRun).failures();
     }
 
     /** Applies an action to one topic, and throws its refusal. */
-    void changeMirror(String action, String topic, Map<String, String> arguments, boolean dryRun) {
+    void changeMirror(MirrorAction action, String topic, Map<String, String> arguments, boolean dryRun) {
         var unused = alter("/mirrors/", Map.of(topic, operations(action, arguments)), dryRun)
                 .all();
     }
 
     /** Applies an action without arguments, and returns the refusals. */
-    Map<String, KafkaException> act(String action, Collection<String> topics, boolean dryRun) {
+    Map<String, KafkaException> act(MirrorAction action, Collection<String> topics, boolean dryRun) {
         Map<String, Map<String, String>> arguments = new HashMap<>();
         topics.forEach(topic -> arguments.put(topic, Map.of()));
         return changeMirrors(action, arguments, dryRun);
     }
 
     /** Waits at most 30 s, and returns the topics that have reached the state. */
-    Map<String, MirrorTopic> awaitState(Collection<String> topics, String state) {
+    Map<String, MirrorTopic> awaitState(Collection<String> topics, MirrorState state) {
         long deadline = System.nanoTime() + STATE_TIMEOUT.toNanos();
         while (true) {
             Map<String, MirrorTopic> reached = mirrors(topics);
@@ -213,9 +215,10 @@ record LinkAdmin(Admin admin) {
         return values;
     }
 
-    private static List<AlterConfigOp> operations(String action, Map<String, String> values) {
+    private static List<AlterConfigOp> operations(Enum<?> action, Map<String, String> values) {
         List<AlterConfigOp> changes = new ArrayList<>();
-        changes.add(new AlterConfigOp(new ConfigEntry("action", action), AlterConfigOp.OpType.SET));
+        changes.add(new AlterConfigOp(
+                new ConfigEntry("action", action.name().toLowerCase(Locale.ROOT)), AlterConfigOp.OpType.SET));
         values.forEach((name, value) ->
                 changes.add(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
         return changes;

@@ -68,18 +68,18 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
     private void store(Link link, String sourceId, boolean validateOnly) {
         Map<String, String> values = new HashMap<>(link.values());
         values.put(LinkSettings.SOURCE_ID, sourceId);
-        target.changeLink(link.name(), "create", values, List.of(), validateOnly);
+        target.changeLink(link.name(), LinkAction.CREATE, values, List.of(), validateOnly);
     }
 
     void alter(String name, Map<String, String> set, Set<String> unset) {
         LinkSettings.checkNames(set.keySet());
         LinkSettings.checkNames(unset);
         var unused = new LinkSettings(set);
-        target.changeLink(name, "update", set, unset, dryRun);
+        target.changeLink(name, LinkAction.UPDATE, set, unset, dryRun);
     }
 
     void delete(String name, boolean force) {
-        target.changeLink(name, "delete", Map.of("force", String.valueOf(force)), List.of(), dryRun);
+        target.changeLink(name, LinkAction.DELETE, Map.of("force", String.valueOf(force)), List.of(), dryRun);
     }
 
     /** Mirrors one topic, whatever the link's patterns select. */
@@ -93,12 +93,12 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
                         "cannot mirror " + topic + ": " + topics.problems().get(topic));
             }
             planned.putAll(arguments);
-            target.changeMirror("create", topic, planned, dryRun);
+            target.changeMirror(MirrorAction.CREATE, topic, planned, dryRun);
         }
     }
 
     void checkMayAlter(Link link) {
-        target.changeLink(link.name(), "update", Map.of(), List.of(), true);
+        target.changeLink(link.name(), LinkAction.UPDATE, Map.of(), List.of(), true);
     }
 
     /** Compares the ends of both sides. An unreachable source delays the answer by four seconds. */

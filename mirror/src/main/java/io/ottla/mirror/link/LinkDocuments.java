@@ -74,7 +74,7 @@ record LinkDocuments(String baseUri, String clusterId) {
                 .put("num_partitions", topic.partitions().size())
                 .put("mirror_status", status.confluentState())
                 .put("state_time_ms", -1)
-                .put("state", status.state())
+                .put("state", status.state().name())
                 .put("reason", status.reason())
                 .put("lag", status.totalLag())
                 .put("lag_is_exact", status.isExact());

@@ -32,7 +32,7 @@ final class LinkMetrics implements AutoCloseable {
             samples.add(new Sample("ottla_mirror_bytes_total", labels, (double) now.copiedBytes()));
             samples.add(new Sample("ottla_mirror_lost_records", labels, (double) now.lostRecords()));
             Map<String, String> withState = new HashMap<>(labels);
-            withState.put("state", now.state());
+            withState.put("state", now.state().name());
             samples.add(new Sample("ottla_mirror_state", withState, 1));
         }
         return samples;

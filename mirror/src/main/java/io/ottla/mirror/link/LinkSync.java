@@ -1,5 +1,6 @@
 package io.ottla.mirror.link;
 
+import io.ottla.parts.MirrorState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -46,7 +47,7 @@ final class LinkSync {
         // Read again: connecting can take long, and a topic that has failed over must keep its settings.
         Collection<MirrorTopic> all = target.mirrors(mirrors.keySet()).values();
         List<MirrorTopic> active = new ArrayList<>(all);
-        active.removeIf(mirror -> !mirror.is(MirrorTopic.MIRRORING));
+        active.removeIf(mirror -> !mirror.is(MirrorState.MIRRORING));
         Set<String> unchanged = topics.update(active).keySet();
         active.removeIf(mirror -> !unchanged.contains(mirror.name()));
         Map<String, String> problems = copyAclsAndGroups(link, source, all, active, false);

@@ -1,5 +1,6 @@
 package io.ottla.mirror.link;
 
+import io.ottla.parts.MirrorState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +9,9 @@ import java.util.stream.Collectors;
 
 /** One command of an operator on topics of a link. Each topic is answered by itself. Blocks. */
 final class MirrorCommands {
+    private static final Set<MirrorState> PROMOTABLE =
+            Set.of(MirrorState.MIRRORING, MirrorState.ALIGNING, MirrorState.PROMOTING, MirrorState.CLOSING);
+
     private final LinkCommands links;
     private final LinkAdmin target;
     private final Link link;
@@ -22,7 +26,7 @@ final class MirrorCommands {
         mirrors = target.mirrors(
                 target.topicsOf(link.name()).stream().filter(choice::includes).toList());
         mirrors.values()
-                .removeIf(topic -> choice.names().isEmpty() && !topic.isLinked() && !topic.is(MirrorTopic.CLOSING));
+                .removeIf(topic -> choice.names().isEmpty() && !topic.isLinked() && !topic.is(MirrorState.CLOSING));
         for (String name : choice.names()) {
             if (!mirrors.containsKey(name)) {
                 results.put(
@@ -38,7 +42,7 @@ final class MirrorCommands {
                 refuse(name, "it is being promoted, and its source would stay read-only: cancel that with resume");
             }
         }
-        act("pause");
+        act(MirrorAction.PAUSE);
         return finish("paused");
     }
 
@@ -47,10 +51,10 @@ final class MirrorCommands {
         Set<String> promoting = Promotion.topics(link, Promotion.REQUESTED);
         promoting.retainAll(mirrors.keySet());
         note(promoting, Promotion.CANCELLED);
-        act("resume");
+        act(MirrorAction.RESUME);
         if (acceptLoss) {
             refuseWithoutSource();
-            act("accept");
+            act(MirrorAction.ACCEPT);
         }
         return finish("resumed");
     }
@@ -72,10 +76,10 @@ final class MirrorCommands {
             String name = status.topic().name();
             if (cancelled.contains(name)) {
                 refuse(name, "its last promote is still being cancelled: retry in a moment");
-            } else if (status.topic().is(MirrorTopic.WRITABLE)) {
+            } else if (status.topic().is(MirrorState.WRITABLE)) {
                 mirrors.remove(name);
                 results.put(name, TopicResult.done(name, "writable"));
-            } else if (!List.of("ACTIVE", "PENDING_STOPPED").contains(status.confluentState())) {
+            } else if (!PROMOTABLE.contains(status.state())) {
                 refuse(name, "the topic is " + status.state() + ": promote it when it is mirroring, or use failover");
             }
         }
@@ -90,7 +94,7 @@ final class MirrorCommands {
 
     /** Only a dry run contacts the source. */
     List<TopicResult> failover() {
-        act("failover");
+        act(MirrorAction.FAILOVER);
         if (links.dryRun()) {
             for (MirrorStatus status : links.status(link, mirrors.keySet())) {
                 String loss = "would lose " + (status.isExact() ? "" : "at least ") + status.totalLag() + " offsets";
@@ -107,7 +111,7 @@ final class MirrorCommands {
                                             name,
                                             "the failover has begun and waits for the topic's replicas: watch the link's status")));
             Notes.FAILED_OVER.put(target, link.name(), mirrors.keySet(), topic -> "");
-            target.awaitState(mirrors.keySet(), MirrorTopic.WRITABLE)
+            target.awaitState(mirrors.keySet(), MirrorState.WRITABLE)
                     .forEach((name, topic) -> results.put(name, TopicResult.done(name, "writable" + warnings(topic))));
         }
         return List.copyOf(results.values());
@@ -124,7 +128,7 @@ final class MirrorCommands {
                         : "");
     }
 
-    private void act(String action) {
+    private void act(MirrorAction action) {
         target.act(action, mirrors.keySet(), links.dryRun())
                 .forEach((name, refusal) -> refuse(name, Answers.reason(refusal)));
     }

@@ -82,7 +82,11 @@ final class MirrorEndpoints {
     private static void unfreeze(LinkRequest request) {
         LinkCommands links = request.commands();
         links.target()
-                .changeMirror("unfreeze", LinkRequest.required(request.body(), "topic_name"), Map.of(), links.dryRun());
+                .changeMirror(
+                        MirrorAction.UNFREEZE,
+                        LinkRequest.required(request.body(), "topic_name"),
+                        Map.of(),
+                        links.dryRun());
     }
 
     private static JsonNode list(LinkRequest request) {

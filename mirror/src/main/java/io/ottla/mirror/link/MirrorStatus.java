@@ -1,5 +1,6 @@
 package io.ottla.mirror.link;
 
+import io.ottla.parts.MirrorState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,27 +22,32 @@ record MirrorStatus(
         Map<TopicPartition, Long> written,
         Map<TopicPartition, Long> copied) {
     static final String SOURCE = "source";
-    private static final String SOURCE_LOST = "SOURCE_LOST";
-    private static final List<String> WORST_FIRST =
-            List.of("SOURCE_CHANGED", "DIVERGED", "GAP", "STALE", "FAILED", SOURCE_LOST, "ALIGNING");
+
+    private static final List<MirrorState> WORST_FIRST = List.of(
+            MirrorState.SOURCE_CHANGED,
+            MirrorState.DIVERGED,
+            MirrorState.GAP,
+            MirrorState.STALE,
+            MirrorState.FAILED,
+            MirrorState.SOURCE_LOST,
+            MirrorState.ALIGNING);
 
     /** The topic's state, or that of its worst partition. */
-    String state() {
-        if (!topic.is(MirrorTopic.MIRRORING)) {
+    MirrorState state() {
+        if (!topic.is(MirrorState.MIRRORING)) {
             return topic.state();
         }
-        String healthy = promoting ? "PROMOTING" : MirrorTopic.MIRRORING;
-        return worst().map(partition -> topic.text(partition, "state"))
-                .orElse(problems.containsKey(SOURCE) ? SOURCE_LOST : healthy);
+        MirrorState healthy = promoting ? MirrorState.PROMOTING : MirrorState.MIRRORING;
+        return worst().map(topic::state).orElse(problems.containsKey(SOURCE) ? MirrorState.SOURCE_LOST : healthy);
     }
 
     /** The state under the name that Confluent's API has for it. */
     String confluentState() {
         return switch (state()) {
-            case MirrorTopic.MIRRORING, "ALIGNING" -> "ACTIVE";
-            case MirrorTopic.PAUSED -> "PAUSED";
+            case MIRRORING, ALIGNING -> "ACTIVE";
+            case PAUSED -> "PAUSED";
             case SOURCE_LOST -> "SOURCE_UNAVAILABLE";
-            case "PROMOTING", MirrorTopic.CLOSING -> "PENDING_STOPPED";
+            case PROMOTING, CLOSING -> "PENDING_STOPPED";
             default -> topic.isLinked() ? "FAILED" : "STOPPED";
         };
     }
@@ -58,8 +64,8 @@ record MirrorStatus(
 
     private Optional<TopicPartition> worst() {
         return topic.partitions().stream()
-                .filter(partition -> WORST_FIRST.contains(topic.text(partition, "state")))
-                .min(Comparator.comparingInt(partition -> WORST_FIRST.indexOf(topic.text(partition, "state"))));
+                .filter(partition -> WORST_FIRST.contains(topic.state(partition)))
+                .min(Comparator.comparingInt(partition -> WORST_FIRST.indexOf(topic.state(partition))));
     }
 
     /** The source's end now, or else the last one seen; -1 if unknown. */
@@ -84,7 +90,8 @@ record MirrorStatus(
                 || topic.partitions().stream()
                         .allMatch(partition -> written.containsKey(partition)
                                 && copied.containsKey(partition)
-                                && !List.of("SOURCE_CHANGED", "DIVERGED").contains(topic.text(partition, "state")));
+                                && !List.of(MirrorState.SOURCE_CHANGED, MirrorState.DIVERGED)
+                                        .contains(topic.state(partition)));
     }
 
     /** Whether the source has told the end of every partition. */

@@ -1,5 +1,6 @@
 package io.ottla.mirror.link;
 
+import io.ottla.parts.MirrorState;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -11,24 +12,24 @@ import org.apache.kafka.common.Uuid;
 
 /** The state of a mirrored or frozen topic, as a broker describes it. */
 record MirrorTopic(String name, Map<String, String> values) {
-    static final String MIRRORING = "MIRRORING";
-    static final String PAUSED = "PAUSED";
-    static final String CLOSING = "CLOSING";
-    static final String WRITABLE = "WRITABLE";
-    static final String READ_ONLY = "READ_ONLY";
+
     static final String SOURCE_TOPIC_ID = "source.topic.id";
 
-    String state() {
-        return values.getOrDefault("state", "");
+    MirrorState state() {
+        return MirrorState.of(values.getOrDefault("state", ""));
     }
 
-    boolean is(String wanted) {
-        return state().equals(wanted);
+    MirrorState state(TopicPartition partition) {
+        return MirrorState.of(text(partition, "state"));
+    }
+
+    boolean is(MirrorState wanted) {
+        return state() == wanted;
     }
 
     /** Whether it still follows its source, or will after a resume. */
     boolean isLinked() {
-        return is(MIRRORING) || is(PAUSED);
+        return is(MirrorState.MIRRORING) || is(MirrorState.PAUSED);
     }
 
     /** Whether it was copied from this topic, and not from an earlier one of the same name. */
@@ -66,6 +67,6 @@ record MirrorTopic(String name, Map<String, String> values) {
     }
 
     boolean isCopying(TopicPartition partition) {
-        return text(partition, "state").equals(MIRRORING);
+        return state(partition) == MirrorState.MIRRORING;
     }
 }

@@ -43,14 +43,18 @@ enum Notes {
         for (List<String> batch : LinkAdmin.batches(subjects, NOTES_PER_CALL)) {
             Map<String, String> values = new HashMap<>();
             batch.forEach(subject -> values.put(key(subject), value(subject, text.apply(subject))));
-            target.changeLink(link, "update", values, List.of(), false);
+            target.changeLink(link, LinkAction.UPDATE, values, List.of(), false);
         }
     }
 
     void remove(LinkAdmin target, String link, Collection<String> subjects) {
         for (List<String> batch : LinkAdmin.batches(subjects, NOTES_PER_CALL)) {
             target.changeLink(
-                    link, "update", Map.of(), batch.stream().map(this::key).toList(), false);
+                    link,
+                    LinkAction.UPDATE,
+                    Map.of(),
+                    batch.stream().map(this::key).toList(),
+                    false);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.mirror.link;
 
+import io.ottla.parts.MirrorState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -55,11 +56,11 @@ final class Promotion {
         Set<String> cancelled = notes.keySet();
         notes.entrySet().removeIf(note -> note.getValue().equals(REQUESTED) && existing.contains(note.getKey()));
         // The controller refuses this once a failover has begun. The source must then stay read-only.
-        Map<String, KafkaException> refusals = target.act("resume", cancelled, true);
+        Map<String, KafkaException> refusals = target.act(MirrorAction.RESUME, cancelled, true);
         cancelled.removeIf(topic -> refusals.containsKey(topic)
                 ? !(refusals.get(topic) instanceof UnknownTopicOrPartitionException)
                 : REQUESTED.equals(notes.get(topic)));
-        asOwner(source, "unfreeze", cancelled).forEach((topic, refusal) -> {
+        asOwner(source, MirrorAction.UNFREEZE, cancelled).forEach((topic, refusal) -> {
             if (!LinkAdmin.isUnsupported(refusal)) {
                 cancelled.remove(topic);
             }
@@ -120,7 +121,7 @@ final class Promotion {
         Map<String, Map<String, String>> conditions = new HashMap<>();
         mirrors.forEach(mirror -> conditions.put(mirror.name(), Notes.PROMOTE.condition(mirror.name(), REQUESTED)));
         Map<String, String> waiting = new TreeMap<>();
-        target.changeMirrors("failover", conditions, false)
+        target.changeMirrors(MirrorAction.FAILOVER, conditions, false)
                 .forEach((topic, refusal) -> waiting.put(topic, "the failover: " + Answers.reason(refusal)));
         conditions.keySet().removeAll(waiting.keySet());
         Notes.FAILED_OVER.put(target, link.name(), conditions.keySet(), topic -> "");
@@ -162,12 +163,12 @@ final class Promotion {
     }
 
     private Map<String, MirrorTopic> freeze(LinkAdmin source, List<String> names, Map<String, String> waiting) {
-        Map<String, KafkaException> refusals = asOwner(source, "freeze", names);
+        Map<String, KafkaException> refusals = asOwner(source, MirrorAction.FREEZE, names);
         refusals.values().removeIf(refusal -> !LinkAdmin.isUnsupported(refusal));
         List<String> freezing =
                 names.stream().filter(name -> !refusals.containsKey(name)).toList();
         Map<String, MirrorTopic> frozen = source.mirrors(freezing);
-        frozen.values().removeIf(topic -> !topic.is(MirrorTopic.READ_ONLY));
+        frozen.values().removeIf(topic -> !topic.is(MirrorState.READ_ONLY));
         freezing.stream()
                 .filter(name -> !frozen.containsKey(name))
                 .forEach(name -> waiting.put(name, "the source topic to end its transactions and become read-only"));
@@ -175,7 +176,7 @@ final class Promotion {
     }
 
     /** A source can have mirrors in several clusters. Each takes back only its own freeze. */
-    private Map<String, KafkaException> asOwner(LinkAdmin source, String action, Collection<String> topics) {
+    private Map<String, KafkaException> asOwner(LinkAdmin source, MirrorAction action, Collection<String> topics) {
         Map<String, Map<String, String>> arguments = new HashMap<>();
         if (!topics.isEmpty()) {
             Map<String, String> owner = Map.of("owner", target.clusterId());

@@ -4,6 +4,7 @@ import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
 import io.ottla.clients.ClusterClients;
+import io.ottla.parts.MirrorState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
                 }
                 if (here != null && here.isLinked()) {
                     results.put(name, TopicResult.done(name, "already a mirror"));
-                } else if (copy.is(MirrorTopic.WRITABLE)) {
+                } else if (copy.is(MirrorState.WRITABLE)) {
                     results.put(name, attempt(source, local, copy, Optional.ofNullable(here)));
                 }
             });
@@ -102,9 +103,9 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
         if (links.dryRun() || (tail.offsets() > 0 && !confirmed)) {
             return preview(tail, "");
         }
-        links.target().changeMirror("freeze", name, Map.of(), false);
+        links.target().changeMirror(MirrorAction.FREEZE, name, Map.of(), false);
         try {
-            if (links.target().awaitState(List.of(name), MirrorTopic.READ_ONLY).isEmpty()) {
+            if (links.target().awaitState(List.of(name), MirrorState.READ_ONLY).isEmpty()) {
                 throw new KafkaException("it has an open transaction or lacks replicas");
             }
             tail = CutRecords.of(name, cuts, links.target());
@@ -112,7 +113,7 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
                 return preview(tail, " (the topic is read-only now)");
             }
             // Of two operators who reverse both sides at once, at least one sees the other's freeze.
-            if (source.mirrors(List.of(name)).values().stream().noneMatch(copy -> copy.is(MirrorTopic.WRITABLE))) {
+            if (source.mirrors(List.of(name)).values().stream().noneMatch(copy -> copy.is(MirrorState.WRITABLE))) {
                 throw new KafkaException("the source's topic is no longer writable");
             }
             long saved = tail.save(clients, links.target());
@@ -123,7 +124,7 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
                     MirrorTopic.SOURCE_TOPIC_ID,
                     original.topicId().toString()));
             arguments.putAll(tail.arguments(System.currentTimeMillis()));
-            links.target().changeMirror("reverse", name, arguments, false);
+            links.target().changeMirror(MirrorAction.REVERSE, name, arguments, false);
             return new TopicResult(
                     name,
                     false,

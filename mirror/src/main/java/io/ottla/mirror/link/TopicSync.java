@@ -80,7 +80,7 @@ final class TopicSync {
     }
 
     void create(Map<String, Map<String, String>> plan) {
-        Map<String, KafkaException> refusals = target.changeMirrors("create", plan, false);
+        Map<String, KafkaException> refusals = target.changeMirrors(MirrorAction.CREATE, plan, false);
         // The keeper and a command can both create a mirror. The next pass reports a topic that somebody else created.
         refusals.values().removeIf(TopicExistsException.class::isInstance);
         report(refusals);
@@ -103,7 +103,7 @@ final class TopicSync {
                 grown.put(mirror.name(), partitionCount(original));
             }
         }
-        report(target.changeMirrors("grow", grown, false));
+        report(target.changeMirrors(MirrorAction.GROW, grown, false));
         copySettings(originals.keySet());
         return originals;
     }

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.ottla.parts.MirrorState;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
@@ -80,8 +81,8 @@ class AclSyncTest {
         Link link = new Link(
                 "east", Map.of("keeper.failed_over.1", "deleted=", "keeper.failed_over.2", "again="), Set.of());
         List<MirrorTopic> mirrors = List.of(
-                new MirrorTopic("again", Map.of("state", MirrorTopic.MIRRORING)),
-                new MirrorTopic("promoted", Map.of("state", MirrorTopic.WRITABLE)));
+                new MirrorTopic("again", Map.of("state", MirrorState.MIRRORING.name())),
+                new MirrorTopic("promoted", Map.of("state", MirrorState.WRITABLE.name())));
         assertThat(AclSync.failedOver(link, mirrors)).containsExactlyInAnyOrder("deleted", "promoted");
     }
 

@@ -2,6 +2,7 @@ package io.ottla.mirror.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.parts.MirrorState;
 import io.ottla.parts.NodeMirrors;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -28,6 +29,6 @@ class LinkMetricsTest {
     }
 
     private static NodeMirrors.Progress copied(String link, long records) {
-        return new NodeMirrors.Progress(link, "orders", 0, "MIRRORING", 0, 0, 40, records, 100 * records, 0);
+        return new NodeMirrors.Progress(link, "orders", 0, MirrorState.MIRRORING, 0, 0, 40, records, 100 * records, 0);
     }
 }

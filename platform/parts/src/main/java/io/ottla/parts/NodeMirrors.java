@@ -52,7 +52,7 @@ public interface NodeMirrors {
             String link,
             String topic,
             int partition,
-            String state,
+            MirrorState state,
             long lagRecords,
             long lagBytes,
             long lagMs,

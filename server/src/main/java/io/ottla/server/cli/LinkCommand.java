@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.parts.MirrorState;
 import java.io.PrintStream;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -184,7 +185,7 @@ final class LinkCommand extends CommandGroup {
                 String topic = mirror.path("mirror_topic_name").asText();
                 String state = mirror.path("state").asText();
                 ObjectNode one = pending.get(topic);
-                if (one != null && state.equals("WRITABLE")) {
+                if (one != null && MirrorState.of(state) == MirrorState.WRITABLE) {
                     one.put("message", "writable");
                     pending.remove(topic);
                 } else if (one != null) {

@@ -2,7 +2,10 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.metadata.Links;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
@@ -16,6 +19,20 @@ record LinkArguments(Map<String, Optional<String>> values) {
 
     Optional<String> find(String name) {
         return values.getOrDefault(name, Optional.empty());
+    }
+
+    /** The request's action; rejects the command if it is none of these. */
+    <A extends Enum<A>> A action(A[] known, String subject) {
+        List<String> names = Arrays.stream(known)
+                .map(action -> action.name().toLowerCase(Locale.ROOT))
+                .toList();
+        int index = names.indexOf(text(Links.ACTION));
+        if (index < 0) {
+            throw invalid(
+                    "Unknown action for a " + subject + ". Use " + String.join(", ", names.subList(0, names.size() - 1))
+                            + " or " + names.get(names.size() - 1) + ".");
+        }
+        return known[index];
     }
 
     String text(String name) {

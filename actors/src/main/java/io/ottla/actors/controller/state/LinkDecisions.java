@@ -3,6 +3,7 @@ package io.ottla.actors.controller.state;
 import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.ConfigResult;
 import io.ottla.actors.metadata.Feature;
+import io.ottla.actors.metadata.LinkAction;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
@@ -48,11 +49,10 @@ final class LinkDecisions {
         String link = Links.child(Links.LINKS, path)
                 .filter(NAME.asMatchPredicate())
                 .orElseThrow(() -> LinkArguments.invalid("A link name has 1 to 100 letters, digits, '.', '_' or '-'."));
-        return switch (arguments.text(Links.ACTION)) {
-            case "create" -> create(image, link, arguments);
-            case "update" -> store(link, existing(image, link), arguments);
-            case "delete" -> delete(image, link, arguments);
-            default -> throw LinkArguments.invalid("Unknown action for a link. Use create, update or delete.");
+        return switch (arguments.action(LinkAction.values(), "link")) {
+            case CREATE -> create(image, link, arguments);
+            case UPDATE -> store(link, existing(image, link), arguments);
+            case DELETE -> delete(image, link, arguments);
         };
     }
 

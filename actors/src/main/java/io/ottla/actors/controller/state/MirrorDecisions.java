@@ -6,6 +6,7 @@ import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.actors.metadata.MirrorAction;
 import io.ottla.actors.metadata.MirrorImage.State;
 import io.ottla.actors.metadata.MirroredPartition;
 import io.ottla.actors.metadata.MirroredPartition.Cut;
@@ -42,19 +43,16 @@ final class MirrorDecisions {
         if (name.startsWith("__") || name.startsWith("_ottla_")) {
             throw LinkArguments.invalid("Topic '" + name + "' is internal and cannot be mirrored. Leave it out.");
         }
-        return switch (arguments.text(Links.ACTION)) {
-            case "create" -> create();
-            case "grow" -> grow(linked());
-            case "pause" -> pause(linked());
-            case "resume" -> resume(linked());
-            case "accept" -> accept(linked());
-            case "failover" -> failOver(topic(image));
-            case "freeze" -> freeze(unlinked());
-            case "unfreeze" -> unfreeze(unlinked());
-            case "reverse" -> reverse(unlinked());
-            default ->
-                throw LinkArguments.invalid("Unknown action for a mirror. Use create, grow, pause, resume, accept,"
-                        + " failover, freeze, unfreeze or reverse.");
+        return switch (arguments.action(MirrorAction.values(), "mirror")) {
+            case CREATE -> create();
+            case GROW -> grow(linked());
+            case PAUSE -> pause(linked());
+            case RESUME -> resume(linked());
+            case ACCEPT -> accept(linked());
+            case FAILOVER -> failOver(topic(image));
+            case FREEZE -> freeze(unlinked());
+            case UNFREEZE -> unfreeze(unlinked());
+            case REVERSE -> reverse(unlinked());
         };
     }
 
