@@ -93,7 +93,7 @@ final class ConnectCommand extends CommandGroup {
             throw new UsageError("use either --alter or --reset");
         }
         if (file == null && !reset) {
-            Json.print(console.out(), connector.send("GET", "/offsets", ""));
+            JsonOutput.print(console.out(), connector.send("GET", "/offsets", ""));
             return;
         }
         String body = file == null ? "" : ConnectFiles.read(file).toString();

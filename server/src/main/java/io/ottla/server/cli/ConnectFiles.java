@@ -2,7 +2,7 @@ package io.ottla.server.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ottla.web.Json;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -12,7 +12,6 @@ import java.util.Properties;
 
 /** Reads the files that the {@code connect} commands send. */
 final class ConnectFiles {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private ConnectFiles() {}
 
@@ -24,7 +23,7 @@ final class ConnectFiles {
         }
         JsonNode request = given.path("config").isObject()
                 ? given
-                : MAPPER.valueToTree(Map.of("name", given.path("name"), "config", given));
+                : Json.mapper().valueToTree(Map.of("name", given.path("name"), "config", given));
         return request.toString();
     }
 
@@ -32,11 +31,11 @@ final class ConnectFiles {
         try {
             String text = Files.readString(file);
             if (text.stripLeading().startsWith("{")) {
-                return MAPPER.readTree(text);
+                return Json.mapper().readTree(text);
             }
             Properties properties = new Properties();
             properties.load(new StringReader(text));
-            return MAPPER.valueToTree(properties);
+            return Json.mapper().valueToTree(properties);
         } catch (JsonProcessingException e) {
             throw new CommandFailure(file + " is not valid JSON: " + e.getOriginalMessage(), e);
         } catch (IOException | IllegalArgumentException e) {

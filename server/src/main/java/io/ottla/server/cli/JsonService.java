@@ -2,9 +2,9 @@ package io.ottla.server.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.serdes.registry.RegistryConnection;
 import io.ottla.serdes.registry.RegistryCredentials;
+import io.ottla.web.Json;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -17,7 +17,7 @@ import java.time.Duration;
 
 /** Calls a JSON API over HTTP. Errors name the service and the option that sets its URL. */
 record JsonService(String service, String option, String url, RegistryCredentials access) {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int FIRST_ERROR_STATUS = 400;
 
@@ -59,7 +59,7 @@ record JsonService(String service, String option, String url, RegistryCredential
 
     private String errorMessage(HttpResponse<String> response) {
         try {
-            JsonNode body = MAPPER.readTree(response.body());
+            JsonNode body = Json.mapper().readTree(response.body());
             if (body != null && body.path("message").isTextual()) {
                 return body.path("message").textValue().replace('\n', ' ') + " ("
                         + body.path("error_code").asText() + ")";
@@ -72,7 +72,7 @@ record JsonService(String service, String option, String url, RegistryCredential
 
     JsonNode json(String text) {
         try {
-            return MAPPER.readTree(text);
+            return Json.mapper().readTree(text);
         } catch (JsonProcessingException e) {
             throw new CommandFailure("what answers at " + url + " is not a " + service, e);
         }

@@ -46,8 +46,8 @@ final class LinkCommand extends CommandGroup {
                             description = "Regular expressions, separated by commas.")
                     String topics,
             @Mixin LinkOptions.Settings settings) {
-        String body =
-                Json.text(Map.of("configs", settings.entries(Map.of("bootstrap.servers", source, "topics", topics))));
+        String body = JsonOutput.text(
+                Map.of("configs", settings.entries(Map.of("bootstrap.servers", source, "topics", topics))));
         String query = "?link_name=" + URLEncoder.encode(link.name, UTF_8) + "&validate_only=" + link.dryRun;
         JsonNode results = link.api.send("POST", query, body).path("data");
         print(link, results, out -> {
@@ -99,7 +99,7 @@ final class LinkCommand extends CommandGroup {
         if (entries.isEmpty()) {
             throw new UsageError("nothing to change: use --set, --unset or --source-config");
         }
-        link.send("PUT", "/configs:alter", "", Json.text(Map.of("data", entries)));
+        link.send("PUT", "/configs:alter", "", JsonOutput.text(Map.of("data", entries)));
         confirm(link, link.dryRun ? "would alter" : "altered");
     }
 
@@ -165,7 +165,7 @@ final class LinkCommand extends CommandGroup {
             @Mixin LinkOptions api,
             @Parameters(paramLabel = "TOPIC", description = "The read-only topic.") String topic) {
         Map<String, String> request = Map.of("topic_name", topic);
-        api.send("POST", "/-/mirrors:unfreeze", Json.text(request));
+        api.send("POST", "/-/mirrors:unfreeze", JsonOutput.text(request));
         api.output.print(console.out(), request, out -> out.println(topic + ": writable"));
     }
 

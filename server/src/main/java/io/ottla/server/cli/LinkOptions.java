@@ -67,8 +67,8 @@ final class LinkOptions {
                 throw new UsageError("use either --topic TOPIC or --all");
             }
             String body = all
-                    ? Json.text(Map.of("mirror_topic_name_pattern", ".*"))
-                    : Json.text(Map.of("mirror_topic_names", topics));
+                    ? JsonOutput.text(Map.of("mirror_topic_name_pattern", ".*"))
+                    : JsonOutput.text(Map.of("mirror_topic_names", topics));
             return link.send("POST", "/mirrors:" + action, query, body).path("data");
         }
     }

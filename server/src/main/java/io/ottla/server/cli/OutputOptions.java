@@ -12,7 +12,7 @@ final class OutputOptions {
     /** Prints the value as JSON if that was asked for, else as the given method does for people. */
     void print(PrintStream out, Object value, Consumer<PrintStream> forPeople) {
         if (json) {
-            Json.print(out, value);
+            JsonOutput.print(out, value);
         } else {
             forPeople.accept(out);
         }

@@ -23,7 +23,7 @@ final class RecordPrinter {
 
     /** Prints at most so many records, each as a line of JSON. */
     static RecordPrinter json(PrintStream out, long count) {
-        return new RecordPrinter(out, count, message -> Json.printLine(out, RecordJson.of(message)));
+        return new RecordPrinter(out, count, message -> JsonOutput.printLine(out, RecordJson.of(message)));
     }
 
     /** Prints the records, and returns whether more are wanted. */

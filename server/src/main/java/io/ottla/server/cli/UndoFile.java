@@ -62,7 +62,7 @@ record UndoFile(String group, List<Was> offsets) {
     /** Writes it to a file that is not there yet. */
     void write(Path file) {
         try {
-            Files.writeString(file, Json.text(this), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            Files.writeString(file, JsonOutput.text(this), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         } catch (IOException e) {
             throw new CommandFailure(
                     "no offset was changed, because the undo file cannot be written (" + FailureMessages.of(e)
@@ -74,7 +74,7 @@ record UndoFile(String group, List<Was> offsets) {
     /** Reads one. */
     static UndoFile read(Path file) {
         try {
-            UndoFile read = Json.read(TextFiles.read(file), UndoFile.class);
+            UndoFile read = JsonOutput.read(TextFiles.read(file), UndoFile.class);
             if (read == null
                     || read.group == null
                     || read.offsets == null

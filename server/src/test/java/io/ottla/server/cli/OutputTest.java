@@ -60,7 +60,7 @@ class OutputTest {
                 headers,
                 Optional.empty());
 
-        assertThat(printed(out -> Json.printLine(out, RecordJson.of(message))))
+        assertThat(printed(out -> JsonOutput.printLine(out, RecordJson.of(message))))
                 .isEqualTo(
                         "{\"topic\":\"t\",\"partition\":0,\"offset\":5,\"timestamp\":\"1970-01-01T00:00:01Z\","
                                 + "\"key\":null,\"value\":{\"base64\":\"/w==\"},\"headers\":[{\"key\":\"h\",\"value\":\"1\"}]}\n");

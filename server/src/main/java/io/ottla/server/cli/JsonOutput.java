@@ -8,13 +8,13 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.PrintStream;
 
 /** Prints records as JSON: their components' names are the output's contract. Absent values are null. */
-final class Json {
+final class JsonOutput {
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .build();
 
-    private Json() {}
+    private JsonOutput() {}
 
     /** One indented document. */
     static void print(PrintStream out, Object value) {
