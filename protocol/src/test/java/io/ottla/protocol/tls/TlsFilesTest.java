@@ -29,6 +29,13 @@ class TlsFilesTest {
     @TempDir
     Path folder;
 
+    @Test
+    void decryptsAKeyWhosePasswordIsNotAscii() throws Exception {
+        assertThat(Pem.privateKey(TestKeys.text("ec-utf8.key"), Optional.of("s\u00fc\u00df\u20ac"))
+                        .getAlgorithm())
+                .isEqualTo("EC");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"rsa", "rsa-pkcs1", "rsa-pkcs1-aes", "ec", "ec-sec1-des3", "ec-aes", "ec-des3", "ec-pbes1"})
     void readsEveryKeyFormatFromSettingsAndFindsItsCertificate(String key) throws Exception {

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Writes the test keys of this folder with OpenSSL 3. They protect nothing. Every password is "secret".
+# Writes the test keys of this folder with OpenSSL 3. They protect nothing. Every password but one is "secret".
 set -eu
 out=$(cd "$(dirname "$0")" && pwd)
 work=$(mktemp -d)
@@ -26,6 +26,7 @@ cd "$out"
 openssl rsa -in rsa.key -traditional -out rsa-pkcs1.key
 openssl rsa -in rsa.key -traditional -aes256 -passout pass:secret -out rsa-pkcs1-aes.key
 openssl ec -in ec.key -des3 -passout pass:secret -out ec-sec1-des3.key
+openssl ec -in ec.key -aes128 -passout pass:süß€ -out ec-utf8.key
 openssl pkcs8 -topk8 -in ec.key -v2 aes256 -passout pass:secret -out ec-aes.key
 openssl pkcs8 -topk8 -in ec.key -v2 des3 -v2prf hmacWithSHA1 -passout pass:secret -out ec-des3.key
 openssl pkcs8 -topk8 -in ec.key -v1 PBE-SHA1-3DES -passout pass:secret -out ec-pbes1.key
