@@ -60,11 +60,11 @@ soak:            ## MINUTES=n of faults, compaction and retention under load: hi
 twin:            ## MINUTES=n of generated requests to Ottla and Apache Kafka 4.4.0, from SEED=n on; every response is compared
 	$(PROCESSES) -Dit.test=TwinIT -Dottla.twin.minutes=$(or $(MINUTES),5) $(if $(SEED),-Dottla.seed=$(SEED))
 
-scale: build     ## ten thousand partitions and five thousand connections on one node; figures go to SCALE_HOME
-	benchmarks/scale.sh
+scale: build     ## ten thousand partitions and five thousand connections on one node; prints the times
+	benchmarks/run scale
 
 bench: build     ## Ottla beside Apache Kafka, cold, warm and replicated; fails if a ratio is a fifth worse than published
-	benchmarks/compare.sh --parts cold,warm,warm3 --check
+	benchmarks/run start throughput replicated --check
 
 format:          ## bring all sources into the one format
 	mvn -B -q spotless:apply

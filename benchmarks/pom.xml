@@ -9,7 +9,7 @@
   </parent>
   <artifactId>benchmarks</artifactId>
   <name>Ottla :: benchmarks</name>
-  <description>Load generators and reports. The build compiles them; only the scripts in this folder run them.</description>
+  <description>The benchmark runner. The build compiles it; the script "run" starts it.</description>
   <properties>
     <maven.install.skip>true</maven.install.skip>
   </properties>
@@ -29,6 +29,10 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>connect</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -1,217 +1,133 @@
 package io.ottla.benchmarks.connect;
 
-import java.io.BufferedWriter;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ottla.benchmarks.rig.Child;
+import io.ottla.benchmarks.rig.Cluster;
+import io.ottla.benchmarks.rig.Run;
+import io.ottla.benchmarks.rig.TimeLimit;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The workloads of {@code connect.sh}. Arguments: product, part, HOST:PORT, folder, the node's pid, the pid of Kafka's worker. */
-public record ConnectBench(String product, String part, ConnectRest api, Path dir, List<ProcessHandle> processes) {
-    private static final int RECORDS = 200_000;
-    private static final int WARM_UP_ROUNDS = 2;
-    private static final int ROUNDS = 3;
-    private static final long WINDOW_MS = 2_000;
+/** Connect beside Kafka's distributed worker, with the same plugins and Ottla's brokers. */
+public final class ConnectBench {
+    private static final String PEER = "kafka";
+    private static final String STRINGS = "org.apache.kafka.connect.storage.StringConverter";
 
-    private static final List<String> OTHERS =
-            IntStream.range(0, 100).mapToObj(number -> "clock" + number).toList();
-    private static final String CLOCK = "io.ottla.benchmarks.connect.ClockSource";
+    private final Run run;
+    private final ConnectPlugins plugins;
 
-    public static void main(String[] args) throws Exception {
-        ConnectBench bench = new ConnectBench(
-                args[0],
-                args[1],
-                new ConnectRest(args[2]),
-                Path.of(args[3]),
-                Stream.of(args)
-                        .skip(4)
-                        .map(pid -> ProcessHandle.of(Long.parseLong(pid)).orElseThrow())
-                        .toList());
-        switch (bench.part) {
-            case "files" -> bench.copyFiles();
-            case "add" -> bench.addConnector();
-            case "memory" -> bench.exhaustMemory();
-            default -> bench.failOver();
+    private ConnectBench(Run run) throws IOException {
+        this.run = run;
+        plugins = new ConnectPlugins(run);
+    }
+
+    /** Kafka's tasks wait 5 minutes for a lost worker, so its failover is not run. */
+    public static void measure(Run run) throws Exception {
+        List<String> workloads = run.workloads("start", "files", "add", "failover");
+        ConnectBench bench = new ConnectBench(run);
+        if (!workloads.equals(List.of("failover"))) {
+            bench.oneNode(Run.OTTLA, workloads);
+            bench.oneNode(run.comparedWith(PEER), workloads);
+        }
+        if (workloads.contains("failover")) {
+            bench.failover();
         }
     }
 
-    /** One sink runs throughout. Each round adds a source that reads the file, and is timed from its first output. */
-    private void copyFiles() throws Exception {
-        Path lines = dir.resolve("lines");
-        try (BufferedWriter writer = Files.newBufferedWriter(lines)) {
-            for (int line = 0; line < RECORDS; line++) {
-                writer.write("x".repeat(1024) + "\n");
+    /** Ottla's start includes its broker; Kafka's worker finds one running. */
+    private void oneNode(String product, List<String> workloads) throws Exception {
+        List<String> settings = settings(plugins.used() + "," + plugins.others());
+        boolean own = product.equals(Run.OTTLA);
+        try (Cluster cluster = run.cluster(Run.OTTLA, 1, own ? forOttla(settings) : new String[0])
+                .prepare()) {
+            long start = System.nanoTime();
+            URI api = cluster.startParts().http(1);
+            List<Child> peers = new ArrayList<>();
+            if (!own) {
+                start = System.nanoTime();
+                api = URI.create("http://" + cluster.spareAddress());
+                peers.add(startKafkasWorker(cluster, api, settings));
             }
-        }
-        String topic = "copy";
-        Path out = Files.createFile(dir.resolve(topic));
-        createSink(topic);
-        for (int round = 1 - WARM_UP_ROUNDS; round <= ROUNDS; round++) {
-            api.create(
-                    topic + round,
-                    Map.of("connector.class", "FileStreamSource", "file", lines.toString(), "topic", topic));
-            await(() -> Files.size(out) > 0);
-            long begun = System.nanoTime();
-            long node = cpuNanos(processes.stream().limit(1));
-            long worker = cpuNanos(workers());
-            await(() -> Files.size(out) >= Files.size(lines));
-            if (round > 0) {
-                print(round, "records_per_s", RECORDS * 1_000_000_000L / (System.nanoTime() - begun));
-                worker = cpuNanos(workers()) - worker;
-                print(round, "worker_cpu_ns_per_record", worker / RECORDS);
-                print(
-                        round,
-                        "worker_and_node_cpu_ns_per_record",
-                        (worker + cpuNanos(processes.stream().limit(1)) - node) / RECORDS);
+            String listed = Cluster.awaitHttp(api.resolve("/connector-plugins"));
+            run.recorder(product, "start").add("ms", TimeLimit.msSince(start));
+            run.recorder(product, "start")
+                    .add(
+                            "connectors_listed",
+                            new ObjectMapper()
+                                    .readTree(listed).findValuesAsText("class").stream()
+                                            .filter(name -> !name.contains("Mirror"))
+                                            .distinct()
+                                            .count());
+
+            ConnectWorkloads load = workloads(product, api, cluster, peers);
+            if (workloads.contains("files")) {
+                load.copyFiles();
             }
-            api.delete(topic + round);
-            Files.write(out, new byte[0]);
-        }
-        api.delete(topic + "-sink");
-        Files.delete(lines);
-    }
-
-    private void addConnector() throws Exception {
-
-        for (String name : OTHERS) {
-            createClock(name);
-        }
-        awaitTicks(OTHERS);
-        for (int round = 1; round <= ROUNDS; round++) {
-            Thread.sleep(WINDOW_MS / 2);
-            long quiet = System.currentTimeMillis();
-            Thread.sleep(WINDOW_MS);
-            long adding = System.currentTimeMillis();
-            createClock("added" + round);
-            Thread.sleep(WINDOW_MS);
-            awaitTicks(List.of("added" + round));
-            long end = System.currentTimeMillis();
-            awaitTicks(OTHERS);
-            print(round, "longest_gap_quiet_ms", longestGap(OTHERS, quiet, adding));
-            print(round, "longest_gap_adding_ms", longestGap(OTHERS, adding, end));
-            api.delete("added" + round);
-        }
-    }
-
-    /** Runs beside the connectors that {@link #addConnector} has left. */
-    private void exhaustMemory() throws Exception {
-        ProcessHandle shared = workers().findFirst().orElseThrow();
-        long begun = System.currentTimeMillis();
-        api.create("leak", Map.of("connector.class", CLOCK, "leak", "true"));
-        await(() -> !shared.isAlive());
-        long exited = System.currentTimeMillis();
-        await(() -> allTickedAfter(OTHERS, exited));
-        var resumed = OTHERS.stream()
-                .mapToLong(name -> Arrays.stream(ticks(name))
-                                .filter(tick -> tick > exited)
-                                .min()
-                                .orElseThrow()
-                        - exited)
-                .summaryStatistics();
-        print(1, "create_to_exit_ms", exited - begun);
-        print(1, "exit_to_first_resumed_ms", resumed.getMin());
-        print(1, "exit_to_last_resumed_ms", resumed.getMax());
-        print(1, "longest_gap_of_100_others_ms", longestGap(OTHERS, begun, System.currentTimeMillis()));
-    }
-
-    private void failOver() throws Exception {
-        List<String> topics = List.of("a", "b", "c");
-        for (String topic : topics) {
-            api.create(topic, Map.of("connector.class", CLOCK, "topic", topic));
-        }
-        print(1, "sources_on_killed_node", api.localTasks(topics));
-        for (String topic : topics) {
-            createSink(topic);
-        }
-        awaitTicks(topics);
-        Thread.sleep(WINDOW_MS);
-
-        print(
-                1,
-                "sinks_on_killed_node",
-                api.localTasks(topics.stream().map(topic -> topic + "-sink").toList()));
-        long killed = System.currentTimeMillis();
-        processes.forEach(ProcessHandle::destroyForcibly);
-        // The killed node's worker process takes a moment to stop. Its last records do not count.
-        await(() -> allTickedAfter(topics, killed + 1_000));
-        print(1, "ms", System.currentTimeMillis() - killed);
-    }
-
-    private void createClock(String name) throws Exception {
-        api.create(
-                name, Map.of("connector.class", CLOCK, "file", dir.resolve(name).toString()));
-    }
-
-    private void createSink(String topic) throws Exception {
-        api.create(
-                topic + "-sink",
-                Map.of(
-                        "connector.class",
-                        "FileStreamSink",
-                        "topics",
-                        topic,
-                        "file",
-                        dir.resolve(topic).toString()));
-    }
-
-    private long longestGap(List<String> files, long from, long to) {
-        return files.stream()
-                .map(this::ticks)
-                .flatMapToLong(ticks -> IntStream.range(1, ticks.length)
-                        .filter(at -> ticks[at] > from && ticks[at - 1] < to)
-                        .mapToLong(at -> ticks[at] - ticks[at - 1]))
-                .max()
-                .orElseThrow();
-    }
-
-    private void awaitTicks(List<String> files) throws Exception {
-        long now = System.currentTimeMillis();
-        await(() -> allTickedAfter(files, now));
-    }
-
-    private boolean allTickedAfter(List<String> files, long time) {
-        return files.stream()
-                .allMatch(file -> Files.exists(dir.resolve(file))
-                        && Arrays.stream(ticks(file)).anyMatch(tick -> tick > time));
-    }
-
-    private long[] ticks(String file) {
-        try {
-            return Files.readAllLines(dir.resolve(file)).stream()
-                    .mapToLong(Long::parseLong)
-                    .toArray();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private Stream<ProcessHandle> workers() {
-        return Stream.concat(processes.get(0).children(), processes.stream().skip(1));
-    }
-
-    private static long cpuNanos(Stream<ProcessHandle> measured) {
-        return measured.mapToLong(process ->
-                        process.info().totalCpuDuration().orElseThrow().toNanos())
-                .sum();
-    }
-
-    private void await(Callable<Boolean> condition) throws Exception {
-        long limit = System.currentTimeMillis() + 90_000;
-        while (!condition.call()) {
-            if (System.currentTimeMillis() > limit) {
-                throw new IllegalStateException(product + " did not finish " + part + " within 90 s");
+            if (workloads.contains("add")) {
+                load.addConnector();
+                if (own) {
+                    load.exhaustMemory();
+                }
             }
-            Thread.sleep(10);
+            peers.forEach(Child::close);
         }
     }
 
-    private void print(int round, String metric, long value) {
-        System.out.println(product + "\t" + part + "\t" + round + "\t" + metric + "\t" + value);
+    private void failover() throws Exception {
+        Cluster cluster = run.cluster(
+                        Run.OTTLA, 3, forOttla(settings(plugins.used().toString())))
+                .with("default.replication.factor=3")
+                .startParts();
+        for (int node = 1; node <= cluster.size(); node++) {
+            Cluster.awaitHttp(cluster.http(node).resolve("/connector-plugins"));
+        }
+        workloads(Run.OTTLA, cluster.http(1), cluster, List.of()).failOver(() -> cluster.kill(1));
+    }
+
+    private ConnectWorkloads workloads(String product, URI api, Cluster cluster, List<Child> peers) throws IOException {
+        List<ProcessHandle> processes = Stream.concat(Stream.of(cluster.node(1)), peers.stream())
+                .map(child -> ProcessHandle.of(child.pid()).orElseThrow())
+                .toList();
+        return new ConnectWorkloads(
+                run, product, new ConnectRest(api.getAuthority()), run.work("files-" + api.getPort()), processes);
+    }
+
+    private static List<String> settings(String pluginPath) {
+        return List.of("plugin.path=" + pluginPath, "key.converter=" + STRINGS, "value.converter=" + STRINGS);
+    }
+
+    private static String[] forOttla(List<String> settings) {
+        return settings.stream().map(setting -> "ottla.connect." + setting).toArray(String[]::new);
+    }
+
+    /** Heap and collector as in Kafka's start scripts; log level as in Ottla's worker. */
+    private Child startKafkasWorker(Cluster cluster, URI api, List<String> settings) throws IOException {
+        List<String> lines = new ArrayList<>(settings);
+        lines.addAll(List.of("group.id=connect", "listeners=" + api, "bootstrap.servers=" + cluster.address(1)));
+        for (String store : List.of("config", "offset", "status")) {
+            lines.addAll(List.of(store + ".storage.topic=" + store, store + ".storage.replication.factor=1"));
+        }
+        Path file = Files.write(run.work("worker").resolve("worker.properties"), lines);
+        return Child.start(
+                run.log("kafka-worker"),
+                Map.of(),
+                List.of(
+                        Child.jdk("java"),
+                        "-Xms256M",
+                        "-Xmx2G",
+                        "-XX:+UseG1GC",
+                        "-XX:MaxGCPauseMillis=20",
+                        "-XX:InitiatingHeapOccupancyPercent=35",
+                        "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+                        "-cp",
+                        plugins.workerClassPath(),
+                        "org.apache.kafka.connect.cli.ConnectDistributed",
+                        file.toString()));
     }
 }

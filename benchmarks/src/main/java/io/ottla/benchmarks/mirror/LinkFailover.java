@@ -1,5 +1,7 @@
 package io.ottla.benchmarks.mirror;
 
+import io.ottla.benchmarks.rig.Child;
+import io.ottla.benchmarks.rig.TimeLimit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 record LinkFailover(double firstWriteMs, double allPartitionsMs) {
     private static final long RETRY_MS = 20;
 
-    static LinkFailover measure(Topic mirror, Callable<Process> command) throws Exception {
+    static LinkFailover measure(Topic mirror, Callable<Child> command) throws Exception {
         Map<String, Object> settings = mirror.settings();
         settings.put("enable.idempotence", "false");
         try (KafkaProducer<byte[], byte[]> producer =
@@ -25,12 +27,12 @@ record LinkFailover(double firstWriteMs, double allPartitionsMs) {
                 throw new IllegalStateException("the mirror accepted a write before the failover");
             }
             long start = System.nanoTime();
-            Process process = command.call();
+            Child process = command.call();
             write(producer, mirror.all().subList(0, 1));
             long first = System.nanoTime();
             write(producer, mirror.all());
             long all = System.nanoTime();
-            process.waitFor();
+            TimeLimit.await("the end of the command", () -> !process.isAlive());
             return new LinkFailover((first - start) / 1e6, (all - start) / 1e6);
         }
     }

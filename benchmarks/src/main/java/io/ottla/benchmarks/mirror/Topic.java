@@ -62,7 +62,7 @@ record Topic(String bootstrap, String name, int partitions) {
         }
     }
 
-    /** Waits until the topic exists and has at least this many offsets. The script limits the time. */
+    /** Waits until the topic exists and has at least this many offsets. The caller limits the time. */
     long await(Admin admin, long offsets) throws Exception {
         while (!admin.listTopics().names().get().contains(name)) {
             Thread.sleep(POLL_MS);

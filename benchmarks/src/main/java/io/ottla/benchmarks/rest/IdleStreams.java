@@ -1,5 +1,7 @@
 package io.ottla.benchmarks.rest;
 
+import io.ottla.benchmarks.results.Samples;
+import io.ottla.benchmarks.rig.Child;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,16 +28,16 @@ final class IdleStreams {
         this.topic = "bench-idle";
     }
 
-    void measure(int round, int count) throws Exception {
+    void measure(Samples.Recorder recorder, int count) throws Exception {
         createTopic();
         close(open(Math.max(1, count / 10)));
         Memory before = memory();
         List<HttpConnection> streams = open(count);
         Memory with = memory();
         close(streams);
-        Rows.print(Rows.HTTP, "idle-streams", round, "heap_growth_MB", with.heap() - before.heap());
-        Rows.print(Rows.HTTP, "idle-streams", round, "rss_growth_MB", with.resident() - before.resident());
-        Rows.print(Rows.HTTP, "idle-streams", round, "rss_MB", with.resident());
+        recorder.add("heap_growth_MB", with.heap() - before.heap());
+        recorder.add("rss_growth_MB", with.resident() - before.resident());
+        recorder.add("rss_MB", with.resident());
     }
 
     /** The topic makes itself when it is written to. */
@@ -76,7 +78,7 @@ final class IdleStreams {
     private Memory memory() throws Exception {
         // What was opened or closed last is still being seen to.
         Thread.sleep(2_000);
-        int collected = new ProcessBuilder("jcmd", Long.toString(pid), "GC.run")
+        int collected = new ProcessBuilder(Child.jdk("jcmd"), Long.toString(pid), "GC.run")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start()

@@ -73,10 +73,10 @@ final class RecordsBench {
                 producer = javaProducer(java);
             }
             double consumer = javaConsumer(java);
-            rates.put("rest-batches", new Rates(batches, producer));
-            rates.put("rest-stream", new Rates(stream, producer));
-            rates.put("rest-ndjson", new Rates(read(java, "application/x-ndjson"), consumer));
-            rates.put("rest-sse", new Rates(read(java, "text/event-stream"), consumer));
+            rates.put("produce-batches", new Rates(batches, producer));
+            rates.put("produce-stream", new Rates(stream, producer));
+            rates.put("read-ndjson", new Rates(read(java, "application/x-ndjson"), consumer));
+            rates.put("read-events", new Rates(read(java, "text/event-stream"), consumer));
             admin.deleteTopics(List.of(java, rest)).all().get();
         }
         return rates;

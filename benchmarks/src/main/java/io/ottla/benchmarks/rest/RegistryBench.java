@@ -1,5 +1,8 @@
 package io.ottla.benchmarks.rest;
 
+import io.ottla.benchmarks.results.Samples;
+import io.ottla.benchmarks.rig.Percentiles;
+import io.ottla.benchmarks.rig.Run;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -17,14 +20,20 @@ final class RegistryBench {
         this.nodes = nodes;
     }
 
-    void round(int round, int registrations) throws Exception {
-        Rows.printLatencies("register", round, register(nodes.subList(0, 1), registrations));
-        Rows.printLatencies("register-in-turn", round, register(nodes, registrations));
-    }
-
-    void warmUp(int registrations) throws Exception {
+    void measure(Run run, int registrations) throws Exception {
         register(nodes, registrations);
         register(nodes.subList(0, 1), 3 * registrations);
+        for (int round = 1; round <= run.rounds(3); round++) {
+            record(run.recorder(Run.OTTLA, "register"), register(nodes.subList(0, 1), registrations));
+            record(run.recorder(Run.OTTLA, "register-in-turn"), register(nodes, registrations));
+        }
+    }
+
+    private static void record(Samples.Recorder recorder, long[] nanos) {
+        Percentiles latencies = Percentiles.of(nanos);
+        recorder.add("p50_ms", latencies.ms(50));
+        recorder.add("p99_ms", latencies.ms(99));
+        recorder.add("max_ms", latencies.ms(100));
     }
 
     /** One after another, each a new schema of a new subject; how long each took. */
@@ -46,7 +55,7 @@ final class RegistryBench {
         return nanos;
     }
 
-    private static byte[] registration(int number) {
+    static byte[] registration(int number) {
         String schema = "{\\\"type\\\": \\\"record\\\", \\\"name\\\": \\\"Order" + number
                 + "\\\", \\\"fields\\\": [{\\\"name\\\": \\\"id\\\", \\\"type\\\": \\\"long\\\"}]}";
         return HttpConnection.post(

@@ -1,101 +1,81 @@
 package io.ottla.benchmarks.rest;
 
-import ch.qos.logback.classic.Level;
-import io.ottla.benchmarks.warm.Broker;
-import io.ottla.benchmarks.warm.CpuTimes;
-import java.net.URI;
-import java.util.Arrays;
+import io.ottla.benchmarks.rig.Broker;
+import io.ottla.benchmarks.rig.Cluster;
+import io.ottla.benchmarks.rig.CpuTimes;
+import io.ottla.benchmarks.rig.Run;
+import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.slf4j.LoggerFactory;
+import org.apache.kafka.clients.admin.Admin;
 
-/**
- * Measures the HTTP APIs of the nodes that rest.sh starts.
- *
- * <pre>
- *   RestBench records  ROUNDS HTTP NAME=BOOTSTRAP=PID RECORDS WARM_UP_LIMIT_S
- *   RestBench idle     ROUND HTTP PID STREAMS
- *   RestBench registry ROUNDS HTTP,HTTP,HTTP REGISTRATIONS
- * </pre>
- */
-final class RestBench {
-    private static final double MAX_COMPILER_SHARE = 0.1;
+/** The REST proxy beside Kafka's Java clients, the memory of idle streams, and the registry. */
+public final class RestBench {
+    static final String JAVA_CLIENT = "java-client";
+
+    private static final int IDLE_STREAMS = 1_000;
+    private static final int REGISTRATIONS = 100;
 
     private RestBench() {}
 
-    public static void main(String[] arguments) throws Exception {
-        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("ROOT")).setLevel(Level.WARN);
-        int rounds = Integer.parseInt(arguments[1]);
-        List<URI> nodes =
-                Arrays.stream(arguments[2].split(",")).map(URI::create).toList();
-        switch (arguments[0]) {
-            case "records" ->
-                records(
-                        rounds,
-                        nodes.get(0),
-                        Broker.parse(arguments[3]),
-                        Integer.parseInt(arguments[4]),
-                        Integer.parseInt(arguments[5]));
-            case "idle" ->
-                new IdleStreams(nodes.get(0), Long.parseLong(arguments[3]), cluster(nodes.get(0)))
-                        .measure(rounds, Integer.parseInt(arguments[4]));
-            case "registry" -> registry(rounds, nodes, Integer.parseInt(arguments[3]));
-            default -> throw new IllegalArgumentException("no part " + arguments[0]);
+    /** Look-ups use the node that the records have warmed; the other workloads have new nodes. */
+    public static void measure(Run run) throws Exception {
+        run.comparedWith(JAVA_CLIENT);
+        List<String> workloads = run.workloads("records", "lookup", "idle-streams", "register");
+        try (Cluster node = run.cluster(Run.OTTLA, 1, "log.segment.delete.delay.ms=100")) {
+            if (workloads.contains("records")) {
+                records(run, node.startParts());
+            }
+            if (workloads.contains("lookup")) {
+                new Lookups(node.startParts()).measure(run);
+            }
+        }
+        if (workloads.contains("idle-streams")) {
+            try (Cluster node = run.cluster(Run.OTTLA, 1).startParts()) {
+                new IdleStreams(node.http(1), node.node(1).pid(), clusterPath(node))
+                        .measure(run.recorder(Run.OTTLA, "idle-streams"), run.isSmoke() ? 50 : IDLE_STREAMS);
+            }
+        }
+        if (workloads.contains("register")) {
+            Cluster nodes = run.cluster(Run.OTTLA, 3).startParts();
+            new RegistryBench(List.of(nodes.http(1), nodes.http(2), nodes.http(3)))
+                    .measure(run, run.isSmoke() ? 10 : REGISTRATIONS);
         }
     }
 
-    private static void records(int rounds, URI http, Broker node, int count, int warmUpSeconds) throws Exception {
-        int whole = Math.max(1, count / RecordsBench.BATCH) * RecordsBench.BATCH;
-        RecordsBench bench = new RecordsBench(http, node.bootstrap(), cluster(http), whole);
-        Rows.print(Rows.HTTP, "records", 0, "warmed_up", warmUp(bench, node, warmUpSeconds) ? 1 : 0);
-        for (int round = 1; round <= rounds; round++) {
-            for (var entry : bench.round(round).entrySet()) {
-                RecordsBench.Rates rates = entry.getValue();
-                Rows.print(Rows.HTTP, entry.getKey(), round, "records_per_s", rates.http());
-                Rows.print(Rows.JAVA_CLIENT, entry.getKey(), round, "records_per_s", rates.javaClient());
-            }
+    private static void records(Run run, Cluster node) throws Exception {
+        int records = Math.max(1, run.size(200_000, 5_000) / RecordsBench.BATCH) * RecordsBench.BATCH;
+        RecordsBench bench = new RecordsBench(node.http(1), node.address(1), clusterPath(node), records);
+        if (!warmUp(bench, node.broker(), run.warmUp(50))) {
+            run.recorder(Run.OTTLA, "records").notWarm();
+        }
+        for (int round = 1; round <= run.rounds(3); round++) {
+            bench.round(round).forEach((workload, rates) -> {
+                run.recorder(Run.OTTLA, workload).add("records_per_s", rates.http());
+                run.recorder(JAVA_CLIENT, workload).add("records_per_s", rates.javaClient());
+            });
         }
     }
 
     /** Repeats rounds until the JIT compilers of the node and of this client are nearly idle; false if time ran out. */
-    private static boolean warmUp(RecordsBench bench, Broker node, int seconds) throws Exception {
-        String pid = Long.toString(ProcessHandle.current().pid());
-        Broker client = new Broker("client", "", List.of(pid));
-        long deadline = System.nanoTime() + seconds * 1_000_000_000L;
+    private static boolean warmUp(RecordsBench bench, Broker node, Duration limit) throws Exception {
+        Broker client = new Broker(
+                JAVA_CLIENT, node.clients(), List.of(ProcessHandle.current().pid()));
+        long deadline = System.nanoTime() + limit.toNanos();
         for (int round = 1; System.nanoTime() < deadline; round++) {
             CpuTimes nodeBefore = CpuTimes.read(node, List.of());
             CpuTimes clientBefore = CpuTimes.read(client, List.of());
             System.err.println("warm-up: " + bench.round(round));
-            if (isWarm(node, nodeBefore) && isWarm(client, clientBefore)) {
+            if (CpuTimes.read(node, List.of()).since(nodeBefore).isWarm()
+                    && CpuTimes.read(client, List.of()).since(clientBefore).isWarm()) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean isWarm(Broker process, CpuTimes before) throws Exception {
-        CpuTimes used = CpuTimes.read(process, List.of()).since(before);
-        return used.compiler() <= MAX_COMPILER_SHARE * used.broker();
-    }
-
-    private static void registry(int rounds, List<URI> nodes, int registrations) throws Exception {
-        RegistryBench bench = new RegistryBench(nodes);
-        bench.warmUp(registrations);
-        for (int round = 1; round <= rounds; round++) {
-            bench.round(round, registrations);
-        }
-    }
-
-    /** The path of the cluster. */
-    private static String cluster(URI http) throws Exception {
-        try (HttpConnection connection = new HttpConnection(http)) {
-            Matcher id = Pattern.compile("\"cluster_id\":\"([^\"]+)\"")
-                    .matcher(connection.exchange(HttpConnection.get("/v3/clusters")));
-            if (!id.find()) {
-                throw new IllegalStateException("no cluster at " + http);
-            }
-            return "/v3/clusters/" + id.group(1);
+    private static String clusterPath(Cluster node) throws Exception {
+        try (Admin admin = node.clients().admin()) {
+            return "/v3/clusters/" + admin.describeCluster().clusterId().get();
         }
     }
 }

@@ -19,7 +19,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The short form of {@code benchmarks/scale.sh}: a node has more partitions than it may open files. */
+/** The short form of {@code benchmarks/run scale}: a node has more partitions than it may open files. */
 class ManyPartitionsIT {
     private static final int PARTITIONS = 1_000;
     private static final int OPEN_FILES = 600;

@@ -1,0 +1,76 @@
+package io.ottla.benchmarks.broker;
+
+import io.ottla.benchmarks.results.Samples;
+import io.ottla.benchmarks.rig.Broker;
+import io.ottla.benchmarks.rig.Clients;
+import io.ottla.benchmarks.rig.Cluster;
+import io.ottla.benchmarks.rig.CpuTimes;
+import io.ottla.benchmarks.rig.Percentiles;
+import io.ottla.benchmarks.rig.Run;
+import io.ottla.benchmarks.rig.TimeLimit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/** One producer commits transactions of 100 records of 1 KiB over six partitions, one after another. */
+public final class Transactions {
+    private static final int RECORDS = 100;
+    private static final int PARTITIONS = 6;
+
+    private Transactions() {}
+
+    public static void measure(Run run) throws Exception {
+        for (String workload : run.workloads("one-node", "three-nodes")) {
+            for (int round = 1; round <= run.rounds(3); round++) {
+                for (String product : run.brokers(round)) {
+                    try (Cluster cluster = run.cluster(product, workload.equals("one-node") ? 1 : 3)
+                            .start()) {
+                        measure(run, cluster, run.recorder(product, workload));
+                    }
+                }
+            }
+        }
+    }
+
+    private static void measure(Run run, Cluster cluster, Samples.Recorder recorder) throws Exception {
+        String topic = cluster.clients().create(Clients.topic("transactions", PARTITIONS, cluster.size()));
+        Broker broker = cluster.broker();
+        try (KafkaProducer<byte[], byte[]> producer =
+                cluster.clients().producer("transactional.id=bench", "linger.ms=5", "batch.size=65536")) {
+            producer.initTransactions();
+            commitFor(run.warmUp(20), producer, topic);
+            CpuTimes before = CpuTimes.read(broker, List.of(broker));
+            long start = System.nanoTime();
+            List<Long> commits = commitFor(run.sample(12), producer, topic);
+            recorder.add("transactions_per_s", 1000 * commits.size() / TimeLimit.msSince(start));
+            CpuTimes used = CpuTimes.read(broker, List.of(broker)).since(before);
+            recorder.add("commit_p50_ms", Percentiles.of(commits).ms(50));
+            recorder.add("commit_p99_ms", Percentiles.of(commits).ms(99));
+            recorder.add("broker_cpu_ms_per_transaction", 1000 * used.broker() / commits.size());
+            recorder.noise(used.othersPercent());
+            if (!used.isWarm()) {
+                recorder.notWarm();
+            }
+        }
+    }
+
+    /** Returns the nanoseconds of each commit. */
+    private static List<Long> commitFor(Duration length, KafkaProducer<byte[], byte[]> producer, String topic) {
+        byte[] value = new byte[1024];
+        List<Long> commits = new ArrayList<>();
+        long deadline = System.nanoTime() + length.toNanos();
+        do {
+            producer.beginTransaction();
+            for (int record = 0; record < RECORDS; record++) {
+                producer.send(new ProducerRecord<>(topic, record % PARTITIONS, null, value));
+            }
+            producer.flush();
+            long start = System.nanoTime();
+            producer.commitTransaction();
+            commits.add(System.nanoTime() - start);
+        } while (System.nanoTime() < deadline);
+        return commits;
+    }
+}

@@ -1,0 +1,207 @@
+package io.ottla.benchmarks.rig;
+
+import io.ottla.benchmarks.results.Results;
+import io.ottla.benchmarks.results.Samples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** One benchmark under way: its options, its clusters and its figures. Closing it stops all processes and deletes their data. */
+public final class Run implements AutoCloseable {
+    public static final Path CHECKOUT =
+            Path.of(System.getProperty("ottla.checkout", "")).toAbsolutePath();
+    public static final Path CLASSES = CHECKOUT.resolve("benchmarks/target/classes");
+    public static final Path LAUNCHER = CHECKOUT.resolve("ottla");
+    public static final String OTTLA = "ottla";
+
+    private static final long NEEDED_BYTES = 6L << 30;
+    private static final int PORTS = 500;
+
+    private final Options options;
+    private final Path folder;
+    private final Path work;
+    private final Samples samples = new Samples();
+    private final Map<String, String> facts = new LinkedHashMap<>();
+    private String name;
+    private int usedPorts;
+
+    /** Logs and traces go into {@code folder}. */
+    public Run(String name, Options options, Path folder) throws IOException, InterruptedException {
+        this.name = name;
+        this.options = options;
+        this.folder = Files.createDirectories(folder.resolve(name));
+        if (Files.getFileStore(folder).getUsableSpace() < NEEDED_BYTES) {
+            throw new Refusal(options.home + " has less than 6 GiB free; choose another --home");
+        }
+        work = options.home.resolve("work");
+        Folders.delete(work);
+        Files.createDirectories(work);
+        System.err.println("== " + name);
+        probeNoise();
+    }
+
+    // Options, each with the benchmark's default.
+
+    public boolean isSmoke() {
+        return options.smoke;
+    }
+
+    public int rounds(int usual) {
+        return choose(options.rounds, 1, usual);
+    }
+
+    public Duration warmUp(int usualSeconds) {
+        return Duration.ofSeconds(choose(options.warmUpSeconds, 1, usualSeconds));
+    }
+
+    public Duration sample(double usualSeconds) {
+        return Duration.ofMillis((long) (1000 * choose(options.seconds, Math.min(2, usualSeconds / 5), usualSeconds)));
+    }
+
+    public int size(int usual, int forSmoke) {
+        return choose(options.size, forSmoke, usual);
+    }
+
+    private <T> T choose(T given, T forSmoke, T usual) {
+        return given != null ? given : options.smoke ? forSmoke : usual;
+    }
+
+    /** Those of a benchmark's workloads that {@code --only} names, or all. */
+    public List<String> workloads(String... all) {
+        List<String> chosen = Stream.of(all)
+                .filter(one -> options.only.isEmpty() || options.only.contains(one))
+                .toList();
+        if (chosen.isEmpty()) {
+            throw new Refusal("--only names no workload of " + name + "; use " + String.join(", ", all));
+        }
+        return chosen;
+    }
+
+    // Products.
+
+    /** Names the product that ratios divide by, and returns the name. */
+    public String comparedWith(String peer) {
+        facts.put(Results.PEER, peer);
+        return peer;
+    }
+
+    /** The peer broker, which ratios divide by: Apache Kafka, or another build. */
+    public String peerBroker() {
+        return comparedWith(options.hasOtherBuild() ? Results.OTHER_BUILD : "kafka");
+    }
+
+    /** The peer broker and Ottla, in an order that reverses with each round. */
+    public List<String> brokers(int round) {
+        return round % 2 == 1 ? List.of(peerBroker(), OTTLA) : List.of(OTTLA, peerBroker());
+    }
+
+    /** Stopped nodes on empty folders. Every product but {@code kafka} is Ottla. */
+    public Cluster cluster(String product, int nodes, String... settings) throws IOException {
+        int port = ports(Cluster.PORTS);
+        Cluster.Place place = new Cluster.Place(work.resolve(product + "-" + port), folder, port);
+        Cluster cluster;
+        if (product.equals("kafka")) {
+            cluster = new KafkaCluster(place, nodes, libraries("broker", options.kafkaVersion));
+            facts.put("kafka", options.kafkaVersion);
+        } else if (product.equals(Results.OTHER_BUILD)) {
+            Path launcher = options.other == null ? LAUNCHER : options.other.resolve("ottla");
+            cluster = new OttlaCluster(
+                    product,
+                    place,
+                    nodes,
+                    launcher,
+                    options.otherJit == null ? Map.of() : Map.of("OTTLA_JIT_OPTS", options.otherJit));
+        } else {
+            cluster = new OttlaCluster(product, place, nodes, LAUNCHER, Map.of());
+        }
+        return cluster.with(settings);
+    }
+
+    /**
+     * The first of so many ports. They lie below those of outgoing connections: a client that retries a closed port of that range
+     * connects to itself at last, and keeps the port from the node.
+     */
+    public int ports(int count) {
+        usedPorts = usedPorts + count > PORTS ? count : usedPorts + count;
+        return options.port + usedPorts - count;
+    }
+
+    /** The folder with the jars that {@code benchmarks/peers/NAME.xml} resolves to. Maven downloads them once. */
+    public Path libraries(String peer, String version) throws IOException {
+        Path jars = cache(peer + "-" + version);
+        if (!Files.exists(jars.resolve(".complete"))) {
+            Child.complete(
+                    log("maven"),
+                    "mvn",
+                    "-q",
+                    "-B",
+                    "-f",
+                    CHECKOUT.resolve("benchmarks/peers/" + peer + ".xml").toString(),
+                    "-Dpeer.version=" + version,
+                    "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies",
+                    "-DincludeScope=runtime",
+                    "-DoutputDirectory=" + jars);
+            Files.createFile(jars.resolve(".complete"));
+        }
+        return jars;
+    }
+
+    // Files.
+
+    /** A folder that later runs find again. */
+    public Path cache(String child) throws IOException {
+        return Files.createDirectories(options.home.resolve("lib").resolve(child));
+    }
+
+    /** A folder that is deleted with the run. */
+    public Path work(String child) throws IOException {
+        return Files.createDirectories(work.resolve(child));
+    }
+
+    /** A file that stays beside the results. */
+    public Path log(String subject) {
+        return folder.resolve(subject + ".log");
+    }
+
+    // Figures.
+
+    public Samples.Recorder recorder(String product, String workload) {
+        return samples.of(product, workload);
+    }
+
+    /** Gives the results of this JDK a name of their own. */
+    public void nameAfterJdk() {
+        name += "-jdk" + Runtime.version().feature();
+    }
+
+    public Results results() throws IOException, InterruptedException {
+        Child.killAll();
+        probeNoise();
+        Map<String, String> all = new LinkedHashMap<>();
+        all.put("date", LocalDate.now().toString());
+        all.put("machine", Machine.describe());
+        all.put("options", options.recorded());
+        System.getenv().forEach((key, value) -> all.put(key, key.matches("OTTLA_[A-Z_]*OPTS") ? value : ""));
+        all.values().removeIf(String::isEmpty);
+        all.putAll(facts);
+        options.partial().ifPresent(reason -> all.put(Results.PARTIAL, reason));
+        return samples.results(name, all);
+    }
+
+    /** Where nodes start or die during a workload, this is the only sample of the noise. */
+    private void probeNoise() throws IOException, InterruptedException {
+        recorder("machine", "idle").noise(Machine.awaitQuiet(Duration.ofSeconds(3)));
+    }
+
+    @Override
+    public void close() throws IOException {
+        Child.killAll();
+        Folders.delete(work);
+    }
+}
