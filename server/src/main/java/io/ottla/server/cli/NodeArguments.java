@@ -40,7 +40,9 @@ final class NodeArguments {
     @Option(
             names = "--roles",
             paramLabel = "ROLE,...",
-            description = "What the node runs: broker (required), http (the REST proxy), registry (default: all).")
+            description =
+                    "What the node runs: broker (required), http (the REST proxy), registry, connect, mirror, streams, console"
+                            + " (default: all).")
     private @Nullable String roles;
 
     @Option(
