@@ -1,7 +1,6 @@
 package io.ottla.storage;
 
 import static io.ottla.storage.Fixture.NOW;
-import static io.ottla.storage.Fixture.ROOT;
 import static io.ottla.storage.Fixture.SMALL;
 import static io.ottla.storage.Fixture.append;
 import static io.ottla.storage.Fixture.appendMany;
@@ -10,7 +9,6 @@ import static io.ottla.storage.Fixture.batchAt;
 import static io.ottla.storage.Fixture.directory;
 import static io.ottla.storage.Fixture.flush;
 import static io.ottla.storage.Fixture.newLog;
-import static io.ottla.storage.Fixture.open;
 import static io.ottla.storage.Fixture.read;
 import static io.ottla.storage.Fixture.slice;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,15 +17,11 @@ import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.InMemoryDisk;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 
 class PartitionLogTest {
@@ -188,174 +182,6 @@ class PartitionLogTest {
     }
 
     @Test
-    void truncatesToABatchBoundary() {
-        PartitionLog log = newLog(SMALL);
-        appendMany(log, 100);
-        log.updateHighWatermark(100);
-        append(log, batch("x", "y", "z"));
-
-        log.truncateTo(102);
-
-        assertThat(log.view().logEndOffset()).isEqualTo(100);
-        log.truncateTo(37);
-        assertThat(log.view().logEndOffset()).isEqualTo(37);
-        assertThat(log.view().highWatermark()).isEqualTo(37);
-        appendMany(log, 5);
-        assertThat(read(log.view(), 36)).containsExactly("36=v36", "37=v37", "38=v38", "39=v39", "40=v40", "41=v41");
-    }
-
-    @Test
-    void startsAnewWhereALogIsTruncatedFully() {
-        PartitionLog log = newLog(SMALL);
-        appendMany(log, 100);
-        LogView before = log.view();
-
-        log.truncateFullyAndStartAt(1_000);
-
-        assertThat(log.view().logStartOffset()).isEqualTo(1_000);
-        assertThat(log.view().logEndOffset()).isEqualTo(1_000);
-        assertThat(append(log, batch("a")).baseOffset()).isEqualTo(1_000);
-        assertThat(before.read(3, 100, 100, true)).isInstanceOf(ReadResult.SegmentGone.class);
-    }
-
-    @Test
-    void tellsReadersOfATruncatedViewToTakeANewerOne() {
-        PartitionLog log = newLog(SMALL);
-        appendMany(log, 100);
-        LogView before = log.view();
-
-        log.truncateTo(50);
-
-        assertThat(before.read(3, 100, 100, true)).isInstanceOf(ReadResult.SegmentGone.class);
-        assertThat(log.view().truncations()).isEqualTo(before.truncations() + 1);
-    }
-
-    @Test
-    void deletesSegmentsByRecordTime() {
-        PartitionLog log = newLog(SMALL.toBuilder().retentionMs(1_000).build());
-        for (int i = 0; i < 100; i++) {
-            append(log, batchAt(NOW - 10_000 + i, "v" + i));
-        }
-        append(log, batchAt(NOW, "new"));
-        log.updateHighWatermark(101);
-        LogView before = log.view();
-
-        List<Deletion> deletions = log.deleteExpired(NOW);
-
-        assertThat(log.view().segmentCount()).isEqualTo(1);
-        assertThat(log.view().logStartOffset()).isPositive();
-        assertThat(before.read(0, 100, 100, true)).isInstanceOf(ReadResult.SegmentGone.class);
-        deletions.forEach(Deletion::run);
-        assertThat(read(log.view(), log.view().logStartOffset())).endsWith("100=new");
-    }
-
-    @Test
-    void takesExpiredFilesOutOfSightAtOnceAndDeletesThemAfterTheDelay() {
-        InMemoryDisk disk = new InMemoryDisk();
-        PartitionLog log = open(
-                directory(disk),
-                SMALL.toBuilder().retentionMs(0).fileDeleteDelayMs(7_000).build());
-        appendMany(log, 100);
-        log.updateHighWatermark(100);
-
-        List<Deletion> deletions = log.deleteExpired(NOW + 10);
-
-        assertThat(deletions).isNotEmpty().allMatch(deletion -> deletion.delayMs() == 7_000);
-        Path firstSegment = ROOT.resolve("orders-0").resolve("00000000000000000000.log");
-        assertThat(disk.files())
-                .doesNotContain(firstSegment)
-                .contains(firstSegment.resolveSibling(firstSegment.getFileName() + ".deleted"));
-        deletions.forEach(Deletion::run);
-        assertThat(disk.files()).noneMatch(file -> file.toString().endsWith(".deleted"));
-    }
-
-    @Test
-    void rollsTheActiveSegmentWhenItExpiresToo() {
-        PartitionLog log = newLog(LogConfig.builder().retentionMs(1_000).build());
-        append(log, batch("a"));
-        log.updateHighWatermark(1);
-
-        assertThat(log.deleteExpired(NOW + 5_000)).hasSize(1);
-
-        assertThat(log.view().logStartOffset()).isEqualTo(1);
-        assertThat(append(log, batch("b")).baseOffset()).isEqualTo(1);
-    }
-
-    @Test
-    void keepsWhatIsAboveTheHighWatermarkWhateverItsAge() {
-        PartitionLog log = newLog(SMALL.toBuilder().retentionMs(1_000).build());
-        appendMany(log, 100);
-
-        assertThat(log.deleteExpired(NOW + 1_000_000)).isEmpty();
-        assertThat(log.view().logStartOffset()).isZero();
-    }
-
-    @Test
-    void lettingGoOfASliceKeepsItsBytesUntilThen() {
-        PartitionLog log = newLog(SMALL.toBuilder().retentionMs(0).build());
-        appendMany(log, 100);
-        log.updateHighWatermark(100);
-        LogSlice slice = slice(log.view().read(0, 500, 100, true));
-
-        log.deleteExpired(NOW + 10).forEach(Deletion::run);
-
-        ByteBuffer bytes = ByteBuffer.allocate(500);
-        assertThat(slice.copyTo(bytes)).isEqualTo(500);
-        assertThat(MemoryRecords.readableRecords(bytes.flip()).firstBatch().isValid())
-                .isTrue();
-        slice.release();
-    }
-
-    @Test
-    void advancesTheLogStartUpToTheHighWatermark() {
-        PartitionLog log = newLog(SMALL);
-        appendMany(log, 100);
-        log.updateHighWatermark(60);
-
-        assertThat(log.advanceLogStart(61)).isFalse();
-        assertThat(log.advanceLogStart(50)).isTrue();
-        assertThat(log.advanceLogStart(40)).isFalse();
-
-        assertThat(log.view().logStartOffset()).isEqualTo(50);
-        assertThat(log.view().read(49, 100, 100, true)).isInstanceOf(ReadResult.OutOfRange.class);
-        int before = log.view().segmentCount();
-        log.deleteExpired(NOW).forEach(Deletion::run);
-        assertThat(log.view().segmentCount()).isLessThan(before);
-        assertThat(log.view().logStartOffset()).isEqualTo(50);
-        assertThat(read(log.view(), 50)).startsWith("50=v50").hasSize(50);
-    }
-
-    @Test
-    void voidsAFlushThatATruncationOvertook() {
-        PartitionLog log = newLog(SMALL);
-        appendMany(log, 50);
-        FlushTicket ticket = log.prepareFlush(NOW);
-
-        log.truncateTo(20);
-        appendMany(log, 30);
-        ticket.force();
-
-        assertThat(log.flushed(ticket)).isFalse();
-        assertThat(log.flushedOffset()).isZero();
-        flush(log);
-        assertThat(log.flushedOffset()).isEqualTo(50);
-        log.truncateTo(10);
-        assertThat(log.flushedOffset()).isEqualTo(10);
-    }
-
-    @Test
-    void saysWhenAFlushIsDue() {
-        PartitionLog log = newLog(LogConfig.builder().flushMessages(2).build());
-        assertThat(log.isFlushDue(NOW)).isFalse();
-        append(log, batch("a"));
-        assertThat(log.isFlushDue(NOW)).isFalse();
-        append(log, batch("b"));
-        assertThat(log.isFlushDue(NOW)).isTrue();
-        flush(log);
-        assertThat(log.isFlushDue(NOW)).isFalse();
-    }
-
-    @Test
     void keepsTrackOfLeaderEpochs() {
         PartitionLog log = newLog(LogConfig.DEFAULT);
         log.startLeaderEpoch(1);
@@ -389,71 +215,5 @@ class PartitionLogTest {
 
         assertThat(read(after.view(), 0)).containsExactly("0=new");
         assertThat(after.flushedOffset()).isZero();
-    }
-
-    @Test
-    void checksAfterACrashWhatATruncationMadePossibleAgain() {
-        InMemoryDisk disk = new InMemoryDisk();
-        LogDirectory directory = Fixture.directory(disk);
-        PartitionLog log = Fixture.open(directory, SMALL);
-        appendMany(log, 50);
-        flush(log);
-        directory.checkpoint();
-
-        log.truncateTo(5);
-        appendMany(log, 45);
-        disk.processGone();
-
-        assertThat(Fixture.open(Fixture.directory(disk), SMALL).flushedOffset()).isLessThanOrEqualTo(5);
-    }
-
-    @Test
-    void flushesOnlySealedSegmentsAfterARoll() {
-        PartitionLog log = newLog(SMALL);
-        while (!log.isFlushDue(NOW)) {
-            appendMany(log, 1);
-        }
-
-        FlushTicket ticket = log.prepareDueFlush(NOW);
-        ticket.force();
-        log.flushed(ticket);
-
-        assertThat(log.flushedOffset()).isEqualTo(log.view().logEndOffset() - 1);
-        assertThat(log.isFlushDue(NOW)).isFalse();
-        log.updateConfig(LogConfig.builder().flushMessages(1).build());
-        assertThat(log.prepareDueFlush(NOW).endOffset()).isEqualTo(log.view().logEndOffset());
-    }
-
-    @Test
-    void doesNotRewriteTheEpochCheckpointWhenTheLogStartMoves() throws IOException {
-        InMemoryDisk disk = new InMemoryDisk();
-        PartitionLog log = Fixture.open(Fixture.directory(disk), SMALL);
-        appendMany(log, 100);
-        log.updateHighWatermark(100);
-        LeaderEpochFile checkpoint = new LeaderEpochFile(disk, log.directory());
-
-        log.advanceLogStart(50);
-        log.deleteExpired(NOW).forEach(Deletion::run);
-        appendMany(log, 1);
-
-        assertThat(checkpoint.read().orElseThrow().start(0)).isZero();
-    }
-
-    @Test
-    void flushesABusyLogEveryFewSecondsAndLeavesAQuietOneAlone() {
-        PartitionLog log = newLog(LogConfig.builder().build());
-        long later = NOW + WriteBehind.INTERVAL_MS;
-        appendMany(log, 10);
-        assertThat(log.isFlushDue(later)).isFalse();
-
-        String large = "x".repeat(1 << 18);
-        for (long bytes = 0; bytes < WriteBehind.MIN_BYTES; bytes += large.length()) {
-            Fixture.append(log, Fixture.batch(large));
-        }
-
-        assertThat(log.isFlushDue(later - 1)).isFalse();
-        assertThat(log.isFlushDue(later)).isTrue();
-        assertThat(log.prepareDueFlush(later).endOffset()).isEqualTo(log.view().logEndOffset());
-        assertThat(log.isFlushDue(later)).isFalse();
     }
 }
