@@ -96,11 +96,7 @@ public final class BrokerNode {
                 new VersionRefusal(serving, system::terminate));
 
         MetadataCache metadata = new MetadataCache();
-        membership.serve(
-                new KnownAddresses(metadata),
-                (broker, incarnation) ->
-                        controller.tell(new Controller.BrokerLooksGone(broker, incarnation, identity.nodeId())),
-                settings::silenceMs);
+        serve(membership, identity, metadata, controller, settings);
         PartitionRegistry partitions = new PartitionRegistry();
 
         QuorumJournal.get(system.classicSystem()).keepVotersBy(() -> voterRules(settings.get()));
@@ -124,16 +120,7 @@ public final class BrokerNode {
                 streams.transactions(),
                 disks.reads(),
                 clock);
-        ActorRef<IsrProposer.Command> proposer = system.systemActorOf(
-                IsrProposer.create(identity.nodeId(), metadata, controller),
-                VitalActor.ISR_PROPOSER.path(),
-                Props.empty());
-        Replication replication = new Replication(
-                streams.leaders(),
-                (partition, change) -> proposer.tell(new IsrProposer.Propose(partition, change)),
-                new KnownBrokers(metadata),
-                streams.sources(),
-                new MirrorReporter(system, controller)::report);
+        Replication replication = replication(system, identity, metadata, controller, streams);
         BrokerParts parts = new BrokerParts(
                 metadata,
                 partitions,
@@ -166,6 +153,45 @@ public final class BrokerNode {
                 LogCleaner.create(partitions, settings, clock), VitalActor.LOG_CLEANER.path(), Props.empty());
         StallDetector stallDetector =
                 StallDetector.start(system, settings::silenceMs, stood -> actor.tell(new NodeActor.StoodStill(stood)));
+        watch(vitals);
+        return new BrokerNode(broker, actor, cleaner, serving, stallDetector, vitals, system);
+    }
+
+    /** Tells the membership where the brokers are, and whom to tell when one looks gone. */
+    private static void serve(
+            Membership membership,
+            NodeIdentity identity,
+            MetadataCache metadata,
+            ActorRef<Controller.Command> controller,
+            LiveSettings settings) {
+        membership.serve(
+                new KnownAddresses(metadata),
+                (broker, incarnation) ->
+                        controller.tell(new Controller.BrokerLooksGone(broker, incarnation, identity.nodeId())),
+                settings::silenceMs);
+    }
+
+    /** Connects the node's replicas to their leaders, their sources and the controller. */
+    private static Replication replication(
+            ActorSystem<?> system,
+            NodeIdentity identity,
+            MetadataCache metadata,
+            ActorRef<Controller.Command> controller,
+            OutboundStreams streams) {
+        ActorRef<IsrProposer.Command> proposer = system.systemActorOf(
+                IsrProposer.create(identity.nodeId(), metadata, controller),
+                VitalActor.ISR_PROPOSER.path(),
+                Props.empty());
+        return new Replication(
+                streams.leaders(),
+                (partition, change) -> proposer.tell(new IsrProposer.Propose(partition, change)),
+                new KnownBrokers(metadata),
+                streams.sources(),
+                new MirrorReporter(system, controller)::report);
+    }
+
+    /** The node ends when one of these actors does. */
+    private static void watch(Vitals vitals) {
         vitals.over(
                 VitalActor.VOTER,
                 VitalActor.JOURNAL_WRITER,
@@ -176,7 +202,6 @@ public final class BrokerNode {
                 VitalActor.GROUPS,
                 VitalActor.TRANSACTIONS,
                 VitalActor.LOG_CLEANER);
-        return new BrokerNode(broker, actor, cleaner, serving, stallDetector, vitals, system);
     }
 
     /** Starts the node's actor, and beside it those that the controller sends to, before it asks for anything. */
