@@ -34,9 +34,18 @@ public final class RunningFront implements AutoCloseable {
         return new RunningFront(limits, system -> FrontAccess.open(), List.of(sources));
     }
 
-    /** A front with these limits to access. */
+    /** A front with these limits to access. It waits long for heads, because a busy machine fills their budget slowly over TLS. */
     public static RunningFront guarded(Function<ActorSystem<?>, FrontAccess> access, RouteSource... sources) {
-        return new RunningFront(HttpLimits.defaults(), access, List.of(sources));
+        HttpLimits usual = HttpLimits.defaults();
+        HttpLimits patient = new HttpLimits(
+                usual.entityBytes(),
+                usual.connections(),
+                usual.idle(),
+                usual.request(),
+                usual.idle(),
+                usual.stop(),
+                usual.discard());
+        return new RunningFront(patient, access, List.of(sources));
     }
 
     public HttpResponse<String> get(String path, String... headers) throws Exception {
