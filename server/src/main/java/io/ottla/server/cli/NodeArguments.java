@@ -15,7 +15,10 @@ import picocli.CommandLine.Option;
 
 /** The options that {@code dev} and {@code start} share. */
 final class NodeArguments {
-    @Option(names = "--data", paramLabel = "DIR", description = "The data folder (default: ./ottla-data).")
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The data folder (default: metadata.log.dir, else the first of log.dirs, else ./ottla-data).")
     private @Nullable Path data;
 
     @Option(
