@@ -23,12 +23,16 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -36,6 +40,7 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -45,13 +50,17 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.AddOffsetsToTxnRequest;
 import org.apache.kafka.common.requests.AddPartitionsToTxnRequest;
 import org.apache.kafka.common.requests.ConsumerGroupDescribeRequest;
+import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.DeleteGroupsRequest;
 import org.apache.kafka.common.requests.DeleteRecordsRequest;
 import org.apache.kafka.common.requests.DescribeGroupsRequest;
+import org.apache.kafka.common.requests.DescribeProducersRequest;
 import org.apache.kafka.common.requests.DescribeTransactionsRequest;
 import org.apache.kafka.common.requests.EndTxnRequest;
 import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.HeartbeatRequest;
 import org.apache.kafka.common.requests.InitProducerIdRequest;
+import org.apache.kafka.common.requests.JoinGroupRequest;
 import org.apache.kafka.common.requests.LeaveGroupRequest;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.OffsetCommitRequest;
@@ -60,6 +69,7 @@ import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
@@ -89,6 +99,7 @@ class MisroutedClientTest {
                     Socket consumer = connect(brokers.get(2));
                     Socket seeker = connect(brokers.get(2));
                     Socket validator = connect(brokers.get(2));
+                    Socket describer = connect(brokers.get(2));
                     Socket deleter = connect(brokers.get(2))) {
                 Map<Socket, AbstractRequest> open = new HashMap<>(Map.of(
                         producer,
@@ -99,6 +110,8 @@ class MisroutedClientTest {
                         listOffsets(),
                         validator,
                         endOfEpoch(),
+                        describer,
+                        describeProducers(),
                         deleter,
                         deleteRecords()));
                 open.forEach((socket, request) -> await().untilAsserted(
@@ -176,7 +189,7 @@ class MisroutedClientTest {
         }
     }
 
-    /** What producers and admin clients ask of a coordinator, by the topic whose leader that is. */
+    /** What clients ask of a coordinator, by the topic whose leader that is. */
     private static Map<String, List<AbstractRequest>> coordinatorRequests() {
         return Map.of(
                 Topic.TRANSACTION_STATE_TOPIC_NAME,
@@ -227,6 +240,24 @@ class MisroutedClientTest {
                         new LeaveGroupRequest.Builder(
                                         ID, List.of(new LeaveGroupRequestData.MemberIdentity().setMemberId(ID)))
                                 .build(),
+                        new JoinGroupRequest(
+                                new JoinGroupRequestData()
+                                        .setGroupId(ID)
+                                        .setMemberId(ID)
+                                        .setSessionTimeoutMs(10_000),
+                                (short) 9),
+                        new SyncGroupRequest(
+                                new SyncGroupRequestData().setGroupId(ID).setMemberId(ID), (short) 4),
+                        new HeartbeatRequest.Builder(new HeartbeatRequestData()
+                                        .setGroupId(ID)
+                                        .setMemberId(ID))
+                                .build(),
+                        new ConsumerGroupHeartbeatRequest(
+                                new ConsumerGroupHeartbeatRequestData()
+                                        .setGroupId(ID)
+                                        .setMemberId(ID)
+                                        .setMemberEpoch(1),
+                                (short) 1),
                         new DeleteGroupsRequest(new DeleteGroupsRequestData().setGroupsNames(List.of(ID)), (short) 2),
                         new DescribeGroupsRequest.Builder(new DescribeGroupsRequestData().setGroups(List.of(ID)))
                                 .build(),
@@ -290,6 +321,15 @@ class MisroutedClientTest {
                 .setTopic(PARTITION.topic())
                 .setPartitions(List.of(new OffsetForLeaderEpochRequestData.OffsetForLeaderPartition())));
         return OffsetsForLeaderEpochRequest.Builder.forConsumer(topics).build();
+    }
+
+    private static AbstractRequest describeProducers() {
+        var topic = new DescribeProducersRequestData.TopicRequest()
+                .setName(PARTITION.topic())
+                .setPartitionIndexes(List.of(0));
+        var data = new DescribeProducersRequestData();
+        data.topics().add(topic);
+        return new DescribeProducersRequest.Builder(data).build();
     }
 
     private static AbstractRequest deleteRecords() {

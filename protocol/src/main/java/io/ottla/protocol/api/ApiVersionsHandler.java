@@ -4,6 +4,7 @@ import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.Uptime;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -30,6 +31,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
 
     private final Broker broker;
     private final List<ApiVersionRange> served;
+    private final RefusedClients refused = new RefusedClients();
 
     private ApiVersionsHandler(Broker broker, List<ApiVersionRange> served) {
         this.broker = broker;
@@ -50,16 +52,17 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
 
     @Override
     public void handle(RequestContext context, ApiVersionsRequestData request, Reply<ApiVersionsResponseData> reply) {
-        reply.complete(answer(context.version(), request));
+        reply.complete(answer(context, request));
     }
 
-    private ApiVersionsResponseData answer(short version, ApiVersionsRequestData request) {
+    private ApiVersionsResponseData answer(RequestContext context, ApiVersionsRequestData request) {
+        short version = context.version();
         if (!new ApiVersionsRequest(request, version).isValid()) {
             return new ApiVersionsResponseData().setErrorCode(Errors.INVALID_REQUEST.code());
         }
         if (version >= FIRST_WITH_DESTINATION && isMisrouted(request)) {
             return new ApiVersionsResponseData()
-                    .setErrorCode(misroutedError(request).code());
+                    .setErrorCode(misroutedError(context, request).code());
         }
         ApiVersionsResponseData response = new ApiVersionsResponseData();
         for (ApiVersionRange range : served) {
@@ -81,14 +84,19 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
     /**
      * On REBOOTSTRAP_REQUIRED, kafka-clients 4.4 closes all its connections in the middle of a poll. A response from another node in
      * that poll then throws, and the requests in flight never complete. Any other error closes only this connection and refreshes the
-     * metadata, which is enough for a client that means another node of this cluster.
+     * metadata, which is enough for a client that means another node of this cluster. One that keeps coming back reaches no node, so it
+     * has nothing in flight and needs the rebootstrap.
      */
-    private Errors misroutedError(ApiVersionsRequestData request) {
+    private Errors misroutedError(RequestContext context, ApiVersionsRequestData request) {
         boolean losesRequests = request.clientSoftwareName().equals("apache-kafka-java")
                 && request.clientSoftwareVersion().startsWith("4.4.");
         boolean meansKnownNode = broker.clusterId().equals(request.clusterId())
                 && broker.metadata().image().brokers().containsKey(request.nodeId());
-        return losesRequests && meansKnownNode ? Errors.BROKER_NOT_AVAILABLE : Errors.REBOOTSTRAP_REQUIRED;
+        return losesRequests
+                        && meansKnownNode
+                        && !refused.isLost(context.caller().address(), context.clientId(), Uptime.ms())
+                ? Errors.BROKER_NOT_AVAILABLE
+                : Errors.REBOOTSTRAP_REQUIRED;
     }
 
     private void addFeatures(short version, ApiVersionsResponseData response) {

@@ -54,6 +54,7 @@ final class DescribeProducersHandler
                 answer.partitions().add(result);
                 describe(access, topic.name(), index, described -> {
                     fill(result, described);
+                    WrongLeader.report(broker, context, result.errorCode(), topic.name(), index);
                     missing.came();
                 });
             }

@@ -7,15 +7,19 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Wraps a handler, and reports to the connection when its client asks for a transaction or a group that another node coordinates.
  *
- * <p>After NOT_COORDINATOR, Java's producer and admin client look the coordinator up again, but keep their connection. A consumer
- * connects anew, so heartbeats, joins and syncs need no report. A client batches only ids of one coordinator, so the first one decides.
+ * <p>After NOT_COORDINATOR, most clients look the coordinator up again, but keep their connection.
+ * A client batches only ids of one coordinator, so the first one decides.
  */
 record WrongCoordinator<Q extends ApiMessage, S extends ApiMessage>(Broker broker, ApiHandler<Q, S> handler)
         implements ApiHandler<Q, S> {
@@ -41,6 +45,10 @@ record WrongCoordinator<Q extends ApiMessage, S extends ApiMessage>(Broker broke
                     OFFSET_COMMIT,
                     OFFSET_FETCH,
                     OFFSET_DELETE,
+                    JOIN_GROUP,
+                    SYNC_GROUP,
+                    HEARTBEAT,
+                    CONSUMER_GROUP_HEARTBEAT,
                     LEAVE_GROUP,
                     DELETE_GROUPS,
                     DESCRIBE_GROUPS,
@@ -98,6 +106,14 @@ record WrongCoordinator<Q extends ApiMessage, S extends ApiMessage>(Broker broke
                     : fetch.groups().get(0).groupId();
         } else if (request instanceof OffsetDeleteRequestData delete) {
             return delete.groupId();
+        } else if (request instanceof JoinGroupRequestData join) {
+            return join.groupId();
+        } else if (request instanceof SyncGroupRequestData sync) {
+            return sync.groupId();
+        } else if (request instanceof HeartbeatRequestData heartbeat) {
+            return heartbeat.groupId();
+        } else if (request instanceof ConsumerGroupHeartbeatRequestData heartbeat) {
+            return heartbeat.groupId();
         } else if (request instanceof LeaveGroupRequestData leave) {
             return leave.groupId();
         } else if (request instanceof DeleteGroupsRequestData delete) {

@@ -2,9 +2,11 @@ package io.ottla.protocol.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -98,6 +100,16 @@ class ApiVersionsHandlerTest {
         assertThat(error(5, java.setClusterId("cluster-id").setNodeId(2))).isEqualTo(Errors.BROKER_NOT_AVAILABLE);
         assertThat(error(5, java.setClusterId("cluster-id").setNodeId(99))).isEqualTo(Errors.REBOOTSTRAP_REQUIRED);
         assertThat(error(5, java.setClusterId("another").setNodeId(2))).isEqualTo(Errors.REBOOTSTRAP_REQUIRED);
+    }
+
+    @Test
+    void aJavaClientThatFindsNoRightNodeIsSentBackToItsBootstrapServers() {
+        ApiVersionsRequestData java = named().setClientSoftwareName("apache-kafka-java")
+                .setClientSoftwareVersion("4.4.0")
+                .setClusterId("cluster-id")
+                .setNodeId(2);
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> error(5, java) == Errors.REBOOTSTRAP_REQUIRED);
     }
 
     @Test
