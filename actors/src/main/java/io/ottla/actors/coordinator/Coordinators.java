@@ -6,6 +6,7 @@ import akka.actor.typed.Props;
 import io.ottla.actors.coordinator.state.CoordinatorCommand;
 import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.metadata.MetadataCache;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.PartitionHandle;
@@ -69,7 +70,12 @@ public final class Coordinators {
 
     /** The partition of the topic that holds an entity; empty while there is no such topic. Its leader coordinates the entity. */
     public Optional<PartitionImage> partitionOf(String id) {
-        return metadata.image().topics().topic(topic).flatMap(image -> image.partition(partitionNumber(id, image)));
+        return partitionOf(metadata.image(), topic, id);
+    }
+
+    /** The same for any coordinator's topic. */
+    public static Optional<PartitionImage> partitionOf(MetadataImage metadata, String topic, String id) {
+        return metadata.topics().topic(topic).flatMap(image -> image.partition(partitionNumber(id, image)));
     }
 
     private static int partitionNumber(String id, TopicImage topic) {

@@ -1,6 +1,7 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
+import io.ottla.actors.coordinator.Coordinators;
 import io.ottla.actors.reply.Reply;
 import java.util.List;
 import org.apache.kafka.common.internals.Topic;
@@ -64,21 +65,16 @@ record WrongCoordinator<Q extends ApiMessage, S extends ApiMessage>(Broker broke
 
     @Override
     public void handle(RequestContext context, Q request, Reply<S> reply) {
-        String transaction = transactionalId(request);
-        if (transaction != null && !transaction.isEmpty()) {
-            broker.transactions()
-                    .partitionOf(transaction)
-                    .ifPresent(partition ->
-                            WrongLeader.report(broker, context, Topic.TRANSACTION_STATE_TOPIC_NAME, partition));
-        }
-        String group = groupId(request);
-        if (group != null) {
-            broker.groups()
-                    .partitionOf(group)
-                    .ifPresent(partition ->
-                            WrongLeader.report(broker, context, Topic.GROUP_METADATA_TOPIC_NAME, partition));
-        }
+        report(context, Topic.TRANSACTION_STATE_TOPIC_NAME, transactionalId(request));
+        report(context, Topic.GROUP_METADATA_TOPIC_NAME, groupId(request));
         handler.handle(context, request, reply);
+    }
+
+    private void report(RequestContext context, String topic, @Nullable String id) {
+        if (id != null && !id.isEmpty()) {
+            Coordinators.partitionOf(broker.metadata().image(), topic, id)
+                    .ifPresent(partition -> WrongLeader.report(broker, context, topic, partition));
+        }
     }
 
     /** Empty in the versions of AddPartitionsToTxn that only nodes send. */

@@ -35,7 +35,7 @@ class FetchSizeTest {
     @Test
     void aThrottleCountsUpToTheLargestFetch() throws Exception {
         Sizes.ofLimit(
-                "source.FetchSize",
+                "mirror.FetchSize",
                 "MAX_BYTES",
                 (bytes, within) -> assertThat(FetchSize.bytes(Long.MAX_VALUE, 2L * bytes, 1, true))
                         .isEqualTo(within ? bytes : MAX_BYTES));
@@ -59,7 +59,7 @@ class FetchSizeTest {
         int held = Sizes.constant("mirror.FetchSize", name);
         long memoryBytes = (long) held * (held - 1) * MIB;
         Sizes.ofLimit(
-                "source.FetchSize",
+                "mirror.FetchSize",
                 name,
                 (lanes, within) -> assertThat(FetchSize.bytes(memoryBytes, Long.MAX_VALUE, lanes, oneBroker))
                         .as("%d lanes", lanes)
