@@ -35,7 +35,7 @@ class DependencyTest {
 
     @ArchTest
     static final ArchRule packagesFormNoCycle =
-            slices().matching("io.ottla.console.(*)..").should().beFreeOfCycles();
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule onlyFormatsHaveAJsonMapper = noClasses()

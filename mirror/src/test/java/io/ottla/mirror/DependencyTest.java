@@ -43,7 +43,7 @@ class DependencyTest {
 
     @ArchTest
     static final ArchRule packagesFormNoCycle =
-            slices().matching("io.ottla.mirror.(*)..").should().beFreeOfCycles();
+            slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule usesTheSharedJsonMapper = noClasses()
