@@ -6,9 +6,9 @@ import java.io.IOException;
 public final class Failures {
     private Failures() {}
 
-    /** Ends the runner with status 1 when any thread throws. No process outlives the runner. */
+    /** Ends the runner with status 1 when any thread throws. */
     public static void exitOnAny() {
-        Runtime.getRuntime().addShutdownHook(new Thread(Child::killAll));
+
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> exit(failure));
     }
 

@@ -3,6 +3,7 @@ package io.ottla.benchmarks.rig;
 import io.ottla.benchmarks.results.Results;
 import io.ottla.benchmarks.results.Samples;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +21,7 @@ public final class Run implements AutoCloseable {
     public static final Path LAUNCHER = CHECKOUT.resolve("ottla");
     public static final String OTTLA = "ottla";
 
-    private static final long NEEDED_BYTES = 6L << 30;
+    static final long NEEDED_BYTES = 6L << 30;
     private static final int PORTS = 500;
 
     private final Options options;
@@ -28,6 +29,7 @@ public final class Run implements AutoCloseable {
     private final Path work;
     private final Samples samples = new Samples();
     private final Map<String, String> facts = new LinkedHashMap<>();
+    private final Thread cleanUp = new Thread(this::stopAndDelete);
     private String name;
     private int usedPorts;
 
@@ -39,9 +41,8 @@ public final class Run implements AutoCloseable {
         if (Files.getFileStore(folder).getUsableSpace() < NEEDED_BYTES) {
             throw new Refusal(options.home + " has less than 6 GiB free; choose another --home");
         }
-        work = options.home.resolve("work");
-        Folders.delete(work);
-        Files.createDirectories(work);
+        work = Files.createTempDirectory(options.home, "work-");
+        Runtime.getRuntime().addShutdownHook(cleanUp);
         System.err.println("== " + name);
         probeNoise();
     }
@@ -200,8 +201,17 @@ public final class Run implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
+        Runtime.getRuntime().removeShutdownHook(cleanUp);
+        stopAndDelete();
+    }
+
+    private void stopAndDelete() {
         Child.killAll();
-        Folders.delete(work);
+        try {
+            Folders.delete(work);
+        } catch (IOException | UncheckedIOException e) {
+            System.err.println("cannot delete " + work + ": " + e.getMessage());
+        }
     }
 }
