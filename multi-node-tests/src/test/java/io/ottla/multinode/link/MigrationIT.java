@@ -65,7 +65,9 @@ class MigrationIT {
         assertThat(page.run("./ottla acl list --bootstrap $OTTLA"))
                 .contains(GROUP)
                 .isEqualTo(page.run("./ottla acl list --bootstrap $KAFKA"));
-        assertThat(page.run("./ottla topic describe orders --bootstrap $OTTLA")).contains("retention.ms", "864000000");
+        assertThat(page.run("./ottla topic describe orders --bootstrap $OTTLA"))
+                .containsPattern("retention.ms\\W+864000000")
+                .containsPattern("min.insync.replicas\\W+2");
         writeOrders(ottla);
         bill(ottla, 3_000);
 
