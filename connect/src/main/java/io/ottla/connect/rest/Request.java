@@ -8,7 +8,6 @@ import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Entry;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Unit;
-import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import java.util.List;
@@ -26,9 +25,16 @@ record Request(Call call, ByteString body, ConnectNode node) {
     }
 
     JsonNode json() {
-        return Json.parse(body)
-                .filter(JsonNode::isObject)
-                .orElseThrow(() -> HttpError.of(400, "The request body must be a JSON object"));
+        return parse(body);
+    }
+
+    /** Numbers follow the rules of Connect's topics, because offsets and settings are stored there. */
+    static JsonNode parse(ByteString body) {
+        JsonNode json = ConnectJson.parse(body.utf8String());
+        if (!json.isObject()) {
+            throw HttpError.of(400, "The request body must be a JSON object");
+        }
+        return json;
     }
 
     InternalTopics internalTopics() {

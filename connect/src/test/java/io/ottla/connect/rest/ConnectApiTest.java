@@ -6,8 +6,12 @@ import akka.http.javadsl.model.AttributeKeys;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.RemoteAddress;
 import akka.http.javadsl.model.headers.RawHeader;
+import akka.util.ByteString;
+import io.ottla.connect.state.ConnectJson;
 import io.ottla.web.Caller;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ConnectApiTest {
@@ -19,6 +23,22 @@ class ConnectApiTest {
         assertThat(ConnectApi.isTrusted(unknown.addAttribute(
                         AttributeKeys.remoteAddress, RemoteAddress.create(InetAddress.getLoopbackAddress()))))
                 .isTrue();
+    }
+
+    @Test
+    void numbersInABodyAreStoredAsKafkaConnectStoresThem() {
+        ByteString body = ByteString.fromString("{\"a\": 2.0, \"b\": 1e3, \"c\": 1.50, \"d\": 7}");
+
+        assertThat(ConnectJson.tree(Request.parse(body))).hasToString("{\"a\":2.0,\"b\":1000.0,\"c\":1.5,\"d\":7}");
+        assertThat(Request.config(Request.parse(body)))
+                .isEqualTo(Map.of("a", "2.0", "b", "1000.0", "c", "1.5", "d", "7"));
+    }
+
+    @Test
+    void aBodyWithAByteThatIsNotUtf8IsAccepted() {
+        ByteString body = ByteString.fromString("{\"name\": \"café\", \"tasks.max\": 1}", StandardCharsets.ISO_8859_1);
+
+        assertThat(Request.config(Request.parse(body))).containsEntry("tasks.max", "1");
     }
 
     @Test

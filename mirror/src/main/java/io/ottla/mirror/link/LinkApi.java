@@ -120,7 +120,7 @@ public final class LinkApi implements AutoCloseable {
     /** The parser's message is left out, because it can quote a secret. */
     private static JsonNode parse(String body) {
         try {
-            return Json.mapper().readTree(body);
+            return Json.first(body);
         } catch (JsonProcessingException e) {
             throw HttpError.of(400, "The request body is not valid JSON");
         }

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -42,6 +43,9 @@ public final class Json {
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
+    private static final ObjectReader LENIENT = MAPPER.reader()
+            .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .without(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
     private static final ObjectWriter WRITER = MAPPER.writer();
 
     private Json() {}
@@ -49,6 +53,11 @@ public final class Json {
     /** The shared mapper, for binding to classes. Do not configure it: derive a reader or a writer. */
     public static ObjectMapper mapper() {
         return MAPPER;
+    }
+
+    /** The first document in a text, whatever follows it. Its fractions are doubles. Link requests and connectors' files allow that. */
+    public static JsonNode first(String text) throws JsonProcessingException {
+        return LENIENT.readTree(text);
     }
 
     /** A new empty object. */

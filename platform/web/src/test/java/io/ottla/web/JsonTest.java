@@ -24,6 +24,11 @@ class JsonTest {
     }
 
     @Test
+    void readsTheFirstDocumentOfALenientSource() throws IOException {
+        assertThat(Json.first("{\"a\": 1e3}}").path("a").asText()).isEqualTo("1000.0");
+    }
+
+    @Test
     void writesAndReadsRecordsWhoseNumbersAreNotFinite() throws IOException {
         Figure figure = new Figure("rate", Double.NaN);
         assertThat(Json.mapper().readValue(Json.bytes(figure), Figure.class)).isEqualTo(figure);

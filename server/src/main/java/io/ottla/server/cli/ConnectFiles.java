@@ -31,7 +31,7 @@ final class ConnectFiles {
         try {
             String text = Files.readString(file);
             if (text.stripLeading().startsWith("{")) {
-                return Json.mapper().readTree(text);
+                return Json.first(text);
             }
             Properties properties = new Properties();
             properties.load(new StringReader(text));

@@ -59,7 +59,7 @@ record JsonService(String service, String option, String url, RegistryCredential
 
     private String errorMessage(HttpResponse<String> response) {
         try {
-            JsonNode body = Json.mapper().readTree(response.body());
+            JsonNode body = Json.first(response.body());
             if (body != null && body.path("message").isTextual()) {
                 return body.path("message").textValue().replace('\n', ' ') + " ("
                         + body.path("error_code").asText() + ")";
@@ -72,7 +72,7 @@ record JsonService(String service, String option, String url, RegistryCredential
 
     JsonNode json(String text) {
         try {
-            return Json.mapper().readTree(text);
+            return Json.first(text);
         } catch (JsonProcessingException e) {
             throw new CommandFailure("what answers at " + url + " is not a " + service, e);
         }
