@@ -12,7 +12,8 @@ import org.awaitility.Awaitility;
  * arguments in the same folder. Not thread-safe.
  */
 public final class PeerProcess {
-    private static final Duration END_WITHIN = Duration.ofSeconds(60);
+    /** When the two shutdown hooks of Kafka's Connect worker race, one waits out Jetty's stop time-out of 60 s. */
+    private static final Duration END_WITHIN = Duration.ofSeconds(120);
 
     private final String name;
     private final List<String> command;
