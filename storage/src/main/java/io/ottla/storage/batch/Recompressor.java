@@ -56,15 +56,14 @@ final class Recompressor {
                         batch.partitionLeaderEpoch(),
                         Integer.MAX_VALUE);
                 CloseableIterator<Record> records = batch.streamingIterator(buffers)) {
-            while (records.hasNext()) {
+            boolean valid = true;
+            while (valid && records.hasNext()) {
                 Record record = records.next();
-                if (record.timestamp() < BatchHeader.NONE && timestampType == TimestampType.CREATE_TIME) {
-                    return false;
-                }
+                valid = record.timestamp() >= BatchHeader.NONE || timestampType != TimestampType.CREATE_TIME;
                 long timestamp = Math.max(record.timestamp(), BatchHeader.NONE);
                 builder.appendWithOffset(record.offset(), timestamp, record.key(), record.value(), record.headers());
             }
-            return true;
+            return valid;
         }
     }
 
