@@ -19,7 +19,7 @@ install:         ## testkit, serdes and streams into the local Maven repository,
 	mvn -B -q -Dquick -Dmaven.test.skip=true install -pl testkit,serdes,streams -am
 
 test: compile    ## modules, clusters in the JVM and the built jar; needs only a JDK and Maven
-	$(VERIFY) -Pfast
+	$(VERIFY) -T2 -Pfast
 
 lint:            ## format, compiler warnings, Error Prone and NullAway; compiles everything anew
 	rm -rf $(TARGETS:=/classes) $(TARGETS:=/test-classes) && mvn -B -q -T2 test-compile

@@ -50,11 +50,13 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
     <forkCount>2</forkCount>
+    <!-- The test JVMs of a module in `make test`, which tests two modules at a time. Modules whose tests mostly wait take more. -->
+    <test.forks>1</test.forks>
 
     <!-- Which tests each target of the Makefile runs. CONTRIBUTING.md explains the layers, and TestLayersTest checks these lists. -->
     <tests.all>*Test, *Properties, *Simulation</tests.all>
     <!-- `make test` runs these with a tenth of their seeds, `make test-system` with all. -->
-    <tests.seeded>*Simulation, SequencesProperties, OracleTest</tests.seeded>
+    <tests.seeded>*Simulation, CompactionProperties, SequencesProperties, OracleTest</tests.seeded>
     <!-- These break nodes of a cluster inside the JVM. `make test-system` runs them one at a time. -->
     <tests.faults>
       broker/ChangedAddressesTest, broker/LostFoldersTest, broker/VotersTest,
@@ -88,6 +90,9 @@
 
     <!-- Most tests end before the optimising compiler pays off. Modules with long simulations switch it on. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <test.jit.simulations>-XX:+TieredCompilation</test.jit.simulations>
+    <!-- `make test` starts some thirty JVMs, which spend much of their time loading classes. The other layers verify them. -->
+    <test.verification/>
     <!-- Set by the profile "coverage". -->
     <test.agent/>
     <scala.binary>2.13</scala.binary>
@@ -591,11 +596,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <!-- Most tests wait for nodes, disks or timers: two JVMs side by side keep two cores busy. -->
           <forkCount>${forkCount}</forkCount>
           <reuseForks>true</reuseForks>
           <!-- The common pool is that of a machine of two cores everywhere. -->
-          <argLine>@{test.agent} ${test.jit} -Xmx1g -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=1 --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</argLine>
+          <argLine>@{test.agent} ${test.jit} ${test.verification} -Xmx1g -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=1 --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</argLine>
           <includes>
             <include>${tests.included}</include>
           </includes>
@@ -637,6 +641,9 @@
       <properties>
         <tests.excluded>${tests.nested}, ${tests.faults}</tests.excluded>
         <excludedGroups>long,system</excludedGroups>
+        <forkCount>${test.forks}</forkCount>
+        <test.jit.simulations>-XX:TieredStopAtLevel=1</test.jit.simulations>
+        <test.verification>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.verification>
         <ottla.seeds.percent>10</ottla.seeds.percent>
         <test.timeout>10m</test.timeout>
         <test.jvm.timeout.s>1800</test.jvm.timeout.s>

@@ -11,7 +11,8 @@
   <name>Ottla :: actors</name>
   <description>The broker on a cluster.</description>
   <properties>
-    <test.jit>-XX:+TieredCompilation</test.jit>
+    <test.jit>${test.jit.simulations}</test.jit>
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>

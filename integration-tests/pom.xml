@@ -13,6 +13,7 @@
   <properties>
     <!-- Tests only: there is nothing to pack or to install. -->
     <maven.install.skip>true</maven.install.skip>
+    <test.forks>4</test.forks>
   </properties>
   <dependencies>
     <dependency>

@@ -10,6 +10,9 @@
   <artifactId>protocol</artifactId>
   <name>Ottla :: protocol</name>
   <description>The Kafka port.</description>
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>

@@ -10,6 +10,9 @@
   <artifactId>server</artifactId>
   <name>Ottla :: server</name>
   <description>Assembles the node: options, command line, the runnable jar.</description>
+  <properties>
+    <test.forks>3</test.forks>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>

@@ -12,6 +12,7 @@
   <description>The log on one disk.</description>
   <properties>
     <test.jit>-XX:+TieredCompilation</test.jit>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

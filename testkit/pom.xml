@@ -10,6 +10,9 @@
   <artifactId>testkit</artifactId>
   <name>Ottla :: testkit</name>
   <description>Brokers inside a test's own JVM, and a JUnit 5 extension that starts them.</description>
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>

@@ -32,7 +32,9 @@ class CompactionProperties {
 
     static LongStream seeds() {
         String seed = System.getProperty("seed");
-        return seed == null ? LongStream.range(0, SEEDS) : LongStream.of(Long.parseLong(seed));
+        return seed == null
+                ? LongStream.range(0, SEEDS * Long.getLong("ottla.seeds.percent", 100) / 100)
+                : LongStream.of(Long.parseLong(seed));
     }
 
     static LongStream fewSeeds() {
