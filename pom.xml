@@ -59,7 +59,7 @@
     <tests.seeded>*Simulation, CompactionProperties, SequencesProperties, OracleTest</tests.seeded>
     <!-- These break nodes of a cluster inside the JVM. `make test-system` runs them one at a time. -->
     <tests.faults>
-      broker/ChangedAddressesTest, broker/LostFoldersTest, broker/VotersTest,
+      broker/ChangedAddressesTest, broker/LostFoldersTest, broker/VotersTest, broker/LoginReadinessTest,
       broker/ControlledShutdownTest, broker/ControllerFailoverTest, broker/FailedDiskTest, broker/MovingToAndFroTest,
       broker/QuorumTest, broker/RacksTest, broker/ReadinessTest, broker/ReplicaAdministrationTest, broker/ReplicationTest,
       broker/VitalActorsTest, metrics/ClusterMetricsTest, metrics/ClusterWarningsTest, testkit/FailedStartTest,

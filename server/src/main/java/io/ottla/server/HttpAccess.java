@@ -5,10 +5,12 @@ import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.Broker;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.protocol.net.PortSecurity;
+import io.ottla.protocol.sasl.IssuerTls;
 import io.ottla.web.FrontAccess;
 import io.ottla.web.Gate;
 import io.ottla.web.access.AccessGate;
 import io.ottla.web.access.JwtSettings;
+import io.ottla.web.access.LoginLimit;
 import io.ottla.web.access.Sites;
 import io.ottla.web.access.Tls;
 import io.ottla.web.peer.NodeKey;
@@ -17,17 +19,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The TLS and the access control of the HTTP port, from the node's settings. */
 record HttpAccess(Optional<Tls> tls, AccessGate gate) {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpAccess.class);
     private static final String PREFIX = "ottla.http.";
     private static final Duration TLS_RELOAD = Duration.ofSeconds(2);
     private static final String SSL = PREFIX + "ssl.";
+    private static final String ISSUER_TLS = PREFIX + "bearer.jwks.";
     static final String USERS = PREFIX + "basic.users.file";
     static final String TOKENS = PREFIX + "bearer.tokens.file";
     static final String KEYS = PREFIX + "bearer.jwks.url";
@@ -49,7 +59,8 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
             AdvertisedAddresses advertised,
             Supplier<NodeKey> nodes,
             Broker broker,
-            PortSecurity security) {
+            PortSecurity security,
+            LoginLimit limit) {
         try {
             Optional<Tls> tls = HttpTls.of(settings.broker(), security);
             if (HttpTls.hasOwnKeys(settings.broker())) {
@@ -61,12 +72,14 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
                                 system.dispatchers().lookup(DispatcherSelector.blocking()));
             }
             AccessGate gate = AccessGate.of(
-                    system,
-                    settings.broker().findString(USERS).map(Path::of),
-                    settings.broker().findString(TOKENS).map(Path::of),
-                    signed(settings.broker()),
-                    new Sites(settings.broker().getList(ORIGINS), hosts(settings.broker(), advertised)),
-                    nodes);
+                            system,
+                            settings.broker().findString(USERS).map(Path::of),
+                            settings.broker().findString(TOKENS).map(Path::of),
+                            signed(settings.broker()),
+                            new Sites(settings.broker().getList(ORIGINS), hosts(settings.broker(), advertised)),
+                            nodes)
+                    .limitedBy(limit);
+            signed(settings.broker()).flatMap(JwtSettings::warning).ifPresent(LOG::warn);
             boolean secured = InternalListener.checksRights(settings.broker())
                     || settings.broker().listeners().stream()
                             .anyMatch(listener -> listener.protocol() != SecurityProtocol.PLAINTEXT);
@@ -81,6 +94,7 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
         try {
             HttpTls.own(broker);
             HttpTls.listener(broker);
+            signed(broker).map(JwtSettings::tls).ifPresent(Supplier::get);
             AccessGate.check(
                     broker.findString(USERS).map(Path::of),
                     broker.findString(TOKENS).map(Path::of),
@@ -114,9 +128,23 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
     }
 
     private static Optional<JwtSettings> signed(BrokerSettings broker) {
+        Set<String> unverified = Stream.of("issuer", "audience")
+                .filter(claim -> broker.getBoolean(PREFIX + "bearer.allow.unverified." + claim))
+                .collect(Collectors.toSet());
+        Map<String, String> ssl = new HashMap<>();
+        broker.given().forEach((name, value) -> {
+            if (name.startsWith(ISSUER_TLS + "ssl.") && !value.isBlank()) {
+                ssl.put(name.substring(ISSUER_TLS.length()), value.trim());
+            }
+        });
         return broker.findString(KEYS)
                 .map(URI::create)
-                .map(keys -> new JwtSettings(keys, broker.findString(ISSUER), broker.findString(AUDIENCE)));
+                .map(keys -> new JwtSettings(
+                        keys,
+                        broker.findString(ISSUER),
+                        broker.findString(AUDIENCE),
+                        unverified,
+                        () -> IssuerTls.of(ssl)));
     }
 
     /** Whether the settings ask callers who they are. */

@@ -9,23 +9,20 @@ import io.ottla.actors.config.Listener;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.sasl.BearerTokens;
 import io.ottla.protocol.sasl.Credentials;
-import io.ottla.protocol.sasl.Login;
 import io.ottla.protocol.sasl.LoginFailure;
+import io.ottla.protocol.sasl.PasswordLogin;
 import io.ottla.protocol.sasl.ScramPasswords;
 import io.ottla.web.access.ClusterUsers;
+import io.ottla.web.access.Verdict;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Rights;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.SslClientAuth;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
-import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 
 /** Gives the HTTP port the users, token keys and authorizer of the Kafka listeners. Thread-safe. */
@@ -37,7 +34,7 @@ final class HttpUsers implements ClusterUsers {
     private final boolean acceptsPasswords;
     private final boolean acceptsCertificates;
     private final SslPrincipalMapper names;
-    private final HttpPasswords passwords;
+    private final ScramPasswords scram;
 
     HttpUsers(Broker broker, BrokerSettings settings, PortSecurity security) {
         this.tls = HttpTls.listener(settings);
@@ -52,8 +49,7 @@ final class HttpUsers implements ClusterUsers {
         this.names = SslPrincipalMapper.fromRules(tls.map(listener -> settings.forListener(listener.name()))
                 .orElse(settings)
                 .getString("ssl.principal.mapping.rules"));
-        this.passwords = new HttpPasswords(
-                this::login, this::credentials, settings.getInt("connection.failed.authentication.delay.ms"));
+        this.scram = new ScramPasswords(Credentials.of(broker));
     }
 
     /** The principal of an HTTP caller. Its type is always User, so no caller can be a node. */
@@ -89,18 +85,29 @@ final class HttpUsers implements ClusterUsers {
     }
 
     @Override
-    public CompletionStage<Boolean> checkPassword(String user, String password, String address) {
-        return passwords.check(user, password, address);
+    public boolean knowsPassword(String user, String password) {
+        return jaas(user)
+                        .filter(users -> check(users, user, password).user().isPresent())
+                        .isPresent()
+                || scram.remembers(user, password);
+    }
+
+    /** The cluster's users come first, so every wrong password costs the same derivations. */
+    @Override
+    public Verdict checkPassword(String user, String password) {
+        Verdict verdict = check(scram, user, password);
+        return verdict.user().isPresent()
+                ? verdict
+                : jaas(user).map(users -> check(users, user, password)).orElse(verdict);
     }
 
     @Override
-    public Optional<String> tokenUser(String token, String address) {
+    public Verdict checkToken(String token) {
         try {
-            return Optional.of(
+            return Verdict.of(
                     security.bearer().orElseThrow().verify(token).principal().getName());
         } catch (LoginFailure failure) {
-            HttpPasswords.logFailure(address, failure);
-            return Optional.empty();
+            return refused(failure);
         }
     }
 
@@ -131,24 +138,23 @@ final class HttpUsers implements ClusterUsers {
         return broker.authorizer().acls().isPresent();
     }
 
-    /** SCRAM users come first, then the users in the JAAS settings of PLAIN. */
-    private Login login(String user, String password, Optional<X509Certificate> peer) throws LoginFailure {
+    /** The JAAS users of the first listener with PLAIN that has this one. */
+    private Optional<PasswordLogin> jaas(String user) {
+        return security.passwords().stream()
+                .filter(plain -> !(plain instanceof ScramPasswords) && plain.knows(user))
+                .findFirst();
+    }
+
+    private static Verdict check(PasswordLogin users, String user, String password) {
         try {
-            return new ScramPasswords(Credentials.of(broker)).check(user, password, peer);
+            users.check(user, password, Optional.empty());
+            return Verdict.of(user);
         } catch (LoginFailure failure) {
-            return security.passwords().stream()
-                    .filter(plain -> !(plain instanceof ScramPasswords) && plain.knows(user))
-                    .findFirst()
-                    .orElseThrow(() -> failure)
-                    .check(user, password, peer);
+            return refused(failure);
         }
     }
 
-    private Object credentials(String user) {
-        List<Object> stored = new ArrayList<>(security.passwords());
-        for (ScramMechanism mechanism : ScramMechanism.values()) {
-            stored.add(broker.metadata().image().security().credential(user, mechanism));
-        }
-        return stored;
+    private static Verdict refused(LoginFailure failure) {
+        return Verdict.refused(String.valueOf(failure.getMessage()));
     }
 }

@@ -52,7 +52,9 @@ final class InternalClients {
     /** Throws a {@link StartFailure} if a controller of the first release dropped the internal listener. */
     void requireRegistered() {
         BrokerImage self = broker.metadata().image().brokers().get(broker.nodeId());
-        if (self != null && self.endpoints().flatMap(Endpoints::internal).isEmpty()) {
+        if (needsTickets()
+                && self != null
+                && self.endpoints().flatMap(Endpoints::internal).isEmpty()) {
             throw StartFailure.failed(
                     "the controller runs a release without security: upgrade all nodes, then secure them");
         }

@@ -57,7 +57,9 @@ final class NodeHttp {
             NodeResources resources) {
         CompletableFuture<String> url = new CompletableFuture<>();
         ClusterPeers peers = ClusterPeers.start(system, broker.broker(), url);
-        HttpAccess access = HttpAccess.of(system, settings, advertised, peers::key, broker.broker(), security);
+        HttpLogins logins =
+                new HttpLogins(settings.broker().getInt("connection.failed.authentication.delay.ms"), metrics);
+        HttpAccess access = HttpAccess.of(system, settings, advertised, peers::key, broker.broker(), security, logins);
         NodeStats stats = new NodeStats(system, broker, metrics);
         NodeParts parts = new NodeParts(
                 system,
@@ -78,12 +80,14 @@ final class NodeHttp {
         exposure.health().ifPresent(checks::add);
         parts.export(exposure.metric());
         access.gate().health().ifPresent(checks::add);
+        checks.add(new LoginsCheck(security));
         boolean guarded =
                 HttpAccess.authenticates(settings.broker()) || InternalListener.checksRights(settings.broker());
         checks.add(new WarningsCheck(Warnings.of(system), guarded));
         HttpFronts fronts = new HttpFronts(
                 system, HttpFronts.sources(system, broker, stats, checks, routes, parts::metrics), access.front());
         parts.export(fronts.metric());
+        parts.export(new LimitCounters(metrics, logins));
         resources.add(() -> {
             // With the actor system the fronts have ended too.
             if (!system.getWhenTerminated().toCompletableFuture().isDone()) {

@@ -118,7 +118,8 @@ final class NodeStartup {
         CompletionStage<Boolean> serving = node.membership()
                 .entered()
                 .thenCompose(entered -> broker.serving().thenApply(done -> true));
-        if (clients.needsTickets()) {
+        boolean secured = clients.needsTickets() || security.guardsClients();
+        if (secured) {
             WaitingFront.during(serving, system, options.http(), settings, security);
             clients.requireRegistered();
             // The HTTP port must not open with users or authorities that dynamic settings have removed.
@@ -130,7 +131,7 @@ final class NodeStartup {
         CompletionStage<HostAndPort> front = new NodeHttp(options, settings, advertised, clients)
                 .start(system, broker, security, List.of(health, warnings), metrics, http);
         Awaits.doneUnlessEnded(serving, system.getWhenTerminated());
-        if (!clients.needsTickets()) {
+        if (!secured) {
             security.start(broker.broker());
         }
         KafkaPorts.serve(node.port(), broker, security, metrics);

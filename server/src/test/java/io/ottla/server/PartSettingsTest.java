@@ -59,7 +59,7 @@ class PartSettingsTest {
     void secretsAreNeverDescribed() {
         assertThat(Catalogue.BROKER.all())
                 .filteredOn(setting -> setting.name().matches("ottla.*(password|jaas.config)"))
-                .hasSize(8)
+                .hasSize(11)
                 .allMatch(Setting::sensitive);
     }
 

@@ -8,8 +8,12 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 
 /** Reads a small document from a file or from a web server. Blocks. */
 public final class TextSource {
@@ -39,7 +43,12 @@ public final class TextSource {
 
     /** The document now. */
     public String read() throws IOException {
-        try (InputStream in = isFile() ? Files.newInputStream(Path.of(place)) : fetch()) {
+        return read(Optional::empty);
+    }
+
+    /** The document now. For an https: address, {@code tls} gives the sockets to use in place of the JVM's. */
+    public String read(Supplier<Optional<SSLSocketFactory>> tls) throws IOException {
+        try (InputStream in = isFile() ? Files.newInputStream(Path.of(place)) : fetch(tls)) {
             return TextFiles.decode(readBounded(in, System::nanoTime), "the document");
         }
     }
@@ -62,8 +71,11 @@ public final class TextSource {
     }
 
     /** The JDK's HttpClient has no timeout for a body that stalls. */
-    private InputStream fetch() throws IOException {
+    private InputStream fetch(Supplier<Optional<SSLSocketFactory>> tls) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) place.toURL().openConnection();
+        if (connection instanceof HttpsURLConnection secure) {
+            tls.get().ifPresent(secure::setSSLSocketFactory);
+        }
         connection.setConnectTimeout((int) TIMEOUT.toMillis());
         connection.setReadTimeout((int) TIMEOUT.toMillis());
         connection.setInstanceFollowRedirects(false);

@@ -73,6 +73,43 @@ public final class WebSettings {
                         MEDIUM,
                         "The `aud` that a signed token must have; by default any.")
                 .define(
+                        "bearer.allow.unverified.issuer",
+                        BOOLEAN,
+                        false,
+                        MEDIUM,
+                        "Silences the warning about a missing `bearer.jwt.issuer`.")
+                .define(
+                        "bearer.allow.unverified.audience",
+                        BOOLEAN,
+                        false,
+                        MEDIUM,
+                        "Silences the warning about a missing `bearer.jwt.audience`.")
+                .define(
+                        "bearer.jwks.ssl.truststore.location",
+                        STRING,
+                        null,
+                        MEDIUM,
+                        "The authorities of an https: `bearer.jwks.url`, as PEM, PKCS12 or JKS; by default the JVM's.")
+                .define(
+                        "bearer.jwks.ssl.truststore.password",
+                        PASSWORD,
+                        null,
+                        MEDIUM,
+                        "That truststore's password; not for PEM.")
+                .define(
+                        "bearer.jwks.ssl.keystore.location",
+                        STRING,
+                        null,
+                        MEDIUM,
+                        "The client certificate and its key, for an issuer that asks for one.")
+                .define(
+                        "bearer.jwks.ssl.keystore.password",
+                        PASSWORD,
+                        null,
+                        MEDIUM,
+                        "That keystore's password; not for PEM.")
+                .define("bearer.jwks.ssl.key.password", PASSWORD, null, MEDIUM, "That private key's password.")
+                .define(
                         "cors.origins",
                         LIST,
                         "",

@@ -9,6 +9,7 @@ import io.ottla.protocol.listener.ListenerSecurity;
 import io.ottla.protocol.listener.ReloadingSecurity;
 import io.ottla.protocol.sasl.BearerTokens;
 import io.ottla.protocol.sasl.Credentials;
+import io.ottla.protocol.sasl.IssuerTls;
 import io.ottla.protocol.sasl.PasswordLogin;
 import io.ottla.protocol.sasl.SaslOptions;
 import io.ottla.protocol.tls.ServerTls;
@@ -24,6 +25,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.SslClientAuth;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +64,9 @@ public final class PortSecurity implements AutoCloseable {
             try {
                 ReloadingSecurity loaded =
                         new ReloadingSecurity(listener, settings, new Credentials(security::image, settings));
+                if (loaded.get().bearer().isPresent()) {
+                    IssuerTls.ofListener(listener.name(), settings);
+                }
                 security.configured.put(listener.name(), loaded);
                 security.listeners.put(listener.name(), new SecuredListener(loaded));
             } catch (IllegalArgumentException e) {
@@ -97,7 +102,7 @@ public final class PortSecurity implements AutoCloseable {
                     .orTimeout(FIRST_KEYS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                     .join();
         } catch (CompletionException slow) {
-            LOG.warn("sasl.oauthbearer.jwks.endpoint.url does not answer; OAUTHBEARER logins fail until it does");
+            LOG.warn("sasl.oauthbearer.jwks.endpoint.url does not answer; the node is not ready until it does");
         }
         for (Runnable task : List.<Runnable>of(this::reload, this::refreshIssuerKeys)) {
             threads.scheduleWithFixedDelay(task, RELOAD_INTERVAL_MS, RELOAD_INTERVAL_MS, TimeUnit.MILLISECONDS);
@@ -119,6 +124,34 @@ public final class PortSecurity implements AutoCloseable {
     /** The token verifier of the first listener that has OAUTHBEARER. */
     public Optional<BearerTokens> bearer() {
         return bearers().findFirst();
+    }
+
+    /** Whether a listener has TLS or SASL. Its users and authorities are known only after {@link #start}. */
+    public boolean guardsClients() {
+        return !configured.isEmpty();
+    }
+
+    /** Why a listener cannot authenticate its users, if one cannot. It names no secret, address or file. */
+    public Optional<String> obstacle() {
+        return configured.entrySet().stream()
+                .flatMap(
+                        listener -> obstacle(listener.getValue().get())
+                                .map(reason -> "listener " + listener.getKey() + ": " + reason)
+                                .stream())
+                .findFirst();
+    }
+
+    private static Optional<String> obstacle(ListenerSecurity listener) {
+        boolean trustsNobody = listener.tls()
+                .filter(tls -> tls.clientAuth() == SslClientAuth.REQUIRED
+                        && tls.authorities().isEmpty())
+                .isPresent();
+        return trustsNobody
+                ? Optional.of("it requires client certificates, but its trust store is unusable; see the log")
+                : listener.sasl().stream()
+                        .flatMap(sasl -> sasl.enabled().values().stream())
+                        .flatMap(enabled -> enabled.mechanism().unavailable().stream())
+                        .findFirst();
     }
 
     /** Whether a listener could not apply a changed file or setting. */
@@ -176,6 +209,9 @@ public final class PortSecurity implements AutoCloseable {
     }
 
     private void refreshIssuerKeys() {
-        bearers().forEach(tokens -> tokens.refresh(System.currentTimeMillis()));
+        configured.forEach((name, listener) -> listener.get()
+                .bearer()
+                .ifPresent(tokens ->
+                        tokens.refresh(System.currentTimeMillis(), () -> IssuerTls.ofListener(name, settings()))));
     }
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 
 /** Limits warnings that clients can trigger to a few per second, and reports how many were suppressed. Thread-safe. */
-final class RateLimitedLog {
+public final class RateLimitedLog {
     private static final int LINES_PER_SECOND = 5;
 
     private final Logger log;
@@ -14,12 +14,13 @@ final class RateLimitedLog {
     private final AtomicInteger linesThisSecond = new AtomicInteger();
     private final AtomicLong suppressed = new AtomicLong();
 
-    RateLimitedLog(Logger log) {
+    /** Writes to this logger. */
+    public RateLimitedLog(Logger log) {
         this.log = log;
     }
 
     /** Writes a line, or counts it. */
-    void warn(long nowNanos, String message) {
+    public void warn(long nowNanos, String message) {
         long now = TimeUnit.NANOSECONDS.toSeconds(nowNanos);
         if (second.getAndSet(now) != now) {
             linesThisSecond.set(0);

@@ -100,6 +100,11 @@ final class SaslSession {
         if (frame.length() > listener.security().settings().getInt("sasl.server.max.receive.size")) {
             throw new InvalidRequestException("a SASL message above sasl.server.max.receive.size");
         }
+        Optional<String> unavailable = current.options().mechanism().unavailable();
+        if (unavailable.isPresent()) {
+            authentication.fail(new LoginFailure(unavailable.get()), () -> {});
+            return;
+        }
         SaslWire.Token token = current.bareTokens() ? wire.bareToken(frame) : wire.token(frame);
         authentication.enter(State.VERIFYING);
         frame.retain(); // A queued token counts against its memory budget.

@@ -57,6 +57,11 @@ record BearerMechanism(BearerTokens tokens) implements Mechanism {
     }
 
     @Override
+    public Optional<String> unavailable() {
+        return tokens.missingKeys();
+    }
+
+    @Override
     public String failureMessage() {
         return "{\"status\":\"invalid_token\"}";
     }

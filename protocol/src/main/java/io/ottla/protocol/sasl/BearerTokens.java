@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLSocketFactory;
 import org.jose4j.jwt.JwtClaims;
 import org.jose4j.jwt.MalformedClaimException;
 import org.jose4j.jwt.consumer.ErrorCodes;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
-import org.jose4j.lang.UnresolvableKeyException;
 
 /** Verifies signed JWTs by the {@code sasl.oauthbearer.*} settings. Thread-safe. */
 public final class BearerTokens {
@@ -63,9 +64,14 @@ public final class BearerTokens {
         }
     }
 
-    /** Reads the issuer's keys if that is due. Blocks. */
-    public void refresh(long nowMs) {
-        keys.refresh(nowMs);
+    /** Reads the issuer's keys if that is due, over the sockets of {@link IssuerTls}. Blocks. */
+    public void refresh(long nowMs, Supplier<Optional<SSLSocketFactory>> tls) {
+        keys.refresh(nowMs, tls);
+    }
+
+    /** Why no token can be verified yet, if so. */
+    public Optional<String> missingKeys() {
+        return keys.missing();
     }
 
     /** Whether the issuer's keys have been read. */
@@ -120,23 +126,12 @@ public final class BearerTokens {
         }
     }
 
-    /** The library's messages quote the token. */
     private String reason(InvalidJwtException e) {
-        if (e.getCause() instanceof UnresolvableKeyException) {
-
-            return "the token's key is not among the " + keys.size() + " keys read from the issuer";
-        }
-        if (e.hasExpired()) {
-            return "the token has expired";
-        }
-        if (e.hasErrorCode(ErrorCodes.AUDIENCE_INVALID) || e.hasErrorCode(ErrorCodes.AUDIENCE_MISSING)) {
+        if (e.hasErrorCode(ErrorCodes.AUDIENCE_INVALID) && !e.hasExpired()) {
             return "the token's audience is not one of " + audiences;
         }
-        if (e.hasErrorCode(ErrorCodes.ISSUER_INVALID) || e.hasErrorCode(ErrorCodes.ISSUER_MISSING)) {
-            return "the token's issuer is not " + issuer.orElse("");
-        }
-        return e.hasErrorCode(ErrorCodes.SIGNATURE_INVALID)
-                ? "the token's signature is wrong"
-                : "the token is malformed, unsigned or not valid yet, or lacks exp or iat";
+        return e.hasErrorCode(ErrorCodes.ISSUER_INVALID) && !e.hasExpired()
+                ? "the token's issuer is not " + issuer.orElse("")
+                : keys.refusal(e);
     }
 }

@@ -11,6 +11,11 @@ public interface Mechanism {
     /** What a client is told when its login fails, whatever the reason. */
     String failureMessage();
 
+    /** Why no login can be judged at the moment, if so. Clients are then disconnected, so that they retry. */
+    default Optional<String> unavailable() {
+        return Optional.empty();
+    }
+
     /** Whether the user or token of an earlier login still exists. */
     default boolean knows(Login login) {
         return true;

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jose4j.jwk.EcJwkGenerator;
 import org.jose4j.jwk.JsonWebKeySet;
@@ -84,9 +85,9 @@ class BearerTokensTest {
         assertThatThrownBy(() -> tokens.verify(signed())).hasMessageContaining("not among");
 
         Path file = publish();
-        tokens.refresh(1);
+        tokens.refresh(1, Optional::empty);
         Files.delete(file);
-        tokens.refresh(2);
+        tokens.refresh(2, Optional::empty);
 
         assertThat(tokens.verify(signed()).principal()).hasToString("User:alice");
     }
@@ -97,7 +98,7 @@ class BearerTokensTest {
             issuer.setSoTimeout(60_000);
             tokens = trusting("http://127.0.0.1:" + issuer.getLocalPort() + "/keys");
             String token = signed();
-            CompletableFuture<Void> refresh = CompletableFuture.runAsync(() -> tokens.refresh(1));
+            CompletableFuture<Void> refresh = CompletableFuture.runAsync(() -> tokens.refresh(1, Optional::empty));
             try (Socket request = issuer.accept()) {
                 assertThatThrownBy(() -> tokens.verify(token)).isInstanceOf(LoginFailure.class);
 

@@ -70,6 +70,13 @@ public final class AccessGate implements Gate {
         return new AccessGate(callers, Optional.empty(), sites, nodes);
     }
 
+    /** The same gate, whose passwords and tokens pass this limit. */
+    public AccessGate limitedBy(LoginLimit limit) {
+        Callers limited = new Callers(callers.users(), callers.tokens(), callers.signed(), limit);
+        return new AccessGate(
+                limited, cluster.map(known -> new ClusterCallers(limited, known.cluster())), sites, nodes);
+    }
+
     /** The same gate, which also admits the cluster's users and subjects every caller to the cluster's ACLs. */
     public AccessGate with(ClusterUsers users) {
         return new AccessGate(callers, Optional.of(new ClusterCallers(callers, users)), sites, nodes);
@@ -84,7 +91,8 @@ public final class AccessGate implements Gate {
         return new Callers(
                 users.map(Secrets::of),
                 tokens.map(Secrets::of),
-                signed.map(settings -> SignedTokens.of(settings, System::nanoTime)));
+                signed.map(settings -> SignedTokens.of(settings, System::nanoTime)),
+                LoginLimit.NONE);
     }
 
     @Override

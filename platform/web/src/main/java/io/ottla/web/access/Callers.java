@@ -18,8 +18,9 @@ import java.util.Optional;
  * @param users names and passwords, if users may call
  * @param tokens names and tokens, if tokens count
  * @param signed tokens that are signed, if they count
+ * @param limit slows down those who guess
  */
-record Callers(Optional<Secrets> users, Optional<Secrets> tokens, Optional<SignedTokens> signed) {
+record Callers(Optional<Secrets> users, Optional<Secrets> tokens, Optional<SignedTokens> signed, LoginLimit limit) {
     private static final String HEALTH = "/health/";
 
     /** Whether nobody is asked who he is. */
@@ -29,12 +30,27 @@ record Callers(Optional<Secrets> users, Optional<Secrets> tokens, Optional<Signe
 
     /** Lets a call through with the name of who makes it; refuses one that nobody known makes. */
     Gate.Passage pass(HttpRequest request) {
-        Optional<String> user = areAnybody() ? certified(request) : known(request);
-        if (user.isPresent()) {
-            return new Gate.Passage.Through(Caller.named(request, user.get()));
+        if (areAnybody()) {
+            return new Gate.Passage.Through(
+                    certified(request).map(user -> Caller.named(request, user)).orElse(request));
         }
-        return areAnybody() || isPublic(request)
-                ? new Gate.Passage.Through(request)
+        if (isPublic(request)) {
+            return new Gate.Passage.Through(request);
+        }
+        return Presented.password(request).isPresent()
+                        || Presented.token(request).isPresent()
+                ? Logins.check(
+                        limit,
+                        request,
+                        () -> verify(request).user(),
+                        () -> verify(request),
+                        user -> decide(request, user))
+                : decide(request, Optional.empty());
+    }
+
+    private Gate.Passage decide(HttpRequest request, Optional<String> user) {
+        return user.isPresent()
+                ? new Gate.Passage.Through(Caller.named(request, user.get()))
                 : new Gate.Passage.Answered(refusal(request, false, false));
     }
 
@@ -75,16 +91,25 @@ record Callers(Optional<Secrets> users, Optional<Secrets> tokens, Optional<Signe
                 .addHeader(RawHeader.create("Retry-After", "10"));
     }
 
-    /** The user whose password or token the request has. */
-    Optional<String> known(HttpRequest request) {
+    /** Checks the request's password or token against the port's own. Call it only through the limit. */
+    Verdict verify(HttpRequest request) {
         return Presented.password(request)
-                .filter(given -> users.isPresent() && users.get().holds(given.user(), given.secret()))
-                .map(Presented.Password::user)
-                .or(() -> Presented.token(request).flatMap(this::holder));
+                .map(this::verify)
+                .or(() -> Presented.token(request).map(this::verify))
+                .orElseThrow();
     }
 
-    private Optional<String> holder(String token) {
-        return tokens.flatMap(known -> known.holder(token)).or(() -> signed.flatMap(known -> known.subject(token)));
+    private Verdict verify(Presented.Password given) {
+        return users.isPresent() && users.get().holds(given.user(), given.secret())
+                ? Verdict.of(given.user())
+                : Verdict.refused("unknown user or wrong password: " + given.user());
+    }
+
+    private Verdict verify(String token) {
+        return tokens.flatMap(known -> known.holder(token))
+                .map(Verdict::of)
+                .or(() -> signed.map(known -> known.verify(token)))
+                .orElseGet(() -> Verdict.refused("the token is unknown"));
     }
 
     private static Optional<String> certified(HttpRequest request) {

@@ -3,9 +3,8 @@ package io.ottla.web.access;
 import io.ottla.web.endpoint.Rights;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 
-/** The users and ACLs of the cluster, as the HTTP port needs them. No method blocks. */
+/** The users and ACLs of the cluster, as the HTTP port needs them. Only {@link #checkPassword} takes long. */
 public interface ClusterUsers extends Rights.Authority {
     /** Whether anonymous callers are refused. */
     boolean requiresLogin();
@@ -22,11 +21,14 @@ public interface ClusterUsers extends Rights.Authority {
     /** Whether the keys that verify signed tokens are loaded. */
     boolean hasTokenKeys();
 
-    /** Whether the password is the user's. Fails if too many checks are waiting. */
-    CompletionStage<Boolean> checkPassword(String user, String password, String address);
+    /** Whether the password is known to be the user's without a key derivation. */
+    boolean knowsPassword(String user, String password);
 
-    /** The user of a valid token. */
-    Optional<String> tokenUser(String token, String address);
+    /** Checks a password. Takes milliseconds. */
+    Verdict checkPassword(String user, String password);
+
+    /** Checks a signed token. */
+    Verdict checkToken(String token);
 
     /** The user of a verified client certificate, if a certificate alone is a login. */
     Optional<String> certificateUser(X509Certificate certificate);

@@ -1,7 +1,12 @@
 package io.ottla.web.access;
 
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * The settings for verifying signed tokens (JWT, RFC 7519).
@@ -9,5 +14,30 @@ import java.util.Optional;
  * @param keys where the issuer's public keys are, as a JSON Web Key Set: {@code file:}, {@code https:} or {@code http:}
  * @param issuer the {@code iss} that a token must have, if any
  * @param audience one of a token's {@code aud}, if any is asked for
+ * @param unverified which of {@code issuer} and {@code audience} the operator has chosen to leave out
+ * @param tls gives the sockets for an https: address; empty for the JVM's authorities
  */
-public record JwtSettings(URI keys, Optional<String> issuer, Optional<String> audience) {}
+public record JwtSettings(
+        URI keys,
+        Optional<String> issuer,
+        Optional<String> audience,
+        Set<String> unverified,
+        Supplier<Optional<SSLSocketFactory>> tls) {
+    /** Settings with the JVM's authorities. */
+    public JwtSettings(URI keys, Optional<String> issuer, Optional<String> audience) {
+        this(keys, issuer, audience, Set.of(), Optional::empty);
+    }
+
+    /** What to set, if tokens that were issued for others would log in. */
+    public Optional<String> warning() {
+        List<String> advice = new ArrayList<>();
+        for (String claim : List.of("issuer", "audience")) {
+            boolean verified = (claim.equals("issuer") ? issuer : audience).isPresent();
+            if (!verified && !unverified.contains(claim)) {
+                advice.add("signed tokens of any " + claim + " log in: set ottla.http.bearer.jwt." + claim
+                        + ", or ottla.http.bearer.allow.unverified." + claim + "=true");
+            }
+        }
+        return advice.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", advice));
+    }
+}

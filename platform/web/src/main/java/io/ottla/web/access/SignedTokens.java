@@ -15,15 +15,13 @@ import org.jose4j.jwt.NumericDate;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumer;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Verifies JWTs against known public keys. A token must be unexpired, name its subject and have an asymmetric
  * signature. Unsigned tokens and tokens signed with a shared secret are rejected. Thread-safe.
  */
 final class SignedTokens implements HealthCheck {
-    private static final Logger log = LoggerFactory.getLogger(SignedTokens.class);
+
     private static final int CLOCK_SKEW_SECONDS = 30;
     /** A withdrawn key is refused after this time at the latest. */
     private static final long REFRESH_MS = Duration.ofMinutes(5).toMillis();
@@ -41,11 +39,13 @@ final class SignedTokens implements HealthCheck {
         AlgorithmIdentifiers.EDDSA,
     };
 
+    private final JwtSettings settings;
     private final IssuerKeys keys;
     private final JwtConsumer verifier;
     private final LongSupplier nanoTime;
 
     private SignedTokens(JwtSettings settings, IssuerKeys keys, LongSupplier nanoTime) {
+        this.settings = settings;
         this.keys = keys;
         this.verifier = verifier(settings, keys);
         this.nanoTime = nanoTime;
@@ -70,7 +70,7 @@ final class SignedTokens implements HealthCheck {
 
     /** Reads the keys again when it is time; what cannot be read leaves everything as it was. Blocks. */
     void refresh() {
-        keys.refresh(TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong()));
+        keys.refresh(TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong()), settings.tls());
     }
 
     boolean hasKeys() {
@@ -84,19 +84,25 @@ final class SignedTokens implements HealthCheck {
 
     @Override
     public Health check() {
-        return hasKeys()
-                ? Health.ready()
-                : Health.notReady("the keys from ottla.http.bearer.jwks.url are not loaded yet");
+        return keys.missing()
+                .map(Health::notReady)
+                .or(() -> settings.warning().map(Health.Warning::new))
+                .orElseGet(Health::ready);
     }
 
     /** The subject of a token that counts. */
     Optional<String> subject(String token) {
+        return verify(token).user();
+    }
 
+    /** The subject of a token, or why it does not count. */
+    Verdict verify(String token) {
         try {
-            return Optional.of(verifier.processToClaims(token).getSubject());
-        } catch (InvalidJwtException | MalformedClaimException e) {
-            log.debug("a bearer token was refused", e);
-            return Optional.empty();
+            return Verdict.of(verifier.processToClaims(token).getSubject());
+        } catch (InvalidJwtException e) {
+            return Verdict.refused(keys.refusal(e));
+        } catch (MalformedClaimException e) {
+            return Verdict.refused("a claim of the token has the wrong type");
         }
     }
 

@@ -6,9 +6,11 @@ import static akka.http.javadsl.server.Directives.path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.http.javadsl.model.headers.RawHeader;
 import akka.http.javadsl.server.PathMatchers;
 import akka.http.javadsl.server.Route;
 import io.ottla.web.FrontAccess;
+import io.ottla.web.Gate;
 import io.ottla.web.RouteSource;
 import io.ottla.web.RunningFront;
 import io.ottla.web.peer.NodeKey;
@@ -24,6 +26,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +73,26 @@ class AccessTest {
                     .isEqualTo(401);
             assertThat(front.get("/hello", "Authorization", "Bearer secret").statusCode())
                     .isEqualTo(401);
+        }
+    }
+
+    @Test
+    void everyPasswordAndTokenOfItsFilesPassesTheLimit() throws Exception {
+        LoginLimit full = attempt -> CompletableFuture.failedFuture(new RejectedExecutionException());
+        Callers callers = new Callers(
+                Optional.of(Secrets.of(file("a: right"))),
+                Optional.of(Secrets.of(file("b: right"))),
+                Optional.empty(),
+                full);
+
+        for (String credentials : List.of(basic("a:right"), basic("a:wrong"), "Bearer right", "Bearer wrong")) {
+            assertThat(callers.pass(akka.http.javadsl.model.HttpRequest.create("/hello")
+                            .addHeader(RawHeader.create("Authorization", credentials))))
+                    .as(credentials)
+                    .isInstanceOfSatisfying(
+                            Gate.Passage.Answered.class,
+                            answer -> assertThat(answer.response().status().intValue())
+                                    .isEqualTo(503));
         }
     }
 

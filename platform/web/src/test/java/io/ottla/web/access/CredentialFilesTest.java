@@ -45,7 +45,7 @@ class CredentialFilesTest {
         try {
             URI keys = URI.create("http://127.0.0.1:" + issuer.getAddress().getPort());
             SignedTokens tokens = SignedTokens.of(new JwtSettings(keys, Optional.empty(), Optional.empty()), () -> 0);
-            Callers callers = new Callers(Optional.empty(), Optional.empty(), Optional.of(tokens));
+            Callers callers = new Callers(Optional.empty(), Optional.empty(), Optional.of(tokens), LoginLimit.NONE);
             callers.refresh();
             var refused = (Gate.Passage.Answered)
                     callers.pass(HttpRequest.create("/").addHeader(RawHeader.create("Authorization", "Bearer a.b.c")));

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.ottla.web.Caller;
 import io.ottla.web.FrontAccess;
 import io.ottla.web.RunningFront;
+import io.ottla.web.health.Health;
 import io.ottla.web.peer.NodeKey;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +21,7 @@ import java.security.Key;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jose4j.jwa.AlgorithmConstraints;
@@ -182,6 +184,32 @@ class SignedTokensTest {
             assertThat(front.get("/").statusCode()).isEqualTo(401);
             assertThat(front.get("/health/live").body()).isEqualTo(Caller.ANONYMOUS);
         }
+    }
+
+    @Test
+    void warnsOfAnUnverifiedIssuerOrAudienceUnlessThatIsAllowed() throws Exception {
+        assertThat(tokens(Optional.of(ISSUER), Optional.of("ottla")).check()).isEqualTo(Health.ready());
+        assertThat(tokens(Optional.of(ISSUER), Optional.empty()).check())
+                .isInstanceOfSatisfying(
+                        Health.Warning.class,
+                        warning -> assertThat(warning.text())
+                                .contains("ottla.http.bearer.jwt.audience")
+                                .doesNotContain("issuer"));
+        assertThat(tokens(Optional.empty(), Optional.of("ottla")).check()).isInstanceOf(Health.Warning.class);
+
+        JwtSettings allowed = new JwtSettings(
+                keys(rsa).toUri(), Optional.empty(), Optional.empty(), Set.of("issuer", "audience"), Optional::empty);
+        assertThat(SignedTokens.of(allowed, System::nanoTime).check()).isEqualTo(Health.ready());
+    }
+
+    @Test
+    void givesTheReasonOfARefusalWithoutTheToken() throws Exception {
+        JwtClaims over = claims("alice");
+        over.setExpirationTimeMinutesInTheFuture(-5);
+
+        assertThat(tokens(Optional.empty(), Optional.empty())
+                        .verify(signed(rsa, AlgorithmIdentifiers.RSA_USING_SHA256, over)))
+                .isEqualTo(Verdict.refused("the token has expired"));
     }
 
     @Test

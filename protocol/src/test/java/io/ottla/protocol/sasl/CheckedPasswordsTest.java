@@ -9,10 +9,10 @@ import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.junit.jupiter.api.Test;
 
-class WrongPasswordsTest {
+class CheckedPasswordsTest {
     @Test
     void skipsTheCheckOnlyForTheSamePasswordAndCredentials() {
-        WrongPasswords wrong = new WrongPasswords();
+        CheckedPasswords wrong = new CheckedPasswords();
         assertThat(wrong.check(credentials("old"), "guess", () -> false)).isFalse();
 
         assertThat(wrong.check(credentials("old"), "guess", () -> true)).isFalse();
@@ -23,8 +23,8 @@ class WrongPasswordsTest {
     @Test
     void remembersOnlySoManyPasswords() throws Exception {
         List<ScramCredential> stored = credentials("old");
-        Sizes.ofLimit("sasl.WrongPasswords", "MAX_ENTRIES", (guesses, within) -> {
-            WrongPasswords wrong = new WrongPasswords();
+        Sizes.ofLimit("sasl.CheckedPasswords", "MAX_WRONG", (guesses, within) -> {
+            CheckedPasswords wrong = new CheckedPasswords();
             IntStream.range(0, guesses).forEach(guess -> wrong.check(stored, "guess" + guess, () -> false));
 
             assertThat(wrong.check(stored, "guess0", () -> true))

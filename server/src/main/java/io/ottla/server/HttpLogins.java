@@ -1,0 +1,165 @@
+package io.ottla.server;
+
+import io.ottla.protocol.metrics.AuthenticationMetrics;
+import io.ottla.protocol.metrics.RequestMetrics;
+import io.ottla.protocol.net.LoginChecks;
+import io.ottla.protocol.net.RateLimitedLog;
+import io.ottla.protocol.sasl.LoginFailure;
+import io.ottla.protocol.sasl.SecretHashes;
+import io.ottla.web.access.LoginLimit;
+import io.ottla.web.access.Verdict;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Limits the guessing of passwords and tokens on the HTTP port. An address has a few places for checks, and wrong credentials
+ * keep theirs until the failure delay is over. Without a free place, only credentials that have logged in from that address are
+ * looked at, so the refusal does not tell right from wrong. {@link LoginChecks} limits the CPU time. Thread-safe.
+ */
+final class HttpLogins implements LoginLimit {
+    /** The name under which failures are counted, beside those of the Kafka listeners. */
+    static final String LISTENER = "HTTP";
+
+    static final int MAX_WAITING_PER_ADDRESS = 32;
+
+    /** From here on an address has one place only, so that a few addresses cannot take all. */
+    static final int CROWDED = 512;
+
+    private static final int MAX_WAITING = 2 * CROWDED;
+    private static final int MAX_KNOWN = 10_000;
+
+    private final Supplier<CompletionStage<?>> delay;
+    private final RequestMetrics metrics;
+    private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(HttpLogins.class));
+    private final LongAdder refusals = new LongAdder();
+    private final SecretHashes known = new SecretHashes(MAX_KNOWN);
+
+    /** By address and hash. Requests with equal credentials share one check. */
+    private final Map<String, Map<String, CompletableFuture<Optional<String>>>> waiting = new HashMap<>();
+
+    private int waitingInAll;
+
+    private final LoginChecks checks = new LoginChecks(new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(MAX_WAITING),
+            task -> new Thread(task, "ottla-http-login")));
+
+    HttpLogins(long failureDelayMs, RequestMetrics metrics) {
+        this(
+                () -> new CompletableFuture<Boolean>().completeOnTimeout(true, failureDelayMs, TimeUnit.MILLISECONDS),
+                metrics);
+    }
+
+    /** {@code delay} starts one failure delay. */
+    HttpLogins(Supplier<CompletionStage<?>> delay, RequestMetrics metrics) {
+        this.delay = delay;
+        this.metrics = metrics;
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> check(Attempt attempt) {
+        String hash = SecretHashes.of(attempt.address() + " " + attempt.credentials());
+        boolean isKnown = known.contains(hash);
+        if (isKnown || isQuiet(attempt.address())) {
+            Optional<String> user = attempt.quickCheck().get();
+            if (user.isPresent()) {
+                if (!isKnown) {
+                    known.add(hash);
+                }
+                return CompletableFuture.completedFuture(user);
+            }
+        }
+        return enqueue(attempt, hash);
+    }
+
+    /** How many requests have got 503 because too many checks were waiting. */
+    long refusals() {
+        return refusals.sum();
+    }
+
+    private synchronized boolean isQuiet(String address) {
+        return !waiting.containsKey(address) && waitingInAll < MAX_WAITING;
+    }
+
+    private CompletionStage<Optional<String>> enqueue(Attempt attempt, String hash) {
+        CompletableFuture<Optional<String>> fresh = new CompletableFuture<>();
+        Optional<CompletableFuture<Optional<String>>> place = takePlace(attempt.address(), hash, fresh);
+        if (place.isEmpty()) {
+            refusals.increment();
+            log.warn(
+                    System.nanoTime(),
+                    "refused an HTTP request of " + attempt.address() + ": too many logins are waiting");
+            return CompletableFuture.failedFuture(new RejectedExecutionException("too many logins are waiting"));
+        }
+        if (place.get().equals(fresh)) {
+            checks.submit(attempt.address(), () -> run(attempt, hash, fresh));
+        }
+        return place.get();
+    }
+
+    private synchronized Optional<CompletableFuture<Optional<String>>> takePlace(
+            String address, String hash, CompletableFuture<Optional<String>> fresh) {
+        Map<String, CompletableFuture<Optional<String>>> own = waiting.getOrDefault(address, Map.of());
+        if (own.containsKey(hash)) {
+            return Optional.of(own.get(hash));
+        }
+        if (own.size() >= (waitingInAll < CROWDED ? MAX_WAITING_PER_ADDRESS : 1) || waitingInAll >= MAX_WAITING) {
+            return Optional.empty();
+        }
+        waiting.computeIfAbsent(address, unused -> new HashMap<>()).put(hash, fresh);
+        waitingInAll++;
+        return Optional.of(fresh);
+    }
+
+    private synchronized void freePlace(String address, String hash) {
+        waitingInAll--;
+        waiting.computeIfPresent(address, (unused, own) -> {
+            own.remove(hash);
+            return own.isEmpty() ? null : own;
+        });
+    }
+
+    /** The delay starts before the check, so a refusal takes equally long with and without a key derivation. */
+    private boolean run(Attempt attempt, String hash, CompletableFuture<Optional<String>> result) {
+        CompletionStage<?> delayed = delay.get();
+        Verdict verdict = verdict(attempt);
+        Runnable answer = () -> {
+            freePlace(attempt.address(), hash);
+            result.complete(verdict.user());
+        };
+        if (verdict.user().isPresent()) {
+            known.add(hash);
+            answer.run();
+            return true;
+        }
+        metrics.authentication(LISTENER).count(AuthenticationMetrics.Outcome.FAILED_AUTHENTICATION);
+        log.warn(
+                System.nanoTime(),
+                "authentication failed listener=" + LISTENER + " client=" + attempt.address() + ": "
+                        + new LoginFailure(verdict.reason()).getMessage());
+        delayed.thenRun(answer);
+        return false;
+    }
+
+    private static Verdict verdict(Attempt attempt) {
+        try {
+            return attempt.check().get();
+        } catch (RuntimeException | StackOverflowError e) {
+            // An exception's message may quote a secret.
+            return Verdict.refused("the credentials caused " + e.getClass().getName());
+        }
+    }
+}
