@@ -235,6 +235,10 @@ class HostedApplicationTest {
         assertThat(send("DELETE", url("")).statusCode()).isEqualTo(403);
         awaitBody(list, 200, id);
 
+        awaitBody(url(""), 200, "\"topics\":[\"" + id + "\"]");
+        deny(AclOperation.DESCRIBE, ResourceType.TOPIC, id);
+        awaitBody(url(""), 200, "\"type\":\"source\",\"topics\":[]");
+
         deny(AclOperation.DESCRIBE, ResourceType.GROUP, id);
         awaitBody(url(""), 403, "DESCRIBE on group");
         awaitBody(url("/stores/absent"), 403, "DESCRIBE on group");

@@ -52,6 +52,12 @@ public final class Access {
         return permits(operation, resource) && allows(operation, resource);
     }
 
+    /** Whether the caller may create or delete a topic, by its right on the cluster or on the topic. */
+    public boolean allowsOnClusterOrTopic(Operation operation, Resource topic) {
+        return (!authorizer.reserves(operation, topic) && allowsAsAlternative(operation, Resource.CLUSTER))
+                || allows(operation, topic);
+    }
+
     /** Whether the caller would be allowed to do this. Not logged: for filtering lists and for listing rights. */
     public boolean permits(Operation operation, Resource resource) {
         return authorizer.allows(caller, operation, resource);

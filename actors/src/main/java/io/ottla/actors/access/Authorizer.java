@@ -22,6 +22,11 @@ public interface Authorizer {
         return allows(caller, operation, Resource.anyOf(type));
     }
 
+    /** Whether the operation on this topic concerns the nodes' own topics, so that the right on the cluster does not cover it. */
+    default boolean reserves(Operation operation, Resource topic) {
+        return topic.ownedByNodes();
+    }
+
     /** The ACLs in force; empty if ACLs are switched off. Decisions stay valid while this is the same object. */
     default Optional<Acls> acls() {
         return Optional.empty();

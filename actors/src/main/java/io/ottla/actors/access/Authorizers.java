@@ -22,9 +22,10 @@ public final class Authorizers {
                 .map(String::strip)
                 .collect(Collectors.toSet());
         boolean allowByDefault = settings.getBoolean("allow.everyone.if.no.acl.found");
-        return new ConnectTopicGuard(
+        return new ServiceGuard(
                 new ClusterAuthorizer(
                         new AccessPolicy(acls, superUsers, allowByDefault, certificates), metadata::image),
-                settings.given().getOrDefault("ottla.connect.group.id", ""));
+                settings.given().getOrDefault("ottla.connect.group.id", ""),
+                !settings.given().getOrDefault("ottla.connect.config", "").isBlank());
     }
 }

@@ -36,7 +36,7 @@ public final class ConnectApi {
         return Stream.concat(describing().stream(), altering().stream()).toList();
     }
 
-    /** The endpoints that need DESCRIBE on the cluster. Those that show a configuration also check ALTER. */
+    /** The endpoints that need DESCRIBE on the cluster. Those that show a configuration or a source's offsets also check ALTER. */
     public List<Endpoint> describing() {
         return List.of(
                 Endpoint.get("/health", "Reports whether Connect has started", read(WorkerCalls::health)),

@@ -20,8 +20,23 @@ final class ConnectorData {
 
     private ConnectorData() {}
 
+    /** The offsets are read with the owner's login, so the caller's rights are applied here. */
     static HttpResponse offsets(Request request) {
-        return invoke(request, Message.Operation.READ_OFFSETS, request.connector(), "");
+        StoredConnector connector = request.connector();
+        if (!request.node().plugins().type(connector.config()).equals("sink")) {
+            // A source's partitions name files and tables, as its configuration does.
+            request.call().rights().require(AclOperation.ALTER, AclResource.CLUSTER);
+            return invoke(request, Message.Operation.READ_OFFSETS, connector, "");
+        }
+        JsonNode all = request.node()
+                .workers()
+                .invoke(Message.Operation.READ_OFFSETS, connector.name(), connector.config(), "");
+        List<JsonNode> visible = all.path("offsets")
+                .valueStream()
+                .filter(entry ->
+                        mayDescribe(request, entry.at("/partition/kafka_topic").asText()))
+                .toList();
+        return Responses.ok(Map.of("offsets", visible));
     }
 
     static HttpResponse alterOffsets(Request request) {
@@ -50,9 +65,8 @@ final class ConnectorData {
                 .ifUsed()
                 .map(active -> active.internalTopics().statuses().topics(request.name()))
                 .orElse(List.of());
-        List<String> visible = topics.stream()
-                .filter(topic -> request.call().rights().may(AclOperation.DESCRIBE, AclResource.topic(topic)))
-                .toList();
+        List<String> visible =
+                topics.stream().filter(topic -> mayDescribe(request, topic)).toList();
         return Responses.ok(Map.of(request.name(), Map.of("topics", visible)));
     }
 
@@ -87,6 +101,10 @@ final class ConnectorData {
     private static HttpResponse invoke(
             Request request, Message.Operation operation, StoredConnector connector, Object argument) {
         return Responses.ok(request.node().workers().invoke(operation, connector.name(), connector.config(), argument));
+    }
+
+    private static boolean mayDescribe(Request request, String topic) {
+        return request.call().rights().may(AclOperation.DESCRIBE, AclResource.topic(topic));
     }
 
     private static void requireEnabled(Request request, String property) {

@@ -280,6 +280,9 @@ class HttpRightsTest {
                 .doesNotContain("ottla.owner");
 
         awaitBody("admin", "GET /connectors/greeter/offsets", "greeted");
+        grantCarol("CLUSTER", "kafka-cluster", "DESCRIBE");
+        eventually(1, "carol", "GET /connectors/greeter/status", "");
+        assertThat(expect(403, "carol", "GET /connectors/greeter/offsets", "")).contains("ALTER on cluster");
         awaitBody(
                 "alice",
                 "GET " + v3 + "/topics/a-greetings/records?from=beginning&live=false&value_format=AVRO",
@@ -300,6 +303,35 @@ class HttpRightsTest {
         for (String path : List.of("?expand=info", "/any", "/any/config", "/any/tasks")) {
             expect(403, "carol", "GET /connectors" + path, "");
         }
+    }
+
+    @Test
+    void aMonitoringUserSeesASinksOffsetsOnlyForTopicsThatItMayDescribe() throws Exception {
+        grantCarol("CLUSTER", "kafka-cluster", "DESCRIBE");
+        grantCarol("TOPIC", "c-shown", "DESCRIBE");
+        String config = "{'connector.class':'" + DiscardingSink.class.getName() + "','topics':'c-shown,a-orders'}";
+        soon().until(
+                        () -> send(
+                                        1,
+                                        "admin",
+                                        "POST /connectors",
+                                        "{'name':'drain','initial_state':'STOPPED','config':" + config + "}")
+                                .statusCode(),
+                        status -> status == 201 || status == 409);
+        expect(201, "admin", "POST " + v3 + "/topics", "{'topic_name':'c-shown','partitions_count':1}");
+        awaitMetadataOnBothNodes();
+        String offset = "{'partition':{'kafka_topic':'%s','kafka_partition':0},'offset':{'kafka_offset':0}}";
+        eventually(
+                1,
+                "admin",
+                "PATCH /connectors/drain/offsets",
+                "{'offsets':[" + offset.formatted("c-shown") + "," + offset.formatted("a-orders") + "]}");
+
+        assertThat(expect(200, "admin", "GET /connectors/drain/offsets", "")).contains("c-shown", "a-orders");
+        assertThat(expect(200, "carol", "GET /connectors/drain/offsets", ""))
+                .contains("c-shown")
+                .doesNotContain("a-orders");
+        expect(204, "admin", "DELETE /connectors/drain", "");
     }
 
     @Test

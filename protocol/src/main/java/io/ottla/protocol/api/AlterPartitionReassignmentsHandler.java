@@ -79,10 +79,23 @@ final class AlterPartitionReassignmentsHandler
                 .setResponses(List.copyOf(byTopic.values()));
     }
 
+    /** The Java admin client reports the error only for the partitions that the response lists. */
     private static AlterPartitionReassignmentsResponseData refused(
             AlterPartitionReassignmentsRequestData request, Errors error) {
+        List<ReassignableTopicResponse> topics = new ArrayList<>();
+        for (ReassignableTopic topic : request.topics()) {
+            topics.add(new ReassignableTopicResponse()
+                    .setName(topic.name())
+                    .setPartitions(topic.partitions().stream()
+                            .map(partition -> new ReassignablePartitionResponse()
+                                    .setPartitionIndex(partition.partitionIndex())
+                                    .setErrorCode(error.code())
+                                    .setErrorMessage(error.message()))
+                            .toList()));
+        }
         return new AlterPartitionReassignmentsResponseData()
                 .setAllowReplicationFactorChange(request.allowReplicationFactorChange())
+                .setResponses(topics)
                 .setErrorCode(error.code())
                 .setErrorMessage(error.message());
     }

@@ -86,8 +86,6 @@ record ClusterView(Broker broker, MetadataImage image, Access access) {
 
     /** Whether the caller may create or delete a topic. The right on the cluster does not cover the nodes' own topics. */
     boolean allowsOnClusterOrTopic(Operation operation, String name) {
-        Resource topic = Resource.topic(name);
-        return (!topic.ownedByNodes() && access.allowsAsAlternative(operation, Resource.CLUSTER))
-                || access.allows(operation, topic);
+        return access.allowsOnClusterOrTopic(operation, Resource.topic(name));
     }
 }

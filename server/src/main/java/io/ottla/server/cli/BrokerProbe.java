@@ -43,7 +43,7 @@ final class BrokerProbe {
             try {
                 addresses.add(HostAndPort.parse(text.strip()));
             } catch (IllegalArgumentException e) {
-                throw new UsageError("--bootstrap: " + e.getMessage(), e);
+                throw new UsageError("--bootstrap or bootstrap.servers: " + e.getMessage(), e);
             }
         }
         return addresses;

@@ -7,6 +7,9 @@ import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -19,22 +22,33 @@ final class ClusterOptions {
     @Option(
             names = "--bootstrap",
             paramLabel = "HOST:PORT",
-            defaultValue = DEFAULT_BOOTSTRAP,
-            description = "Comma-separated broker addresses (default: ${DEFAULT-VALUE}).")
-    private String bootstrap = "";
+            description = "Comma-separated broker addresses (default: bootstrap.servers of the client config, else "
+                    + DEFAULT_BOOTSTRAP + ").")
+    private @Nullable String bootstrap;
 
     @Mixin
     private CredentialOptions credentials;
 
-    /** The brokers to ask first, as given. */
+    /** The brokers to ask first: those of the option, else those of the user's file, else the default. */
     String bootstrap() {
-        return bootstrap;
+        if (bootstrap != null) {
+            return bootstrap;
+        }
+        String name = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
+        String inFile = credentials.settings().getOrDefault(name, "");
+        if (inFile.contains("${")) {
+            inFile = String.valueOf(new AbstractConfig(new ConfigDef(), credentials.settings(), false)
+                    .originals()
+                    .get(name));
+        }
+        // Kafka's clients accept a protocol before each address, and ignore it.
+        return inFile.isBlank() ? DEFAULT_BOOTSTRAP : inFile.strip().replaceAll("[\\w.-]+://", "");
     }
 
     /** A command to suggest to the user. It addresses the same cluster with the same credentials. */
     String command(String... words) {
         List<String> arguments = new ArrayList<>(List.of(words));
-        if (!bootstrap.equals(DEFAULT_BOOTSTRAP)) {
+        if (bootstrap != null) {
             arguments.addAll(List.of("--bootstrap", bootstrap));
         }
         arguments.addAll(credentials.arguments());
@@ -53,7 +67,7 @@ final class ClusterOptions {
     Map<String, Object> clientSettings(Map<String, Object> ofCommand) {
         Map<String, Object> settings = new HashMap<>(ofCommand);
         settings.putAll(credentials.settings());
-        settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
+        settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap());
         settings.putIfAbsent(CommonClientConfigs.CLIENT_ID_CONFIG, "ottla-cli");
         settings.putIfAbsent(CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, false);
         settings.putIfAbsent(CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG, "");
@@ -62,6 +76,6 @@ final class ClusterOptions {
 
     /** Fails at once if no broker listens, or if it expects another security protocol. */
     void requireBroker() {
-        BrokerProbe.requireListener(bootstrap, credentials.settings());
+        BrokerProbe.requireListener(bootstrap(), credentials.settings());
     }
 }

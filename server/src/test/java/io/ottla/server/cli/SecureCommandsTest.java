@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** Runs commands against the node of {@code dev --secure}, in this JVM. */
 class SecureCommandsTest {
@@ -46,6 +48,45 @@ class SecureCommandsTest {
                 .doesNotContainKey("ottla.connect.password.file");
         run(0, "topic create from-connector" + login("connect", password));
         assertThat(run(1, "user list" + login("connect", password))).contains("access denied");
+    }
+
+    @Test
+    void takesTheAddressFromTheClientConfigUnlessItIsGiven() throws IOException {
+        String settings = Files.readString(folder.resolve("security/admin.properties"));
+        String address = node.kafka().toString();
+        Path addresses = Files.writeString(folder.resolve("addresses"), "kafka=" + address);
+        String provider = "\nconfig.providers=file\nconfig.providers.file.class=" + FileConfigProvider.class.getName();
+        Path file = folder.resolve("addressed.properties");
+        for (String written : List.of(address, "SASL_SSL://" + address, "${file:" + addresses + ":kafka}" + provider)) {
+            Files.writeString(file, settings.replace(address, written));
+            ClusterOptions options = CommandLine.populateCommand(new ClusterOptions(), "--client-config=" + file);
+            assertThat(options.clientSettings(Map.of())).containsEntry("bootstrap.servers", address);
+            assertThat(CapturedCli.expect(0, "user list --client-config " + file))
+                    .contains("alice");
+        }
+
+        Files.writeString(file, settings.replace(address, "not an address"));
+        run(0, "user list --client-config " + file);
+    }
+
+    @Test
+    void theDocumentedDenialClosesTheSchemasTopicButNotTheRegistry() throws IOException {
+        String denial = Files.readAllLines(Path.of("../docs/security/acls.md")).stream()
+                .filter(line -> line.startsWith("ottla acl add") && line.contains("_schemas"))
+                .findFirst()
+                .orElseThrow();
+        String wildcards = login("connect", folder.resolve("security/connect.password"));
+        Path schema = Files.writeString(folder.resolve("text.avsc"), "\"string\"");
+        String register = "schema register %s " + schema + " --registry https://" + node.http() + wildcards;
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> CapturedCli.expect(0, register.formatted("before")));
+        run(0, "topic describe _schemas" + wildcards);
+
+        run(0, denial.replace("ottla ", "").replace("'", "") + as("admin"));
+
+        assertThat(run(1, "topic describe _schemas" + wildcards)).contains("access denied");
+        CapturedCli.expect(0, register.formatted("after"));
     }
 
     @Test

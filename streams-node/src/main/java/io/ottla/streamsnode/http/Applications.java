@@ -54,11 +54,11 @@ record Applications(List<JsonNode> answers) {
         return json.putPOJO("unreachable", unreachable());
     }
 
-    JsonNode describe(String id) {
+    JsonNode describe(String id, Predicate<String> visibleTopic) {
         List<JsonNode> instances = instancesOf(id);
         ObjectNode json = summary(id, instances);
         json.set("stores", instances.get(0).path("stores"));
-        json.set("topology", instances.get(0).path("topology"));
+        json.set("topology", VisibleTopology.of(id, instances.get(0).path("topology"), visibleTopic));
         return json.putPOJO("unreachable", unreachable());
     }
 

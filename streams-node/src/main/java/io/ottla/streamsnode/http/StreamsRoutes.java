@@ -51,7 +51,9 @@ record StreamsRoutes(Processes processes) {
     }
 
     private CompletionStage<HttpResponse> describe(Call call, String path) {
-        return askAll(call, path).thenApply(all -> Wire.response(all.describe(id(call))));
+        return askAll(call, path)
+                .thenApply(all -> Wire.response(all.describe(
+                        id(call), topic -> call.rights().may(AclOperation.DESCRIBE, AclResource.topic(topic)))));
     }
 
     private CompletionStage<HttpResponse> stop(Call call) {
