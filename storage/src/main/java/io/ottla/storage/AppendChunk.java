@@ -48,7 +48,11 @@ final class AppendChunk {
         int start = batches.position();
         int end = start + BatchHeader.sizeInBytes(batches, start);
         if (!BatchHeader.isControl(batches, start)) {
-            while (end < batches.limit() && !BatchHeader.isControl(batches, end)) {
+            // A chunk goes into one segment, whose offsets span 31 bits.
+            long base = BatchHeader.baseOffset(batches, start);
+            while (end < batches.limit()
+                    && !BatchHeader.isControl(batches, end)
+                    && BatchHeader.lastOffset(batches, end) - base <= Integer.MAX_VALUE) {
                 end += BatchHeader.sizeInBytes(batches, end);
             }
         }

@@ -135,8 +135,7 @@ final class BatchCursor {
         return BatchHeader.magic(window, at) == BatchHeader.MAGIC
                 && size >= BatchHeader.BYTES
                 && size <= end - position
-                && BatchHeader.baseOffset(window, at) >= 0
-                && BatchHeader.lastOffsetDelta(window, at) >= 0;
+                && BatchHeader.hasValidOffsets(window, at);
     }
 
     /** The index of the current header. A header fits every window, so this never replaces {@link #window}. */

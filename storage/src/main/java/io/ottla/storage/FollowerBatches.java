@@ -3,8 +3,10 @@ package io.ottla.storage;
 import io.ottla.storage.append.AppendResult.Rejected;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.producer.TransactionMarker;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import org.apache.kafka.common.InvalidRecordException;
 
 /** Checks what a leader sent before a follower writes it: whole batches, intact, continuing the follower's log. Pure. */
 final class FollowerBatches {
@@ -42,11 +44,18 @@ final class FollowerBatches {
             if (BatchHeader.computeCrc(records, at, size) != BatchHeader.storedCrc(records, at)) {
                 return corrupt("wrong checksum of the batch at offset " + BatchHeader.baseOffset(records, at));
             }
-            if (BatchHeader.baseOffset(records, at) < expected || BatchHeader.lastOffsetDelta(records, at) < 0) {
+            if (BatchHeader.baseOffset(records, at) < expected || !BatchHeader.hasValidOffsets(records, at)) {
                 return Optional.of(new Rejected(
                         Rejection.UNEXPECTED_OFFSET,
                         "batch starts at offset " + BatchHeader.baseOffset(records, at) + ", expected at least "
                                 + expected));
+            }
+            if (BatchHeader.isControl(records, at)) {
+                try {
+                    TransactionMarker.read(records, at);
+                } catch (InvalidRecordException malformed) {
+                    return corrupt(String.valueOf(malformed.getMessage()));
+                }
             }
             expected = BatchHeader.lastOffset(records, at) + 1;
             at += size;

@@ -19,7 +19,11 @@ final class LogWriter {
         int abortedBefore = log.segments.active().aborted().count();
         ByteBuffer bytes = chunk.bytes();
         try {
-            if (mustRollBefore(chunk, nowMs)) {
+            if (chunk.lastOffset() - log.endOffset > Integer.MAX_VALUE) {
+                // No segment spans this gap of a leader's compaction.
+                rollTo(chunk.baseOffset(), nowMs);
+                abortedBefore = 0;
+            } else if (mustRollBefore(chunk, nowMs)) {
                 roll(nowMs);
                 abortedBefore = 0;
             }
@@ -43,9 +47,14 @@ final class LogWriter {
 
     /** Seals the active segment and starts another at the log's end. On failure the active segment is still the active one. */
     void roll(long nowMs) throws IOException {
+        rollTo(log.endOffset, nowMs);
+    }
+
+    private void rollTo(long offset, long nowMs) throws IOException {
         log.segments.active().flushIndexes();
-        log.replay.writeSnapshot(log.producers, log.endOffset);
-        log.segments.add(Segment.create(log.context.handles(), log.directory, log.endOffset, nowMs));
+        log.replay.writeSnapshot(log.producers, offset);
+        log.segments.add(Segment.create(log.context.handles(), log.directory, offset, nowMs));
+        log.endOffset = offset;
         log.flush.namesChanged();
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import org.apache.kafka.common.InvalidRecordException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +79,12 @@ final class ProducerReplay {
             producers.append(SequencedBatch.read(cursor.headerBytes(), 0));
             return Optional.empty();
         }
-        Optional<TransactionMarker> marker = TransactionMarker.read(cursor.batchBytes(), 0);
+        Optional<TransactionMarker> marker;
+        try {
+            marker = TransactionMarker.read(cursor.batchBytes(), 0);
+        } catch (InvalidRecordException malformed) {
+            throw new StorageException(String.valueOf(malformed.getMessage()), malformed);
+        }
         Optional<AbortedTransaction> aborted = marker.flatMap(producers::abortedBy);
         marker.ifPresent(producers::append);
         return aborted;

@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.batch.ClaimedSizes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -18,6 +19,16 @@ final class RecordDump {
     private RecordDump() {}
 
     static void dump(ByteBuffer batchBytes, Appendable out) throws IOException {
+        try {
+            ClaimedSizes.checkRecords(batchBytes);
+            dumpRecords(batchBytes, out);
+        } catch (RuntimeException malformed) {
+            // Kafka's reader and the decompressors have no common exception.
+            out.append("  malformed records: " + malformed.getMessage() + "\n");
+        }
+    }
+
+    private static void dumpRecords(ByteBuffer batchBytes, Appendable out) throws IOException {
         for (MutableRecordBatch batch :
                 MemoryRecords.readableRecords(batchBytes).batches()) {
             for (Record record : batch) {

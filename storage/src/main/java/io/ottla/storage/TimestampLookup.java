@@ -1,9 +1,14 @@
 package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.batch.ClaimedSizes;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
@@ -84,14 +89,14 @@ final class TimestampLookup {
         if (cursor.baseOffset() >= view.logStartOffset()) {
             return cursor.maxTimestamp();
         }
-        long max = -1;
-        try (CloseableIterator<Record> records = recordsOf(cursor)) {
+        return walk(cursor, records -> {
+            long max = -1;
             while (records.hasNext()) {
                 Record record = records.next();
                 max = record.offset() >= view.logStartOffset() ? Math.max(max, record.timestamp()) : max;
             }
-        }
-        return max;
+            return max;
+        });
     }
 
     private long maxOf(SegmentView segment) {
@@ -145,21 +150,34 @@ final class TimestampLookup {
 
     private Optional<OffsetAndTimestamp> inBatch(BatchCursor cursor, long timestampMs) throws IOException {
         int epoch = cursor.leaderEpoch();
-        Optional<OffsetAndTimestamp> found = Optional.empty();
-        try (CloseableIterator<Record> records = recordsOf(cursor)) {
-            while (found.isEmpty() && records.hasNext()) {
+        return walk(cursor, records -> {
+            while (records.hasNext()) {
                 Record record = records.next();
                 if (record.timestamp() >= timestampMs && record.offset() >= view.logStartOffset()) {
-                    found = Optional.of(new OffsetAndTimestamp(record.offset(), record.timestamp(), epoch));
+                    return Optional.of(new OffsetAndTimestamp(record.offset(), record.timestamp(), epoch));
                 }
             }
-        }
-        return found;
+            return Optional.empty();
+        });
     }
 
     /** Offsets and timestamps only: a compressed batch of 1 MB can hold more than the heap does. */
-    private static CloseableIterator<Record> recordsOf(BatchCursor cursor) throws IOException {
-        MemoryRecords batch = MemoryRecords.readableRecords(cursor.batchBytes());
-        return batch.batches().iterator().next().skipKeyValueIterator(BufferSupplier.NO_CACHING);
+    private static <T> T walk(BatchCursor cursor, Function<Iterator<Record>, T> reader) throws IOException {
+        ByteBuffer bytes = cursor.batchBytes();
+        try {
+            ClaimedSizes.checkBlocks(bytes);
+            MutableRecordBatch batch =
+                    MemoryRecords.readableRecords(bytes).batches().iterator().next();
+            CloseableIterator<Record> records = batch.skipKeyValueIterator(BufferSupplier.NO_CACHING);
+            try {
+                return reader.apply(records);
+            } finally {
+                records.close();
+            }
+        } catch (RuntimeException malformed) {
+            // Without the cause: a decompressor's IOException would count against the disk.
+            throw new StorageException(
+                    "the batch at offset " + cursor.baseOffset() + " has malformed records: " + malformed);
+        }
     }
 }

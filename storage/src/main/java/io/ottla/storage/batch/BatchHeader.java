@@ -160,4 +160,10 @@ public final class BatchHeader {
         buffer.putLong(at + 35, maxTimestamp);
         buffer.putInt(at + 17, (int) computeCrc(buffer, at, sizeInBytes(buffer, at)));
     }
+
+    /** Whether the batch's offsets are neither negative nor so large that those of the next batch could overflow. */
+    public static boolean hasValidOffsets(ByteBuffer buffer, int at) {
+        long base = baseOffset(buffer, at);
+        return base >= 0 && base <= Long.MAX_VALUE - (1L << 32) && lastOffsetDelta(buffer, at) >= 0;
+    }
 }

@@ -1,9 +1,11 @@
 package io.ottla.storage.producer;
 
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.batch.ClaimedSizes;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.Optional;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -24,12 +26,24 @@ public record TransactionMarker(
     /**
      * Reads a control batch that lies wholly in the buffer; empty when it marks no transaction's end (compaction may leave a batch without
      * records, and other kinds of control records exist).
+     *
+     * @throws InvalidRecordException if its record is malformed
      */
     public static Optional<TransactionMarker> read(ByteBuffer buffer, int at) {
-        ByteBuffer batch = buffer.duplicate();
-        batch.limit(at + BatchHeader.sizeInBytes(buffer, at)).position(at);
+        try {
+            return parse(buffer, at);
+        } catch (RuntimeException malformed) {
+            // Kafka's reader and the decompressors have no common exception.
+            throw new InvalidRecordException("the control batch at offset " + BatchHeader.baseOffset(buffer, at)
+                    + " is malformed: " + malformed);
+        }
+    }
+
+    private static Optional<TransactionMarker> parse(ByteBuffer buffer, int at) {
+        ByteBuffer batch = buffer.slice(at, BatchHeader.sizeInBytes(buffer, at));
+        ClaimedSizes.checkRecords(batch);
         Iterator<Record> records =
-                MemoryRecords.readableRecords(batch.slice()).records().iterator();
+                MemoryRecords.readableRecords(batch).records().iterator();
         if (BatchHeader.producerId(buffer, at) < 0 || !records.hasNext()) {
             return Optional.empty();
         }

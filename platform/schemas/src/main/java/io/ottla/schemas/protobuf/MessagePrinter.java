@@ -186,6 +186,7 @@ final class MessagePrinter {
     private static boolean isInlineMap(DescriptorProto owner, DescriptorProto type) {
         List<DescriptorProto> types = owner.getNestedTypeList();
         return type.getOptions().getMapEntry()
+                && type.getFieldCount() >= 2
                 && types.subList(types.indexOf(type), types.size()).stream()
                         .allMatch(later -> later.getOptions().getMapEntry());
     }

@@ -9,6 +9,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
+import io.ottla.schemas.InvalidSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +133,9 @@ final class MetaOptions {
 
     /** The option as a text of a Meta; null if it is another option. */
     private static @Nullable String text(UninterpretedOption option, Descriptor options) {
+        if (option.getNameCount() == 0) {
+            throw new InvalidSchema("an option has no name");
+        }
         String name = option.getName(0).getNamePart();
         String wanted = NAMES.get(options.getFullName());
         boolean named = option.getName(0).getIsExtension() && (name.equals(wanted) || name.equals("." + wanted));

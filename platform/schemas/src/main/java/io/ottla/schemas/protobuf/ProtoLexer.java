@@ -35,7 +35,7 @@ final class ProtoLexer {
         if (first == '"' || first == '\'') {
             return string(first);
         }
-        if (Character.isDigit(first) || (first == '.' && Character.isDigit(peek(1)))) {
+        if (isDigit(first) || (first == '.' && isDigit(peek(1)))) {
             return number();
         }
         if (isNamePart(first)) {
@@ -123,7 +123,12 @@ final class ProtoLexer {
         return " at line " + line + ", column " + (Math.min(position, text.length()) - lineStart + 1);
     }
 
+    /** Only ASCII: a number that began with a digit of another script would be empty, and the lexer would never get past it. */
+    private static boolean isDigit(char c) {
+        return c >= '0' && c <= '9';
+    }
+
     private static boolean isNamePart(char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || isDigit(c) || c == '_';
     }
 }
