@@ -41,6 +41,7 @@
     <module>server</module>
     <module>testkit</module>
     <module>integration-tests</module>
+    <module>fuzz</module>
     <module>multi-node-tests</module>
     <module>benchmarks</module>
   </modules>
