@@ -4,10 +4,12 @@ import akka.actor.BootstrapSetup;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.ottla.actors.node.NodeConfig;
 import io.ottla.actors.remote.NodeActors;
+import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.outbound.ClusterTls;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,12 +26,12 @@ final class ActorSystems {
 
     /** Starts one on a thread of its own; it fails when the address for other nodes is in use. */
     static CompletableFuture<ActorSystem<Void>> start(
-            NodeOptions options, FoundFolders folders, Optional<ClusterTls> tls) {
+            NodeOptions options, FoundFolders folders, Optional<ClusterTls> tls, RequestMetrics metrics) {
         CompletableFuture<ActorSystem<Void>> result = new CompletableFuture<>();
         Thread starter = new Thread(
                 () -> {
                     try {
-                        result.complete(create(options, folders, tls));
+                        result.complete(create(options, folders, tls, metrics));
                     } catch (Throwable failure) {
                         result.completeExceptionally(failure);
                     }
@@ -39,7 +41,8 @@ final class ActorSystems {
         return result;
     }
 
-    private static ActorSystem<Void> create(NodeOptions options, FoundFolders folders, Optional<ClusterTls> tls) {
+    private static ActorSystem<Void> create(
+            NodeOptions options, FoundFolders folders, Optional<ClusterTls> tls, RequestMetrics metrics) {
         try {
             Config config = NodeConfig.of(
                             options.reachedAt().nodeAddress().host(),
@@ -56,7 +59,10 @@ final class ActorSystems {
             return ActorSystem.create(
                     Behaviors.empty(),
                     NodeActors.SYSTEM_NAME,
-                    tls.get().actorSystemSetup().and(BootstrapSetup.create(secured)));
+                    tls.get()
+                            .actorSystemSetup()
+                            .and(SSLEngineProviderSetup.create(system -> new NodeHandshakes(tls.get(), metrics)))
+                            .and(BootstrapSetup.create(secured)));
         } catch (RuntimeException e) {
             throw StartFailure.failed(
                     "cannot listen on " + options.akka() + " for other nodes (" + e.getMessage()

@@ -94,7 +94,7 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
         try {
             HttpTls.own(broker);
             HttpTls.listener(broker);
-            signed(broker).map(JwtSettings::tls).ifPresent(Supplier::get);
+            IssuerTls.of(issuerTls(broker));
             AccessGate.check(
                     broker.findString(USERS).map(Path::of),
                     broker.findString(TOKENS).map(Path::of),
@@ -131,12 +131,6 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
         Set<String> unverified = Stream.of("issuer", "audience")
                 .filter(claim -> broker.getBoolean(PREFIX + "bearer.allow.unverified." + claim))
                 .collect(Collectors.toSet());
-        Map<String, String> ssl = new HashMap<>();
-        broker.given().forEach((name, value) -> {
-            if (name.startsWith(ISSUER_TLS + "ssl.") && !value.isBlank()) {
-                ssl.put(name.substring(ISSUER_TLS.length()), value.trim());
-            }
-        });
         return broker.findString(KEYS)
                 .map(URI::create)
                 .map(keys -> new JwtSettings(
@@ -144,7 +138,17 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
                         broker.findString(ISSUER),
                         broker.findString(AUDIENCE),
                         unverified,
-                        () -> IssuerTls.of(ssl)));
+                        () -> IssuerTls.of(issuerTls(broker))));
+    }
+
+    private static Map<String, String> issuerTls(BrokerSettings broker) {
+        Map<String, String> ssl = new HashMap<>();
+        broker.given().forEach((name, value) -> {
+            if (name.startsWith(ISSUER_TLS + "ssl.") && !value.isBlank()) {
+                ssl.put(name.substring(ISSUER_TLS.length()), value.trim());
+            }
+        });
+        return ssl;
     }
 
     /** Whether the settings ask callers who they are. */

@@ -10,6 +10,7 @@ import io.ottla.server.stats.NodeStats;
 import io.ottla.web.FrontAccess;
 import io.ottla.web.HttpFront;
 import io.ottla.web.HttpLimits;
+import io.ottla.web.HttpMemory;
 import io.ottla.web.RouteSource;
 import io.ottla.web.health.HealthCheck;
 import io.ottla.web.health.HealthRoutes;
@@ -30,6 +31,7 @@ final class HttpFronts {
     private final ActorSystem<?> system;
     private final List<RouteSource> sources;
     private final FrontAccess access;
+    private final HttpMemory memory = new HttpMemory();
     private final List<CompletionStage<HttpFront>> started = new ArrayList<>();
 
     /** Fronts that serve these to those who have access. */
@@ -76,7 +78,7 @@ final class HttpFronts {
     /** Starts one; it fails when the address is in use. */
     synchronized CompletionStage<HttpFront> start(HostAndPort address) {
         CompletionStage<HttpFront> front =
-                HttpFront.start(system, address.host(), address.port(), sources, HttpLimits.defaults(), access);
+                HttpFront.start(system, address.host(), address.port(), sources, HttpLimits.defaults(), access, memory);
         started.add(front);
         return front;
     }
@@ -87,17 +89,13 @@ final class HttpFronts {
                 .name("ottla_http_refused_heads")
                 .help("HTTP requests refused for the size or the framing of their head or trailers")
                 .dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
-                        .value((double) refusedHeads())
+                        .value((double) memory.refusedHeads())
                         .build())
                 .build());
     }
 
-    private synchronized long refusedHeads() {
-        return started.stream()
-                .map(CompletionStage::toCompletableFuture)
-                .filter(front -> front.isDone() && !front.isCompletedExceptionally())
-                .mapToLong(front -> front.join().refusedHeads())
-                .sum();
+    HttpMemory memory() {
+        return memory;
     }
 
     /** Stops them all; one that never started is stopped already. */

@@ -6,6 +6,7 @@ import io.ottla.protocol.net.LoginChecks;
 import io.ottla.protocol.net.RateLimitedLog;
 import io.ottla.protocol.sasl.LoginFailure;
 import io.ottla.protocol.sasl.SecretHashes;
+import io.ottla.web.HttpMemory;
 import io.ottla.web.access.LoginLimit;
 import io.ottla.web.access.Verdict;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,7 @@ final class HttpLogins implements LoginLimit {
     static final int CROWDED = 512;
 
     private static final int MAX_WAITING = 2 * CROWDED;
+    static final long MAX_WAITING_BYTES = HttpMemory.Share.LOGINS.bytes();
     private static final int MAX_KNOWN = 10_000;
 
     private final Supplier<CompletionStage<?>> delay;
@@ -48,6 +51,7 @@ final class HttpLogins implements LoginLimit {
     private final Map<String, Map<String, CompletableFuture<Optional<String>>>> waiting = new HashMap<>();
 
     private int waitingInAll;
+    private final AtomicLong waitingBytes = new AtomicLong();
 
     private final LoginChecks checks = new LoginChecks(new ThreadPoolExecutor(
             0,
@@ -91,12 +95,15 @@ final class HttpLogins implements LoginLimit {
     }
 
     private synchronized boolean isQuiet(String address) {
-        return !waiting.containsKey(address) && waitingInAll < MAX_WAITING;
+        return !waiting.containsKey(address) && !isFull();
+    }
+
+    private boolean isFull() {
+        return waitingInAll >= MAX_WAITING || waitingBytes.get() >= MAX_WAITING_BYTES;
     }
 
     private CompletionStage<Optional<String>> enqueue(Attempt attempt, String hash) {
-        CompletableFuture<Optional<String>> fresh = new CompletableFuture<>();
-        Optional<CompletableFuture<Optional<String>>> place = takePlace(attempt.address(), hash, fresh);
+        Optional<CompletableFuture<Optional<String>>> place = takePlace(attempt, hash);
         if (place.isEmpty()) {
             refusals.increment();
             log.warn(
@@ -104,23 +111,28 @@ final class HttpLogins implements LoginLimit {
                     "refused an HTTP request of " + attempt.address() + ": too many logins are waiting");
             return CompletableFuture.failedFuture(new RejectedExecutionException("too many logins are waiting"));
         }
-        if (place.get().equals(fresh)) {
-            checks.submit(attempt.address(), () -> run(attempt, hash, fresh));
-        }
+        long bytes = attempt.heapBytes();
+        waitingBytes.addAndGet(bytes);
+        place.get().thenRun(() -> waitingBytes.addAndGet(-bytes));
+
         return place.get();
     }
 
-    private synchronized Optional<CompletableFuture<Optional<String>>> takePlace(
-            String address, String hash, CompletableFuture<Optional<String>> fresh) {
+    /** The result of an equal check that waits, or of a new one. Empty if there is no place. */
+    private synchronized Optional<CompletableFuture<Optional<String>>> takePlace(Attempt attempt, String hash) {
+        String address = attempt.address();
         Map<String, CompletableFuture<Optional<String>>> own = waiting.getOrDefault(address, Map.of());
-        if (own.containsKey(hash)) {
+        boolean heavy = waitingBytes.get() >= MAX_WAITING_BYTES / 2;
+        if (own.containsKey(hash) && !heavy) {
             return Optional.of(own.get(hash));
         }
-        if (own.size() >= (waitingInAll < CROWDED ? MAX_WAITING_PER_ADDRESS : 1) || waitingInAll >= MAX_WAITING) {
+        if (own.size() >= (waitingInAll >= CROWDED || heavy ? 1 : MAX_WAITING_PER_ADDRESS) || isFull()) {
             return Optional.empty();
         }
+        CompletableFuture<Optional<String>> fresh = new CompletableFuture<>();
         waiting.computeIfAbsent(address, unused -> new HashMap<>()).put(hash, fresh);
         waitingInAll++;
+        checks.submit(address, () -> run(attempt, hash, fresh));
         return Optional.of(fresh);
     }
 

@@ -87,7 +87,7 @@ final class NodeHttp {
         HttpFronts fronts = new HttpFronts(
                 system, HttpFronts.sources(system, broker, stats, checks, routes, parts::metrics), access.front());
         parts.export(fronts.metric());
-        parts.export(new LimitCounters(metrics, logins));
+        parts.export(new LimitCounters(metrics, logins, fronts.memory()));
         resources.add(() -> {
             // With the actor system the fronts have ended too.
             if (!system.getWhenTerminated().toCompletableFuture().isDone()) {

@@ -82,7 +82,7 @@ final class NodeStartup {
         Optional<ClusterTls> tls = NodeCertificate.load(settings.broker());
         PortSecurity security = resources.add(PortSecurity.load(settings.broker()));
         // The actor system and the folders are the two slow parts, and need nothing of each other.
-        CompletableFuture<ActorSystem<Void>> starting = ActorSystems.start(options, found, tls);
+        CompletableFuture<ActorSystem<Void>> starting = ActorSystems.start(options, found, tls, metrics);
         resources.add(() -> ActorSystems.stop(starting, last.get()));
         KafkaPort port = resources.add(
                 KafkaPorts.bind(settings.broker(), InternalListener.of(options, settings.broker()), metrics));

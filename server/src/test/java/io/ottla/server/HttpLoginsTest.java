@@ -21,6 +21,7 @@ class HttpLoginsTest {
     private final HttpLogins logins = new HttpLogins(() -> delay, metrics);
     private final AtomicInteger quickChecks = new AtomicInteger();
     private final AtomicInteger checks = new AtomicInteger();
+    private long requestBytes = 100;
     private volatile String stored = "right";
 
     @Test
@@ -73,10 +74,21 @@ class HttpLoginsTest {
     }
 
     @Test
+    void largeRequestsOfOneAddressTakeHalfOfTheHeapShare() {
+        requestBytes = HttpLogins.MAX_WAITING_BYTES / 4 + 1;
+        assertThat(attempt("wrong", "guesser")).isNotDone();
+        assertThat(attempt("wrong", "guesser")).isNotDone();
+
+        assertThat(attempt("wrong", "guesser")).isCompletedExceptionally();
+        assertThat(attempt("right", "guesser")).isCompletedExceptionally();
+        assertThat(attempt("right", "user")).isCompletedWithValue(Optional.of("alice"));
+    }
+
+    @Test
     void aCheckThatThrowsIsARefusalAndFreesItsPlace() {
         delay.complete(null);
         for (int i = 0; i <= PLACES; i++) {
-            LoginLimit.Attempt broken = new LoginLimit.Attempt("one", "token" + i, Optional::empty, () -> {
+            LoginLimit.Attempt broken = new LoginLimit.Attempt("one", "token" + i, 0, Optional::empty, () -> {
                 throw new IllegalStateException("broken");
             });
             assertThat(logins.check(broken).toCompletableFuture().join()).isEmpty();
@@ -102,6 +114,7 @@ class HttpLoginsTest {
         return logins.check(new LoginLimit.Attempt(
                         address,
                         password,
+                        requestBytes,
                         () -> verdict(password, quickChecks).user(),
                         () -> verdict(password, checks)))
                 .toCompletableFuture();

@@ -13,12 +13,28 @@ final class AuditLog {
     /** Clients choose names, and must not be able to forge lines with them. */
     private static final Pattern CONTROL_CHARACTERS = Pattern.compile("\\p{Cc}");
 
+    /** A name may have 32 KiB. */
+    private static final int MAX_NAME_CHARS = 1_000;
+
+    private static final DenialLines DENIALS = new DenialLines();
+
     private AuditLog() {}
 
     static void write(Caller caller, Operation operation, Resource resource, String api, Ruling ruling) {
         Level level = ruling.allowed() ? Level.DEBUG : Level.INFO;
-        if (LOG.isEnabledForLevel(level)) {
+        if (!LOG.isEnabledForLevel(level)) {
+            return;
+        }
+        DenialLines.Line kind = ruling.allowed()
+                ? DenialLines.Line.FULL
+                : DENIALS.next(caller.principal().getName(), System.nanoTime());
+        if (kind == DenialLines.Line.FULL) {
             LOG.atLevel(level).log(line(caller, operation, resource, api, ruling));
+        } else if (kind == DenialLines.Line.NOTICE) {
+            LOG.info(
+                    "Principal = {} has more than {} denials in this second; the others are not logged",
+                    CONTROL_CHARACTERS.matcher(caller.principal().toString()).replaceAll("?"),
+                    DenialLines.PER_SECOND);
         }
     }
 
@@ -27,7 +43,8 @@ final class AuditLog {
                 + " operation = " + operation + " from host = "
                 + caller.address().getHostAddress()
                 + " on resource = " + SecurityUtils.resourceTypeName(resource.type().aclType)
-                + ":LITERAL:" + resource.type().aclPrefix + resource.name()
+                + ":LITERAL:" + resource.type().aclPrefix
+                + resource.name().substring(0, Math.min(resource.name().length(), MAX_NAME_CHARS))
                 + " for request = " + api + " with resourceRefCount = 1 based on rule " + ruling.rule()
                 + ruling.acl().map(acl -> "(acl=" + acl.binding() + ")").orElse("");
         return CONTROL_CHARACTERS.matcher(line).replaceAll("?");

@@ -55,7 +55,7 @@ public final class Build {
     }
 
     /** Where nodes keep data and logs while they run, and afterwards if a test failed. */
-    static Path nodes() {
+    public static Path nodes() {
         return TARGET.resolve("nodes");
     }
 }

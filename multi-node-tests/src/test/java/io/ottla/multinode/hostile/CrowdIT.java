@@ -2,32 +2,55 @@ package io.ottla.multinode.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClientProcess;
+import io.ottla.multinode.harness.Folders;
+import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.Requirement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Many connections that do nothing, or only take: memory stays bounded and everyone else is served. */
+/** Many connections that do nothing, only take, or fill each share of a small heap: memory stays bounded and everyone else is served. */
 class CrowdIT {
-    private static final int HEAP_MIB = 192;
+
+    /** A principal's denials, and five lines for each kind of refusal. */
+    private static final int MAX_LINES_PER_SECOND = 150;
+
     private static final int CROWD = 10_000;
     private static final int CROWD_MIN = 2_000;
     /** Heap and direct memory, and as much again for code, threads and what sockets hold. */
-    private static final long RESIDENT_MAX = 4L * HEAP_MIB * 1024 * 1024;
+    private static final long RESIDENT_MAX = 4L * CrowdedNode.HEAP_MIB * 1024 * 1024;
+
+    private static final CrowdedNode SET_UP = CrowdedNode.in(Folders.fresh(Build.nodes(), "CrowdIT-certificates"));
 
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.with(settings -> settings.withHeapMiB(HEAP_MIB));
+    static final NodeExtension NODE = NodeExtension.with(SET_UP::settings);
 
     private final List<RawConnection> connections = new ArrayList<>();
+
+    @AfterAll
+    static void deleteCertificates() {
+        Folders.delete(SET_UP.folder());
+    }
 
     @AfterEach
     void closeConnections() {
@@ -84,6 +107,62 @@ class CrowdIT {
                                 .size())
                         .isEqualTo(20_001));
         assertThat(NODE.process().residentBytes()).isLessThan(RESIDENT_MAX);
+    }
+
+    static LongStream seeds() {
+        long first = Long.getLong("ottla.seed", 1);
+        return LongStream.range(first, first + Form.of(1, 3));
+    }
+
+    /** The burdens stay until the end, so the shares are full together. */
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void servesAUserWhileCallersWithoutRightsFillEveryShareOfTheHeap(long seed) throws Exception {
+        int strangers = Math.min(Form.of(600, 6_000), openFilesMax() / 4);
+        Requirement.require(strangers >= 600, "too few open files are allowed (ulimit -n)");
+        String topic = "ordinary-" + seed;
+        String http = NODE.process().addresses().http();
+        String clusterId = prepare(topic);
+        long linesBefore = NODE.process().log().lines().count();
+        long startNanos = System.nanoTime();
+
+        try (OrdinaryUser alice = new OrdinaryUser(SET_UP, http, topic);
+                Crowd crowd = new Crowd()) {
+            Burdens burdens = new Burdens(SET_UP, http, clusterId, crowd, new Random(seed), strangers);
+            assertThat(burdens.answerToALargeTree()).endsWith(" 413");
+            for (Burdens.Burden burden : burdens.shuffled()) {
+                String beside = burden.name() + "; repeat with -Dottla.seed=" + seed;
+                burden.lay().run();
+                assertThat(NODE.process().isAlive()).as(beside).isTrue();
+                alice.assertServed(beside);
+            }
+            assertThat(alice.finish())
+                    .isEqualTo(JavaClients.readAll(NODE.bootstrap(), topic).size());
+            String metrics = alice.get("/metrics");
+            for (String limit : List.of("kafka_requests", "node_connections", "http_connections", "http_logins")) {
+                assertThat(metrics).containsPattern("ottla_limit_refusals_total\\{limit=\"" + limit + "\"} [1-9]");
+            }
+            assertThat(metrics).containsPattern("ottla_http_refused_heads_total [1-9]");
+        }
+        List<String> log = NODE.process().log().lines().skip(linesBefore).toList();
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos) + 1;
+        assertThat((long) log.size())
+                .as("log lines about 100,000 denials and refusals")
+                .isLessThan(MAX_LINES_PER_SECOND * seconds);
+        assertThat(log.stream().filter(line -> line.contains(" ERROR "))).isEmpty();
+    }
+
+    /** Creates the topic, and a quota that gives each client id a meter. Returns the cluster's id. */
+    private static String prepare(String topic) {
+        JavaClients.createTopic(NODE.bootstrap(), topic, 1, Map.of());
+        try (Admin admin = JavaClients.admin(NODE.bootstrap())) {
+            ClientQuotaEntity eachClient =
+                    new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.CLIENT_ID, null));
+            JavaClients.get(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
+                            eachClient, List.of(new ClientQuotaAlteration.Op("request_percentage", 10_000.0)))))
+                    .all());
+            return JavaClients.get(admin.describeCluster().clusterId());
+        }
     }
 
     private RawConnection connect() {

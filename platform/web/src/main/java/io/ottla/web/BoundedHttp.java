@@ -41,6 +41,8 @@ final class BoundedHttp {
     private final ActorSystem system;
     private final ServerSettings settings;
     private final MasterServerTerminator connections;
+    private final ConnectionWatch watch;
+    private final boolean withTls;
     /** One connection. It yields the end of its requests and responses, and a handle to end it gracefully. */
     private final Flow<ByteString, ByteString, Pair<CompletionStage<Done>, ServerTerminator>> server;
 
@@ -49,8 +51,11 @@ final class BoundedHttp {
             akka.http.javadsl.settings.ServerSettings given,
             Optional<HttpsConnectionContext> tls,
             HeadStage heads,
+            ConnectionWatch watch,
             Flow<HttpRequest, HttpResponse, NotUsed> handler) {
         this.system = system;
+        this.watch = watch;
+        this.withTls = tls.isPresent();
         settings = (ServerSettings) given;
         LoggingAdapter log = Logging.getLogger(system, FrontHandler.class);
         connections = new MasterServerTerminator(log);
@@ -114,6 +119,7 @@ final class BoundedHttp {
     /** Completes normally however the connection ends, because a failure would end the listener. */
     private CompletionStage<Done> serve(Tcp.IncomingConnection incoming) {
         var running = server.watchTermination(Keep.both())
+                .join(watch.wire(incoming.remoteAddress(), withTls))
                 .addAttributes(Http$.MODULE$.prepareAttributes(settings, incoming))
                 .join(incoming.flow())
                 .addAttributes(Http$.MODULE$.cancellationStrategyAttributeForDelay(settings.streamCancellationDelay()))

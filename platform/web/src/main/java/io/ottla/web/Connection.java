@@ -14,6 +14,7 @@ final class Connection {
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final SocketChannel channel;
+    private final Footprint footprint;
     private int requests;
     private long deadline;
     private boolean ending;
@@ -21,7 +22,8 @@ final class Connection {
     private volatile boolean upgraded;
     private volatile @Nullable Delivery lastResponse;
 
-    Connection(SocketChannel channel, long deadline) {
+    Connection(SocketChannel channel, Footprint footprint, long deadline) {
+        this.footprint = footprint;
         this.channel = channel;
         this.deadline = deadline;
     }
@@ -35,6 +37,13 @@ final class Connection {
         requests--;
         streaming = false;
         deadline = nextDeadline;
+    }
+
+    /** The end of a stream may be reported after the next request has begun. */
+    void streamEnded(Delivery response) {
+        if (response.equals(lastResponse)) {
+            footprint.become(Footprint.Role.USER);
+        }
     }
 
     void startStreaming() {
@@ -54,9 +63,13 @@ final class Connection {
         return streaming && isOpen();
     }
 
-    /** A connection without a complete request head is closed soon, and causes no refusals. */
+    Footprint footprint() {
+        return footprint;
+    }
+
+    /** A stranger's connection makes way for others, so it causes no refusals. */
     boolean isInUse() {
-        return lastResponse != null && isOpen();
+        return footprint.role() != Footprint.Role.STRANGER && isOpen();
     }
 
     boolean isOpen() {

@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,14 +24,21 @@ import org.slf4j.LoggerFactory;
 final class ConnectionWatch extends Inet.AbstractSocketOptionV2 {
     private static final Logger log = LoggerFactory.getLogger(ConnectionWatch.class);
 
+    /** So many strangers stay on a port that is full of users, because health probes and newcomers are strangers. */
+    private static final int KEPT_STRANGERS = 128;
+
     private final Map<SocketAddress, Connection> connections = new ConcurrentHashMap<>();
+    private final ConnectionBudget budget;
     private final int maxStreams;
+    private final int maxServed;
     private final long headNanos;
     private final long idleNanos;
     private final LongSupplier nanos;
 
     /** A watch without connections, on this clock. */
-    ConnectionWatch(HttpLimits limits, LongSupplier nanos) {
+    ConnectionWatch(HttpLimits limits, ConnectionBudget budget, LongSupplier nanos) {
+        this.budget = budget;
+        this.maxServed = limits.servedConnections();
         this.maxStreams = limits.connections();
         this.headNanos = limits.head().toNanos();
         this.idleNanos = limits.idle().toNanos();
@@ -43,10 +51,34 @@ final class ConnectionWatch extends Inet.AbstractSocketOptionV2 {
         SocketChannel channel = socket.getChannel();
         SocketAddress remote = socket.getRemoteSocketAddress();
         if (channel != null && remote != null) {
-            Connection earlier = connections.put(remote, new Connection(channel, nanos.getAsLong() + headNanos));
+            Connection earlier = connections.put(
+                    remote,
+                    new Connection(
+                            channel, new Footprint(budget, socket.getInetAddress()), nanos.getAsLong() + headNanos));
             if (earlier != null) {
                 earlier.closed();
             }
+        }
+    }
+
+    /** The stage that reports on the connection from this address. */
+    WireStage wire(InetSocketAddress remote, boolean tls) {
+        Footprint footprint =
+                find(remote).map(Connection::footprint).orElseGet(() -> new Footprint(budget, remote.getAddress()));
+        return new WireStage(footprint, tls, this::makeWay);
+    }
+
+    /** On a full port, a new connection takes the place of a stranger's. */
+    private void makeWay() {
+        if (connections.size() <= maxServed) {
+            return;
+        }
+        List<Footprint> strangers = connections.values().stream()
+                .map(Connection::footprint)
+                .filter(one -> one.role() == Footprint.Role.STRANGER && one.counted() > 0)
+                .toList();
+        if (strangers.size() > KEPT_STRANGERS && hasMoreThan(maxServed - strangers.size())) {
+            budget.closeOneOf(strangers, "the port has no room for more connections without a login");
         }
     }
 

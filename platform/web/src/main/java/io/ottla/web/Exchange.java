@@ -22,6 +22,9 @@ public final class Exchange {
     private volatile boolean tracked;
 
     private volatile boolean crossSite;
+    private volatile boolean admitted;
+    private volatile boolean streams;
+    private boolean responded;
 
     Exchange(HttpRequest request, ConnectionWatch watch) {
         this.watch = watch;
@@ -37,6 +40,17 @@ public final class Exchange {
     /** The exchange of a request that came through {@link HttpFront}. */
     public static Exchange of(HttpRequest request) {
         return request.getAttribute(KEY).orElseThrow();
+    }
+
+    /** About how much heap a request holds while it waits; 0 if it did not come through {@link HttpFront}. */
+    public static long heapBytes(HttpRequest request) {
+        long body = request.entity().isStrict()
+                ? request.entity().getContentLengthOption().orElse(0)
+                : 0;
+        return request.getAttribute(KEY)
+                .flatMap(exchange -> exchange.connection)
+                .map(open -> open.footprint().requestBytes() + body)
+                .orElse(0L);
     }
 
     /** Whether the client sent HEAD. Routes see it as GET, and the body of their response is dropped. */
@@ -78,14 +92,46 @@ public final class Exchange {
         return tracked ? Optional.of(delivery) : Optional.empty();
     }
 
-    /** The route has made its response, which is not written yet. */
-    void responding(HttpResponse response) {
-        if (response.status().equals(StatusCodes.SWITCHING_PROTOCOLS)) {
-            connection.ifPresent(Connection::upgrade);
+    /** The gate has let the request pass, and it is not a public one. */
+    void admitted(boolean bodyIsComplete) {
+        admitted = true;
+        become(bodyIsComplete ? Footprint.Role.WORKING : Footprint.Role.USER);
+    }
+
+    /** A route holds another piece of the body. */
+    synchronized void buffered(int bytes) {
+        if (!responded) {
+            connection.ifPresent(open -> open.footprint().buffered(bytes));
         }
     }
 
+    synchronized void bodyEnded() {
+        if (admitted && !responded) {
+            become(Footprint.Role.WORKING);
+        }
+    }
+
+    /** The route has made its response, which is not written yet. */
+    synchronized void responding(HttpResponse response) {
+        responded = true;
+        boolean upgrades = response.status().equals(StatusCodes.SWITCHING_PROTOCOLS);
+        if (upgrades) {
+            connection.ifPresent(Connection::upgrade);
+        }
+        admitted = admitted && !response.status().isFailure();
+        streams = admitted
+                && (upgrades || response.entity().getContentLengthOption().isEmpty());
+        become(streams ? Footprint.Role.WORKING : admitted ? Footprint.Role.USER : Footprint.Role.STRANGER);
+    }
+
+    private void become(Footprint.Role role) {
+        connection.ifPresent(open -> open.footprint().become(role));
+    }
+
     void answered() {
+        if (streams) {
+            connection.ifPresent(open -> open.streamEnded(delivery));
+        }
         connection.ifPresent(watch::answered);
     }
 

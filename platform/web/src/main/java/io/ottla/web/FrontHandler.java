@@ -82,6 +82,9 @@ final class FrontHandler {
     }
 
     private CompletionStage<HttpResponse> routed(HttpRequest request) throws Exception {
+        if (!Gate.isPublic(request)) {
+            Exchange.of(request).admitted(request.entity().isStrict());
+        }
         Function<HttpRequest, CompletionStage<HttpResponse>> loaded = routes;
         return (loaded == null ? load() : loaded).apply(request);
     }

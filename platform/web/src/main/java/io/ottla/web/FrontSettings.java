@@ -7,6 +7,7 @@ import akka.io.Inet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import scala.concurrent.duration.FiniteDuration;
@@ -15,12 +16,16 @@ import scala.concurrent.duration.FiniteDuration;
 final class FrontSettings {
     private static final String PRODUCT = "Ottla";
 
+    /** In a burst of connections, every one that finds the backlog full tries again only after a second. */
+    private static final int BACKLOG = 1_024;
+
     private FrontSettings() {}
 
     static ServerSettings limited(ServerSettings settings, HttpLimits limits, ConnectionWatch watch) {
         return settings.withServerHeader(Optional.of(Server.create(ProductVersion.create(PRODUCT, ""))))
                 .withMaxConnections(limits.acceptedConnections())
                 .withSocketOptions(withWatch(settings, watch))
+                .withBacklog(BACKLOG)
                 .withRemoteAddressAttribute(true)
                 .withTransparentHeadRequests(false)
                 .withVerboseErrorMessages(false)
@@ -29,6 +34,8 @@ final class FrontSettings {
                         .withMaxContentLength(limits.entityBytes())
                         .withMaxUriLength(Admission.MAX_POSITION_CHARS)
                         .withMaxHeaderValueLength(Admission.MAX_POSITION_CHARS)
+                        // Each connection would cache parsed values, and a caller can make them take megabytes.
+                        .withHeaderValueCacheLimits(Map.of("default", 0))
                         .withIllegalHeaderWarnings(false)
                         .withIncludeSslSessionAttribute(true))
                 .withWebsocketSettings(settings.getWebsocketSettings()

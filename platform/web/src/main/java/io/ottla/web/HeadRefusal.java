@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 enum HeadRefusal {
     TOO_LONG(431, "The request line and headers are longer than " + RequestFraming.MAX_HEAD_BYTES + " bytes"),
+    TOO_MANY_ITEMS(431, "The headers list more than " + HeadWeight.MAX_ITEMS + " items"),
     NO_ROOM(503, "This node holds too many large request heads; retry, or use another node"),
     UNCLEAR_LENGTH(400, "Send either one Content-Length with a number, or Transfer-Encoding: chunked");
 

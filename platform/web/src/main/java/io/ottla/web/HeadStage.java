@@ -72,6 +72,9 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
         /** What the parser gets next. */
         private ByteString passed = ByteString.emptyByteString();
 
+        /** The length of the last input, which the parser may still hold. */
+        private int lastBytes;
+
         private boolean discarding;
         /** Whether the parser's input ends behind {@link #passed}. */
         private boolean ending;
@@ -85,9 +88,12 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
                 @Override
                 public void onPush() {
                     // The other kind of element reports a truncated TLS stream, whose end follows.
-                    if (grab(in) instanceof SessionBytes bytes && !discarding) {
+                    if (grab(in) instanceof SessionBytes bytes) {
+                        lastBytes = bytes.bytes().size();
                         session = bytes.session();
-                        read(bytes.bytes().compact());
+                        if (!discarding) {
+                            read(bytes.bytes().compact());
+                        }
                     }
                     proceed();
                 }
@@ -115,6 +121,10 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
                 complete(out);
             }
             if ((discarding || isAvailable(out)) && !isClosed(in) && !hasBeenPulled(in)) {
+                if (lastBytes > 0 && connection.isPresent()) {
+                    connection.get().footprint().consumed(lastBytes);
+                    lastBytes = 0;
+                }
                 pull(in);
             }
         }
@@ -158,6 +168,7 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
         }
 
         private void chargeParsed(int bytes) {
+            connection.ifPresent(open -> open.footprint().parsed(bytes, framing.parserBytes()));
             if (bytes > parsedBytes) {
                 parsedBytes = bytes;
                 budget.hold(parsed, bytes);
@@ -173,6 +184,7 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
                             .concat(LINE_END);
                 case LAST_CHUNK -> passed = passed.concat(sizeLine(0));
                 case HEAD_TOO_LONG -> refuse(HeadRefusal.TOO_LONG);
+                case TOO_MANY_ITEMS -> refuse(HeadRefusal.TOO_MANY_ITEMS);
                 case UNCLEAR_LENGTH -> refuse(HeadRefusal.UNCLEAR_LENGTH);
                 case TRAILER_TOO_LONG -> {
                     count("A chunk's size line or the trailers are longer than " + RequestFraming.MAX_TRAILER_BYTES

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 public final class HttpFront {
     private final BoundedHttp.Binding binding;
     private final HttpLimits limits;
-    private final HeadBudget heads;
+    private final HttpMemory memory;
     private final Cancellable watching;
     private @Nullable CompletionStage<Done> stopped;
 
-    private HttpFront(BoundedHttp.Binding binding, HttpLimits limits, HeadBudget heads, Cancellable watching) {
-        this.heads = heads;
+    private HttpFront(BoundedHttp.Binding binding, HttpLimits limits, HttpMemory memory, Cancellable watching) {
+        this.memory = memory;
         this.binding = binding;
         this.limits = limits;
         this.watching = watching;
@@ -49,14 +49,26 @@ public final class HttpFront {
             List<RouteSource> sources,
             HttpLimits limits,
             FrontAccess access) {
+        return start(system, host, port, sources, limits, access, new HttpMemory());
+    }
+
+    /** The same, within memory that other ports may share. */
+    public static CompletionStage<HttpFront> start(
+            ActorSystem<?> system,
+            String host,
+            int port,
+            List<RouteSource> sources,
+            HttpLimits limits,
+            FrontAccess access,
+            HttpMemory memory) {
         DefaultTls.defer();
-        ConnectionWatch watch = new ConnectionWatch(limits, System::nanoTime);
-        HeadBudget heads = new HeadBudget(System::nanoTime);
+        ConnectionWatch watch = new ConnectionWatch(limits, memory.connections, System::nanoTime);
         return new BoundedHttp(
                         system.classicSystem(),
                         FrontSettings.limited(ServerSettings.create(system.classicSystem()), limits, watch),
                         access.tls(),
-                        new HeadStage(heads, watch),
+                        new HeadStage(memory.heads, watch),
+                        watch,
                         new FrontHandler(system, sources, limits, access.gate(), watch).flow())
                 .bind(host, port)
                 .handle((binding, failure) -> {
@@ -66,7 +78,7 @@ public final class HttpFront {
                     return new HttpFront(
                             binding,
                             limits,
-                            heads,
+                            memory,
                             system.scheduler()
                                     .scheduleWithFixedDelay(
                                             watch.interval(),
@@ -83,7 +95,7 @@ public final class HttpFront {
 
     /** How many requests were refused for the size or the framing of their head or trailers. */
     public long refusedHeads() {
-        return heads.refusals();
+        return memory.refusedHeads();
     }
 
     /**

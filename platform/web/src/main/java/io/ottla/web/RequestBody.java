@@ -35,9 +35,11 @@ final class RequestBody {
 
     /** The body of a request as it came from the parser. Bodies that came with their head are whole and need no care. */
     static RequestBody of(ActorSystem<?> system, HttpRequest received, HttpLimits limits) {
+        Exchange exchange = Exchange.of(received);
         RequestEntity entity = received.entity();
         OptionalLong length = entity.getContentLengthOption();
-        RequestBodyStage stage = new RequestBodyStage(length, expectsContinue(received), limits);
+        RequestBodyStage stage = new RequestBodyStage(length, expectsContinue(received), limits, exchange::buffered);
+        stage.ended().thenRun(exchange::bodyEnded);
         Source<ByteString, Object> guarded =
                 entity.withoutSizeLimit().getDataBytes().via(Flow.fromGraph(stage));
         RequestEntity replaced = length.isPresent()

@@ -15,6 +15,7 @@ import akka.stream.stage.TimerGraphStageLogic;
 import akka.util.ByteString;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
 
 /**
  * Passes a body through up to the limit. If its reader cancels, the body stays open, so that the remaining bytes can be
@@ -28,6 +29,7 @@ final class RequestBodyStage extends GraphStage<FlowShape<ByteString, ByteString
     private final OptionalLong length;
     private final boolean asksFirst;
     private final HttpLimits limits;
+    private final IntConsumer onBuffered;
     private final CompletableFuture<Done> unwanted = new CompletableFuture<>();
     private final CompletableFuture<Done> ended = new CompletableFuture<>();
     private volatile boolean read;
@@ -37,8 +39,10 @@ final class RequestBodyStage extends GraphStage<FlowShape<ByteString, ByteString
      *
      * @param length how long it is, if the client said so
      * @param asksFirst the client sends nothing before it is told to, which happens with the first pull
+     * @param onBuffered told the length of each piece that the reader gets, unless the body is endless
      */
-    RequestBodyStage(OptionalLong length, boolean asksFirst, HttpLimits limits) {
+    RequestBodyStage(OptionalLong length, boolean asksFirst, HttpLimits limits, IntConsumer onBuffered) {
+        this.onBuffered = onBuffered;
         this.length = length;
         this.asksFirst = asksFirst;
         this.limits = limits;
@@ -160,6 +164,9 @@ final class RequestBodyStage extends GraphStage<FlowShape<ByteString, ByteString
                 if (bytes > limit) {
                     refuse();
                 } else {
+                    if (limit != Long.MAX_VALUE) {
+                        onBuffered.accept(part.size());
+                    }
                     push(out, part);
                 }
             }

@@ -21,7 +21,7 @@ final class RequestFraming {
     private static final Pattern CHUNKED = Pattern.compile("transfer-encoding:[ \t]*chunked[ \t]*\r?");
     private static final Pattern CHUNK_SIZE = Pattern.compile("0*(\\p{XDigit}{1,15})[ \t]*(;.*|\r)?", Pattern.DOTALL);
 
-    /** What the bytes of one {@link #read} are. After any of the last four, nothing more may be read. */
+    /** What the bytes of one {@link #read} are. After any of the last five, nothing more may be read. */
     enum Part {
         /** Line ends between two requests. */
         GAP,
@@ -38,6 +38,7 @@ final class RequestFraming {
         /** Not HTTP, or a broken chunk. */
         MALFORMED,
         HEAD_TOO_LONG,
+        TOO_MANY_ITEMS,
         TRAILER_TOO_LONG,
         UNCLEAR_LENGTH
     }
@@ -53,6 +54,7 @@ final class RequestFraming {
     }
 
     private final StringBuilder line = new StringBuilder();
+    private final HeadWeight weight = new HeadWeight();
     private State state = State.METHOD;
     private int position;
     /** Bytes of the current head, chunk line or trailers. */
@@ -67,6 +69,11 @@ final class RequestFraming {
     /** The index behind the bytes of the last {@link #read}. */
     int position() {
         return position;
+    }
+
+    /** The heap that the parser takes for the heads so far, besides their bytes. */
+    long parserBytes() {
+        return weight.bytes();
     }
 
     /** Reads from this index, which must exist, to the end of the data or of the current part. */
@@ -93,6 +100,9 @@ final class RequestFraming {
             byte next = data.apply(position++);
             if (++size > MAX_HEAD_BYTES) {
                 return Part.HEAD_TOO_LONG;
+            }
+            if (!weight.read(next)) {
+                return Part.TOO_MANY_ITEMS;
             }
             if (state == State.METHOD && next == ' ') {
                 state = State.HEADERS;
@@ -136,6 +146,7 @@ final class RequestFraming {
     }
 
     private Part endHead() {
+        weight.endHead();
         State next = chunked ? State.CHUNK_SIZE : remaining > 0 ? State.CONTENT : State.METHOD;
         chunked = false;
         hasLength = false;

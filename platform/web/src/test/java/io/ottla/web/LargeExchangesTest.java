@@ -67,7 +67,9 @@ class LargeExchangesTest {
     @Test
     void aLargeResponseIsWrittenInPieces() {
         try (RunningFront front = RunningFront.serving()) {
-            Exchange exchange = new Exchange(HttpRequest.create(), new ConnectionWatch(HttpLimits.defaults(), () -> 0));
+            Exchange exchange = new Exchange(
+                    HttpRequest.create(),
+                    new ConnectionWatch(HttpLimits.defaults(), new HttpMemory().connections, () -> 0));
             var entity = ResponseBody.watched(HttpResponse.create().withEntity(new byte[1 << 20]), exchange)
                     .entity();
             assertThat(entity.getContentLengthOption()).hasValue(1 << 20);

@@ -22,8 +22,16 @@ public final class RunningFront implements AutoCloseable {
     private final HttpFront front;
 
     private RunningFront(HttpLimits limits, Function<ActorSystem<?>, FrontAccess> access, List<RouteSource> sources) {
+        this(limits, access, sources, new HttpMemory());
+    }
+
+    RunningFront(
+            HttpLimits limits,
+            Function<ActorSystem<?>, FrontAccess> access,
+            List<RouteSource> sources,
+            HttpMemory memory) {
         system = ActorSystem.create(Behaviors.empty(), "http-test");
-        front = await(HttpFront.start(system, "127.0.0.1", 0, sources, limits, access.apply(system)));
+        front = await(HttpFront.start(system, "127.0.0.1", 0, sources, limits, access.apply(system), memory));
     }
 
     public static RunningFront serving(RouteSource... sources) {

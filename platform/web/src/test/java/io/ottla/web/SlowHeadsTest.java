@@ -68,7 +68,7 @@ class SlowHeadsTest {
     @Test
     void letsAKeptConnectionRestForItsIdleTime() throws Exception {
         AtomicLong nanos = new AtomicLong();
-        ConnectionWatch watch = new ConnectionWatch(HttpLimits.defaults(), nanos::get);
+        ConnectionWatch watch = new ConnectionWatch(HttpLimits.defaults(), new HttpMemory().connections, nanos::get);
         try (ServerSocketChannel listening =
                         ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
                 SocketChannel client = SocketChannel.open(listening.getLocalAddress());

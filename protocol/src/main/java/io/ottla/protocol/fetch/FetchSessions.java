@@ -1,5 +1,6 @@
 package io.ottla.protocol.fetch;
 
+import io.ottla.protocol.memory.HeapBudget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -25,8 +26,6 @@ public final class FetchSessions {
 
     /** The most heap for one session: 32,768 partitions that are named by topic id. */
     static final long MAX_SESSION_BYTES = 8 << 20;
-
-    private static final int HEAP_FRACTION = 16;
 
     private final int slots;
     private final long budgetBytes;
@@ -62,13 +61,13 @@ public final class FetchSessions {
     }
 
     /**
-     * An empty cache with a sixteenth of the heap, and room for at least two sessions of the largest size.
+     * An empty cache with its share of the heap.
      *
      * @param slots how many sessions there may be
      * @param randomIds where new session ids come from; must be hard to guess, as whoever knows one may use it
      */
     public FetchSessions(int slots, IntSupplier randomIds) {
-        this(slots, Math.max(2 * MAX_SESSION_BYTES, Runtime.getRuntime().maxMemory() / HEAP_FRACTION), randomIds);
+        this(slots, HeapBudget.FETCH_SESSIONS.bytes(), randomIds);
     }
 
     FetchSessions(int slots, long budgetBytes, IntSupplier randomIds) {

@@ -22,6 +22,7 @@ public final class RequestMetrics {
     private final LongAdder acceptedConnections = new LongAdder();
     private final LongAdder refusedConnections = new LongAdder();
     private final LongAdder idleConnectionsClosed = new LongAdder();
+    private final LongAdder refusedNodeConnections = new LongAdder();
     private final LongAdder badRequests = new LongAdder();
 
     /** The counters of an API; made at its first request. */
@@ -103,6 +104,16 @@ public final class RequestMetrics {
     /** Counts a connection that was over a limit. */
     public void connectionRefused() {
         refusedConnections.increment();
+    }
+
+    /** Counts a connection to the port for other nodes that was closed before it had shown a certificate. */
+    public void nodeConnectionRefused() {
+        refusedNodeConnections.increment();
+    }
+
+    /** Connections to the port for other nodes that were closed at its limit. */
+    public long refusedNodeConnections() {
+        return refusedNodeConnections.sum();
     }
 
     /** Counts a connection that was closed because nothing moved on it. */

@@ -11,6 +11,7 @@ import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.api.ClientConnection;
 import java.io.IOException;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
@@ -59,12 +60,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     private final Motion motion;
     private final long maxBytesInFlight;
     private final UnreadBytes unread;
+    private final RequestHeap.Account heap;
+    private final LongConsumer chargeHeap;
     private final Misrouting misrouting = new Misrouting();
 
     private Caller caller;
     private @Nullable Authentication authentication;
     private Phase phase = Phase.SERVING;
     private volatile boolean hasReservation;
+    private volatile boolean ofCluster;
     private boolean disconnected;
     private boolean awaitingPulse;
 
@@ -80,8 +84,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
                 port.settings().largestRequestBytes(),
                 () -> tasks.execute(this::resume));
         this.unread = new UnreadBytes(port.memory().leftovers());
-        this.responses =
-                new ResponseSender(channel, port.metrics(), port.responseMemory(), tasks.guarded(this::progressed));
+        this.heap = port.connections().heap().new Account(() -> tasks.execute(() -> {
+            refuse(RequestHeap.FULL);
+            close();
+        }));
+        this.chargeHeap = heap::charge;
+        this.responses = new ResponseSender(
+                channel, port.metrics(), port.responseMemory(), heap, tasks.guarded(this::progressed));
         this.requests = new RequestIntake(port.metrics(), this, responses);
         this.timers = new ConnectionTimers(channel.eventLoop());
         this.motion = new Motion(port, channel);
@@ -179,6 +188,20 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
         }
     }
 
+    /** Since when nothing has moved. A follower's connection is never idle. */
+    long stillSinceNanos(long nowNanos) {
+        return ofCluster ? nowNanos : motion.lastMovedNanos();
+    }
+
+    private void displace() {
+        port.metrics().connectionRefused();
+        port.warnings()
+                .warn(
+                        System.nanoTime(),
+                        "closing idle connection " + id + ": the heap has no room for more connections");
+        close();
+    }
+
     private void closeIfTooSlow(long nowNanos) {
         if (frames.delaysOthers(nowNanos)) {
             refuse("its request arrives too slowly while other requests wait for memory");
@@ -202,7 +225,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        port.connections().add(this);
+        heap.open();
+        port.connections().add(this).forEach(Connection::displace);
         port.metrics().connectionOpened(caller.listener());
     }
 
@@ -210,6 +234,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     public void channelInactive(ChannelHandlerContext context) {
         port.metrics().connectionClosed(caller.listener());
         disconnected = true;
+        heap.close();
         timers.close();
         responses.close();
         requests.releaseHeld();
@@ -290,6 +315,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     private boolean isBelowLimits() {
         return responses.unfinished() < port.settings().maxRequestsInFlight()
                 && responses.unfinishedBytes() < maxBytesInFlight
+                && (responses.unfinished() == 0
+                        || ofCluster
+                        || !port.connections().heap().isCrowded())
                 && !motion.isMuted()
                 && channel.isWritable();
     }
@@ -318,6 +346,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     @Override
     public void servesCluster() {
         frames.exemptFromWaiting();
+        if (!ofCluster) {
+            ofCluster = true;
+            heap.close();
+        }
     }
 
     private void handle(RequestFrame frame) {
@@ -325,11 +357,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
             if (authentication != null && !authentication.admits(frame)) {
                 return;
             }
-            ParsedRequest request = port.parser().parse(frame.bytes());
+            ParsedRequest request = port.parser().parse(frame.bytes(), chargeHeap);
             if (!disconnected || !request.wantsResponse()) {
                 requests.handle(request, frame);
             }
         } catch (InvalidRequestException bad) {
+            heap.release(heap.assign());
             refuse(String.valueOf(bad.getMessage()));
         } finally {
             frame.release();

@@ -1,20 +1,41 @@
 package io.ottla.protocol.net;
 
+import io.ottla.protocol.memory.HeapBudget;
 import java.net.InetAddress;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The open connections of a port, and how many more may come. Any thread. */
+/** The open connections of a port, the heap that they hold, and how many more may come. Any thread. */
 final class Connections {
+    /** The heap of an idle connection. */
+    private static final int CONNECTION_BYTES = 3 << 10;
+
+    /** A search for the idlest connections makes room for a hundredth of all, so that it is rare. */
+    private static final int DISPLACED_FRACTION = 100;
+
     private final KafkaPortSettings settings;
+    private final int fitting;
+    private final RequestHeap heap;
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger admitted = new AtomicInteger();
     private final ConcurrentMap<InetAddress, Integer> admittedByAddress = new ConcurrentHashMap<>();
 
     Connections(KafkaPortSettings settings) {
+        this(
+                settings,
+                HeapBudget.CONNECTIONS.count(CONNECTION_BYTES, Integer.MAX_VALUE),
+                new RequestHeap(HeapBudget.REQUESTS.bytes()));
+    }
+
+    /** The heap has room for {@code fitting} connections. */
+    Connections(KafkaPortSettings settings, int fitting, RequestHeap heap) {
+        this.fitting = fitting;
+        this.heap = heap;
         this.settings = settings;
     }
 
@@ -37,8 +58,28 @@ final class Connections {
         admittedByAddress.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
     }
 
-    void add(Connection connection) {
+    RequestHeap heap() {
+        return heap;
+    }
+
+    /** Returns the connections that must be closed to make room: those that have been idle for longest. */
+    List<Connection> add(Connection connection) {
+        List<Connection> displaced = open.size() < fitting ? List.of() : takeIdlest();
         open.add(connection);
+        return displaced;
+    }
+
+    private synchronized List<Connection> takeIdlest() {
+        record Idle(Connection connection, long nanos) {}
+        long nowNanos = System.nanoTime();
+        List<Connection> idlest = open.stream()
+                .map(one -> new Idle(one, nowNanos - one.stillSinceNanos(nowNanos)))
+                .sorted(Comparator.comparingLong(Idle::nanos).reversed())
+                .limit(open.size() < fitting ? 0 : 1 + fitting / DISPLACED_FRACTION)
+                .map(Idle::connection)
+                .toList();
+        idlest.forEach(open::remove);
+        return idlest;
     }
 
     void remove(Connection connection) {

@@ -17,6 +17,7 @@ final class Exchange implements Reply<ApiMessage> {
     private final Consumer<Exchange> onAnswer;
     private final AtomicReference<@Nullable ApiMessage> answer = new AtomicReference<>();
     private volatile boolean failed;
+    private long heapBytes;
 
     /**
      * What the response needs to know of its request.
@@ -85,6 +86,15 @@ final class Exchange implements Reply<ApiMessage> {
             throw new IllegalStateException(request + " has no answer yet");
         }
         return given;
+    }
+
+    /** What it holds in its connection's {@link RequestHeap.Account}. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    void holdHeap(long bytes) {
+        heapBytes = bytes;
     }
 
     Request request() {

@@ -63,6 +63,10 @@ final class Motion {
         mutes.decrementAndGet();
     }
 
+    long lastMovedNanos() {
+        return lastMovedNanos;
+    }
+
     boolean isMuted() {
         return mutes.get() > 0;
     }
@@ -85,6 +89,8 @@ final class Motion {
         if (still <= MAX_STALL.toNanos()) {
             return Verdict.FINE;
         }
-        return writing && port.responseMemory().exhausted() ? Verdict.UNREAD : Verdict.FINE;
+        boolean scarce =
+                port.responseMemory().exhausted() || port.connections().heap().isCrowded();
+        return writing && scarce ? Verdict.UNREAD : Verdict.FINE;
     }
 }

@@ -4,6 +4,7 @@ import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.api.ApiVersionRange;
 import java.nio.ByteBuffer;
+import java.util.function.LongConsumer;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.RequestHeaderData;
@@ -15,6 +16,12 @@ import org.apache.kafka.common.protocol.Errors;
 final class RequestParser {
     private static final int VERSION_AT = 2;
     private static final int CORRELATION_ID_AT = 4;
+
+    /** The objects of any request and a small response. */
+    private static final int REQUEST_BYTES = 1 << 10;
+
+    /** Its response lists all APIs, and needs no login. */
+    private static final int API_VERSIONS_BYTES = 5 << 10;
 
     private final ApiHandlers handlers;
 
@@ -29,6 +36,11 @@ final class RequestParser {
      *     nothing can be answered that the client would understand
      */
     ParsedRequest parse(ByteBuffer frame) {
+        return parse(frame, bytes -> {});
+    }
+
+    /** The same, and tells {@code charge} of the heap that the request takes; see {@link RequestReader}. */
+    ParsedRequest parse(ByteBuffer frame, LongConsumer charge) {
         short key = frame.getShort(0);
         short version = frame.getShort(VERSION_AT);
         ApiHandler<?, ?> handler = handlerOf(key);
@@ -37,7 +49,13 @@ final class RequestParser {
             return answerUnsupported(range, version, frame.getInt(CORRELATION_ID_AT));
         }
         try {
-            return read(frame, handler, version);
+            RequestReader reader = new RequestReader(frame, charge);
+            ParsedRequest request = read(reader, handler, version);
+            reader.finish(range.api() == ApiKeys.API_VERSIONS ? API_VERSIONS_BYTES : REQUEST_BYTES);
+            return request;
+        } catch (InvalidRequestException tooLarge) {
+            throw new InvalidRequestException(
+                    "a " + range.api() + " request v" + version + ": " + tooLarge.getMessage(), tooLarge);
         } catch (RuntimeException malformed) {
             throw new InvalidRequestException("a malformed " + range.api() + " request v" + version, malformed);
         }
@@ -53,9 +71,8 @@ final class RequestParser {
                         () -> new InvalidRequestException("a request of the API " + api + ", which is not served"));
     }
 
-    private static ParsedRequest read(ByteBuffer frame, ApiHandler<?, ?> handler, short version) {
+    private static ParsedRequest read(RequestReader reader, ApiHandler<?, ?> handler, short version) {
         ApiKeys api = handler.versions().api();
-        RequestReader reader = new RequestReader(frame);
         RequestHeaderData header = new RequestHeaderData(reader, api.requestHeaderVersion(version));
         if (header.clientId() == null) {
             header.setClientId("");

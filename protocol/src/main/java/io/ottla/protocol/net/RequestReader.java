@@ -1,21 +1,81 @@
 package io.ottla.protocol.net;
 
+import io.ottla.protocol.memory.HeapBudget;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.LongConsumer;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
- * Reads a request's fields and counts them. A hostile request can name millions of empty elements in a few bytes each, and
- * every one becomes an object many times its size; so there is a bound that no honest request comes near.
+ * Reads a request's fields, and estimates the heap that it and its response will take. A request can name millions of empty
+ * elements in a few bytes each, and every one becomes objects of a hundred times that size. So each array is charged before it is built.
  */
 final class RequestReader extends ByteBufferAccessor {
     /** How many fields a request may have. */
     static final int MAX_FIELDS = 2_000_000;
 
-    private int fields;
+    /** An element of an array, its counterpart in the response, and the handler's entries for it. */
+    static final int ELEMENT_BYTES = 256;
 
-    RequestReader(ByteBuffer buffer) {
+    /** Smaller amounts are charged together, so that an ordinary request touches the shared counter once. */
+    private static final int CHARGE_STEP_BYTES = 64 << 10;
+
+    private static final long MAX_HEAP_BYTES = HeapBudget.REQUESTS.bytes();
+
+    private final LongConsumer charge;
+    private int fields;
+    private int lastLength;
+    private long estimated;
+    private long charged;
+
+    /** {@code charge} is told of the heap before it is taken, and may throw an {@link InvalidRequestException}. */
+    RequestReader(ByteBuffer buffer, LongConsumer charge) {
         super(buffer);
+        this.charge = charge;
+    }
+
+    /** Charges the rest of the estimate, and so many bytes for the request itself. */
+    void finish(int ownBytes) {
+        charge.accept(estimated - charged + ownBytes);
+    }
+
+    /** Kafka's generated classes call this between reading an array's length and building the array, and nowhere else. */
+    @Override
+    public int remaining() {
+        int remaining = super.remaining();
+        if (lastLength > 0 && lastLength <= remaining) {
+            estimate((long) lastLength * ELEMENT_BYTES);
+        }
+        lastLength = 0;
+        return remaining;
+    }
+
+    /** A response may repeat a string, and keeps its encoded form as well. */
+    @Override
+    public byte[] readArray(int length) {
+        if (length > 0 && length <= super.remaining()) {
+            estimate(3L * length);
+        }
+        return super.readArray(length);
+    }
+
+    @Override
+    public List<RawTaggedField> readUnknownTaggedField(List<RawTaggedField> unknowns, int tag, int size) {
+        estimate(ELEMENT_BYTES);
+        return super.readUnknownTaggedField(unknowns, tag, size);
+    }
+
+    private void estimate(long bytes) {
+        estimated += bytes;
+        if (estimated > MAX_HEAP_BYTES) {
+            throw new InvalidRequestException("it would take more than " + MAX_HEAP_BYTES + " bytes of heap; split it");
+        }
+        if (estimated - charged >= CHARGE_STEP_BYTES) {
+            charge.accept(estimated - charged);
+            charged = estimated;
+        }
     }
 
     @Override
@@ -33,7 +93,8 @@ final class RequestReader extends ByteBufferAccessor {
     @Override
     public int readInt() {
         countField();
-        return super.readInt();
+        lastLength = super.readInt();
+        return lastLength;
     }
 
     @Override
@@ -45,7 +106,10 @@ final class RequestReader extends ByteBufferAccessor {
     @Override
     public int readUnsignedVarint() {
         countField();
-        return super.readUnsignedVarint();
+        int value = super.readUnsignedVarint();
+        // Compact arrays give their length plus one.
+        lastLength = value - 1;
+        return value;
     }
 
     private void countField() {

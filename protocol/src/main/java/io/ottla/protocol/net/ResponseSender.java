@@ -27,6 +27,7 @@ final class ResponseSender {
     private final Channel channel;
     private final RequestMetrics metrics;
     private final RequestMemory memory;
+    private final RequestHeap.Account heap;
     private final Runnable onProgress;
     private final ResponseOrderer orderer = new ResponseOrderer();
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -41,9 +42,16 @@ final class ResponseSender {
      * A sender for a channel.
      *
      * @param memory what responses of the whole port hold until their clients have taken them
+     * @param heap what the connection's requests and responses hold on the heap
      * @param onProgress told on the event loop when requests are done
      */
-    ResponseSender(Channel channel, RequestMetrics metrics, RequestMemory memory, Runnable onProgress) {
+    ResponseSender(
+            Channel channel,
+            RequestMetrics metrics,
+            RequestMemory memory,
+            RequestHeap.Account heap,
+            Runnable onProgress) {
+        this.heap = heap;
         this.memory = memory;
         this.channel = channel;
         this.metrics = metrics;
@@ -53,6 +61,7 @@ final class ResponseSender {
     /** A request that came in now: the next response to be sent after those of the earlier ones. */
     Exchange open(Exchange.Request request) {
         Exchange exchange = new Exchange(request, this::answered);
+        exchange.holdHeap(heap.assign());
         orderer.add(exchange);
         unfinished++;
         unfinishedBytes += request.bytes();
@@ -184,6 +193,7 @@ final class ResponseSender {
 
     private void finished(Exchange exchange, long responseBytes) {
         Exchange.Request request = exchange.request();
+        heap.release(exchange.heapBytes());
         unfinished--;
         unfinishedBytes -= request.bytes();
         count(exchange, responseBytes);

@@ -2,6 +2,7 @@ package io.ottla.protocol.net;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ottla.protocol.listener.ListenerSecurity;
+import io.ottla.protocol.memory.HeapBudget;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -11,7 +12,11 @@ import org.slf4j.LoggerFactory;
 
 /** The bounded resources that the logins of one listener share. A flood of logins at one listener uses none of another's. Thread-safe. */
 final class SecuredListener {
-    private static final long LOGIN_MEMORY_BYTES = 8 * 1024 * 1024;
+    /** Half of the share, because a growing buffer doubles. */
+    private static final long LOGIN_MEMORY_BYTES = HeapBudget.LARGE_LOGINS.bytes() / 2;
+
+    /** A message of the ordinary size, and as much that was sent ahead. */
+    private static final int PENDING_LOGIN_BYTES = 2 * LoginFrames.FREE_BYTES;
 
     private final Supplier<ListenerSecurity> security;
     private final LoginChecks plainChecks;
@@ -28,7 +33,8 @@ final class SecuredListener {
         this.security = security;
         this.plainChecks = new LoginChecks(threads.get());
         this.otherChecks = new LoginChecks(threads.get());
-        this.pending = new PendingLogins<>(security.get().settings().getInt("ottla.authentication.max.pending"));
+        this.pending = new PendingLogins<>(HeapBudget.PENDING_LOGINS.count(
+                PENDING_LOGIN_BYTES, security.get().settings().getInt("ottla.authentication.max.pending")));
     }
 
     private static Executor newThread() {

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 
 /** A connection on an embedded channel. After each test it must hold no memory. */
 abstract class ConnectionFixture {
+    static final int HEAP_BYTES = 32 << 20;
+    static final int FITTING = 250;
     static final int MAX_IN_FLIGHT = 4;
     static final long MAX_QUEUED_BYTES = 100_000;
 
@@ -49,7 +51,8 @@ abstract class ConnectionFixture {
             -1,
             50);
     final AtomicLong nanos = new AtomicLong();
-    private final Connections connections = new Connections(settings);
+    final RequestHeap heap = new RequestHeap(HEAP_BYTES);
+    private final Connections connections = new Connections(settings, FITTING, heap);
     final SlowChannel channel = new SlowChannel();
     final PortContext port = new PortContext(
             settings,
@@ -94,6 +97,7 @@ abstract class ConnectionFixture {
         channel.runPendingTasks();
         assertThat(budgets.heldBytes()).isZero();
         assertThat(responseMemory.heldBytes()).isZero();
+        assertThat(heap.heldBytes()).isZero();
         assertThat(connections.open()).isEmpty();
     }
 

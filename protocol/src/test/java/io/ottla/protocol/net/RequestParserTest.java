@@ -100,7 +100,7 @@ class RequestParserTest {
     @Test
     void readsOnlySoManyFields() throws Exception {
         Sizes.ofLimit("net.RequestReader", "MAX_FIELDS", (fields, within) -> {
-            RequestReader reader = new RequestReader(ByteBuffer.allocate(fields));
+            RequestReader reader = new RequestReader(ByteBuffer.allocate(fields), bytes -> {});
 
             Throwable refusal = catchThrowable(() -> IntStream.range(0, fields).forEach(field -> reader.readByte()));
 

@@ -63,7 +63,7 @@ final class V2Produce {
         String format = V2Types.producedFormat(call);
         var type = V2Types.answer(call);
         String topic = call.parameter("topic_name");
-        return call.body()
+        return call.records()
                 .thenCompose(bytes -> send(
                         topic,
                         bytes.size(),

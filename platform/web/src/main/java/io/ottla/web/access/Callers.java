@@ -21,7 +21,6 @@ import java.util.Optional;
  * @param limit slows down those who guess
  */
 record Callers(Optional<Secrets> users, Optional<Secrets> tokens, Optional<SignedTokens> signed, LoginLimit limit) {
-    private static final String HEALTH = "/health/";
 
     /** Whether nobody is asked who he is. */
     boolean areAnybody() {
@@ -34,7 +33,7 @@ record Callers(Optional<Secrets> users, Optional<Secrets> tokens, Optional<Signe
             return new Gate.Passage.Through(
                     certified(request).map(user -> Caller.named(request, user)).orElse(request));
         }
-        if (isPublic(request)) {
+        if (Gate.isPublic(request)) {
             return new Gate.Passage.Through(request);
         }
         return Presented.password(request).isPresent()
@@ -59,12 +58,6 @@ record Callers(Optional<Secrets> users, Optional<Secrets> tokens, Optional<Signe
         users.ifPresent(Secrets::refresh);
         tokens.ifPresent(Secrets::refresh);
         signed.ifPresent(SignedTokens::refresh);
-    }
-
-    /** Health probes and the console's files need no login. */
-    static boolean isPublic(HttpRequest request) {
-        String path = request.getUri().path();
-        return (path.startsWith(HEALTH) && !path.equals(HEALTH)) || ConsoleRequests.isStatic(request);
     }
 
     /** The response to an unknown caller. It also offers the schemes that the cluster's users have. */

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** Authenticates callers of a secured node: first by the port's own users and tokens, then by the cluster's. */
 record ClusterCallers(Callers own, ClusterUsers cluster) {
     Gate.Passage pass(HttpRequest request) {
-        if (Callers.isPublic(request)) {
+        if (Gate.isPublic(request)) {
             return admit(request);
         }
         if (cluster.requiresCertificate() && Presented.certificate(request).isEmpty()) {

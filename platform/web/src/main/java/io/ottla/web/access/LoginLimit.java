@@ -17,10 +17,16 @@ public interface LoginLimit {
      *
      * @param address the caller's IP address
      * @param credentials the password with its user, or the token
+     * @param heapBytes what the request holds while it waits
      * @param quickCheck gives the user if that needs no key derivation. An empty result decides nothing
      * @param check decides; it may take milliseconds
      */
-    record Attempt(String address, String credentials, Supplier<Optional<String>> quickCheck, Supplier<Verdict> check) {
+    record Attempt(
+            String address,
+            String credentials,
+            long heapBytes,
+            Supplier<Optional<String>> quickCheck,
+            Supplier<Verdict> check) {
         @Override
         public String toString() {
             return "a login from " + address;

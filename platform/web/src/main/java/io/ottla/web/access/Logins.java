@@ -5,6 +5,7 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.RemoteAddress;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.RawHeader;
+import io.ottla.web.Exchange;
 import io.ottla.web.Gate;
 import io.ottla.web.JsonError;
 import java.net.InetAddress;
@@ -25,8 +26,8 @@ final class Logins {
             Supplier<Verdict> check,
             Function<Optional<String>, Gate.Passage> decide) {
         String credentials = request.getHeader("Authorization").orElseThrow().value();
-        CompletableFuture<Gate.Passage> decision = limit.check(
-                        new LoginLimit.Attempt(address(request), credentials, quickCheck, check))
+        CompletableFuture<Gate.Passage> decision = limit.check(new LoginLimit.Attempt(
+                        address(request), credentials, Exchange.heapBytes(request), quickCheck, check))
                 .handle((user, busy) -> busy == null ? decide.apply(user) : tooMany())
                 .toCompletableFuture();
         return decision.isDone() ? decision.join() : new Gate.Passage.Pending(decision);

@@ -6,6 +6,7 @@ import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.MediaType;
 import akka.http.javadsl.model.headers.Accept;
+import akka.http.scaladsl.model.EntityStreamSizeException;
 import akka.util.ByteString;
 import io.ottla.web.AkkaStages;
 import io.ottla.web.Caller;
@@ -104,12 +105,26 @@ public record Call(HttpRequest request, Map<String, String> parameters, ActorSys
     }
 
     /**
-     * The whole body.
+     * The whole body, for a handler that parses it before it knows the caller's rights.
+     *
+     * @return fails as {@link #records} does, and with a {@link HttpError} (413) if it has too many JSON values for the heap
+     */
+    public CompletionStage<ByteString> body() {
+        return records().thenApply(body -> {
+            if (JsonValues.exceed(body, JsonValues.MAX)) {
+                throw HttpError.of(413, "The request body has more than " + JsonValues.MAX + " values");
+            }
+            return body;
+        });
+    }
+
+    /**
+     * The whole body, with any number of values.
      *
      * @return fails with a {@link HttpError} (408) if it does not arrive in half a minute, and with Akka's own exception, which
      *     the front answers with 413, if it is longer than the front allows
      */
-    public CompletionStage<ByteString> body() {
+    public CompletionStage<ByteString> records() {
         // The front's own limit, which the entity carries, is the one that counts.
         return AkkaStages.inPlace(request.entity().toStrict(BODY_TIMEOUT.toMillis(), Long.MAX_VALUE, system))
                 .thenApply(strict -> strict.getData())
@@ -176,6 +191,9 @@ public record Call(HttpRequest request, Map<String, String> parameters, ActorSys
         if (cause instanceof TimeoutException) {
             return HttpError.of(408, "The request body did not arrive in time");
         }
-        return cause instanceof RuntimeException unchecked ? unchecked : new CompletionException(cause);
+        // Anybody can break a connection, so that is no error for the log.
+        return cause instanceof EntityStreamSizeException tooLong
+                ? tooLong
+                : HttpError.of(400, "The request body cannot be read");
     }
 }

@@ -1,0 +1,36 @@
+package io.ottla.web.endpoint;
+
+import akka.util.ByteString;
+import io.ottla.web.HttpMemory;
+
+/** Bounds the tree that a JSON body would become, before it is parsed. Two bytes of text can take a hundred on the heap. */
+final class JsonValues {
+    private static final int VALUE_BYTES = 128;
+
+    /** The tree of one body may take as much as all waiting connections. */
+    static final long MAX = HttpMemory.Share.CONNECTIONS.bytes() / VALUE_BYTES;
+
+    private JsonValues() {}
+
+    /** Whether the text has more than so many values. It need not be valid JSON. */
+    static boolean exceed(ByteString body, long max) {
+        if (body.size() <= max) {
+            return false;
+        }
+        long values = 0;
+        boolean inString = false;
+        boolean escaped = false;
+        for (byte next : body.toArrayUnsafe()) {
+            if (escaped) {
+                escaped = false;
+            } else if (next == '"') {
+                inString = !inString;
+            } else if (inString) {
+                escaped = next == '\\';
+            } else if (next == ',' || next == '[' || next == '{') {
+                values++;
+            }
+        }
+        return values > max;
+    }
+}

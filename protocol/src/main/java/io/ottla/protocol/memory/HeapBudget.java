@@ -1,0 +1,40 @@
+package io.ottla.protocol.memory;
+
+/** The shares of the heap that callers of the Kafka port and of the node port can fill. docs/limits.md adds them up with those of HTTP. */
+public enum HeapBudget {
+    /** Open connections of clients. */
+    CONNECTIONS(10),
+    /** Parsed requests and their responses, until these are written. */
+    REQUESTS(5),
+    /** Connections of one listener that have not logged in. */
+    PENDING_LOGINS(30),
+    /** Login messages above the ordinary size, of one listener. */
+    LARGE_LOGINS(64),
+    /** The fetch sessions of consumers. */
+    FETCH_SESSIONS(16),
+    /** The meters of quotas. */
+    QUOTA_METERS(32),
+    /** Unfinished TLS handshakes on the port for other nodes. */
+    NODE_HANDSHAKES(32);
+
+    private final int divisor;
+
+    HeapBudget(int divisor) {
+        this.divisor = divisor;
+    }
+
+    /** The bytes of this share in a heap of so many. */
+    public long of(long heapBytes) {
+        return heapBytes / divisor;
+    }
+
+    /** The bytes of this share in this process. */
+    public long bytes() {
+        return of(Runtime.getRuntime().maxMemory());
+    }
+
+    /** How many things of this size fit, but no more than {@code most}. */
+    public int count(long bytesEach, int most) {
+        return (int) Math.max(1, Math.min(most, bytes() / bytesEach));
+    }
+}
