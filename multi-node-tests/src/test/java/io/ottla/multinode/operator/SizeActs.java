@@ -44,7 +44,8 @@ final class SizeActs {
     static void growAndShrink(Scene scene) {
         int relieved = scene.anyOf(Scene.NODES);
         scene.note("add " + ADDED);
-        scene.cluster().join(same -> same);
+        // Left to itself the cluster may hand out 5, because its oldest member remembers the 4 of an earlier round.
+        scene.cluster().join(fourth -> fourth.with("node.id", String.valueOf(ADDED)));
         drain(scene, relieved, ADDED);
         scene.awaitWhole(FOUR);
         assertThat(scene.cluster().voters()).contains(ADDED);
