@@ -1,5 +1,6 @@
 package io.ottla.server;
 
+import io.ottla.actors.journal.PrivateFiles;
 import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.membership.Admission;
@@ -219,7 +220,8 @@ record FoundFolders(
 
     private static void checkUsable(Path folder) {
         try {
-            Files.createDirectories(folder);
+            // The journal holds the cluster's secret, and the logs hold the passwords of connectors.
+            PrivateFiles.createFolder(folder);
         } catch (IOException e) {
             throw StartFailure.failed(
                     "cannot make the folder " + folder + " (" + e.getMessage() + "): choose another with --data", e);

@@ -1,5 +1,6 @@
 package io.ottla.server;
 
+import io.ottla.actors.journal.PrivateFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -58,7 +59,7 @@ record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
         properties.setProperty("node.id", String.valueOf(nodeId));
         properties.setProperty("directory.id", directoryId.toString());
         try {
-            Files.createDirectories(folder);
+            PrivateFiles.createFolder(folder);
             try (Writer writer = Files.newBufferedWriter(next, StandardCharsets.UTF_8)) {
                 properties.store(writer, null);
             }

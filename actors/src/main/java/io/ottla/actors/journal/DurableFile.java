@@ -9,7 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 
-/** Files that are replaced as a whole: the old content or the new one is on disk, whenever a crash comes. */
+/** Files that are replaced as a whole: the old content or the new one is on disk, whenever a crash comes. Only their owner can read them. */
 public final class DurableFile {
     private DurableFile() {}
 
@@ -21,7 +21,7 @@ public final class DurableFile {
     /** Writes and forces the bytes beside the file, and returns where. A failure leaves the file untouched. */
     static Path prepare(Path file, ByteBuffer bytes) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".next");
-        try (FileChannel channel = FileChannel.open(
+        try (FileChannel channel = PrivateFiles.open(
                 next, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
             while (bytes.hasRemaining()) {
                 channel.write(bytes);

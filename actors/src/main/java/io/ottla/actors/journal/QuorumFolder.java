@@ -36,7 +36,7 @@ public record QuorumFolder(UUID directoryId, KnownVoters voters) {
             throw new IllegalStateException("the folder " + folder + " holds a journal already");
         }
         try {
-            Files.createDirectories(folder);
+            PrivateFiles.createFolder(folder);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot make the folder " + folder, e);
         }
@@ -71,7 +71,10 @@ public record QuorumFolder(UUID directoryId, KnownVoters voters) {
      */
     public static QuorumFolder prepare(Path folder, int nodeId, NodeAddress address) {
         try (VoterStore store = new VoterFolder(folder, nodeId, address, false).open()) {
+            PrivateFiles.restrictFiles(folder);
             return new QuorumFolder(store.stored().directoryId(), newestVoters(folder));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list the files of the journal in " + folder, e);
         }
     }
 
