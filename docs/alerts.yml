@@ -75,6 +75,16 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations: {summary: '{{ $labels.consumergroup }} is {{ $value }} records behind in {{ $labels.topic }}'}
+      - alert: OttlaCertificateExpires
+        expr: ottla_certificate_expiry_timestamp_seconds{role="presented"} - time() < 14 * 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: '{{ $labels.subject }} ({{ $labels.use }}) on {{ $labels.instance }} expires within 14 days'}
+      - alert: OttlaAuthorityExpires
+        expr: max by (job, instance, use, subject) (ottla_certificate_expiry_timestamp_seconds{role="trusted"}) - time() < 30 * 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: 'The trusted {{ $labels.subject }} ({{ $labels.use }}) on {{ $labels.instance }} expires within 30 days'}
       - alert: OttlaOpenFiles
         expr: process_open_fds{job="ottla"} / process_max_fds > 0.8
         for: 5m

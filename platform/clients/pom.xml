@@ -13,6 +13,10 @@
   <description>Kafka clients inside a node, and state that is kept in a compacted topic.</description>
   <dependencies>
     <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>keys</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
       <exclusions>

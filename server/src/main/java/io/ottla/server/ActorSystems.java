@@ -2,6 +2,7 @@ package io.ottla.server;
 
 import akka.actor.BootstrapSetup;
 import akka.actor.CoordinatedShutdown;
+import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
@@ -11,6 +12,7 @@ import io.ottla.actors.node.NodeConfig;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.IncarnationKey;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -24,14 +26,22 @@ final class ActorSystems {
 
     private ActorSystems() {}
 
-    /** Starts one on a thread of its own; it fails when the address for other nodes is in use. */
+    /**
+     * Starts one on a thread of its own; it fails when the address for other nodes is in use.
+     *
+     * @param withKey whether it gets an {@link IncarnationKey}
+     */
     static CompletableFuture<ActorSystem<Void>> start(
-            NodeOptions options, FoundFolders folders, Optional<ClusterTls> tls, RequestMetrics metrics) {
+            NodeOptions options,
+            FoundFolders folders,
+            Optional<ClusterTls> tls,
+            RequestMetrics metrics,
+            boolean withKey) {
         CompletableFuture<ActorSystem<Void>> result = new CompletableFuture<>();
         Thread starter = new Thread(
                 () -> {
                     try {
-                        result.complete(create(options, folders, tls, metrics));
+                        result.complete(create(options, folders, tls, metrics, withKey));
                     } catch (Throwable failure) {
                         result.completeExceptionally(failure);
                     }
@@ -42,7 +52,11 @@ final class ActorSystems {
     }
 
     private static ActorSystem<Void> create(
-            NodeOptions options, FoundFolders folders, Optional<ClusterTls> tls, RequestMetrics metrics) {
+            NodeOptions options,
+            FoundFolders folders,
+            Optional<ClusterTls> tls,
+            RequestMetrics metrics,
+            boolean withKey) {
         try {
             Config config = NodeConfig.of(
                             options.reachedAt().nodeAddress().host(),
@@ -52,17 +66,15 @@ final class ActorSystems {
                             folders.logDirs().size())
                     // The node formats its folders itself, when it knows what cluster they are for.
                     .withValue("ottla.journal.format-alone", ConfigValueFactory.fromAnyRef(false));
-            if (tls.isEmpty()) {
-                return ActorSystem.create(Behaviors.empty(), NodeActors.SYSTEM_NAME, config);
+            if (tls.isPresent()) {
+                config = config.withValue("akka.remote.artery.transport", ConfigValueFactory.fromAnyRef("tls-tcp"));
             }
-            Config secured = config.withValue("akka.remote.artery.transport", ConfigValueFactory.fromAnyRef("tls-tcp"));
+            ActorSystemSetup setup = tls.map(own -> own.actorSystemSetup()
+                            .and(SSLEngineProviderSetup.create(system -> new NodeHandshakes(own, metrics))))
+                    .orElseGet(ActorSystemSetup::empty)
+                    .and(BootstrapSetup.create(config));
             return ActorSystem.create(
-                    Behaviors.empty(),
-                    NodeActors.SYSTEM_NAME,
-                    tls.get()
-                            .actorSystemSetup()
-                            .and(SSLEngineProviderSetup.create(system -> new NodeHandshakes(tls.get(), metrics)))
-                            .and(BootstrapSetup.create(secured)));
+                    Behaviors.empty(), NodeActors.SYSTEM_NAME, withKey ? setup.and(new IncarnationKey()) : setup);
         } catch (RuntimeException e) {
             throw StartFailure.failed(
                     "cannot listen on " + options.akka() + " for other nodes (" + e.getMessage()

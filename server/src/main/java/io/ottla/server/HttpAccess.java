@@ -5,6 +5,7 @@ import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.Broker;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.protocol.net.PortSecurity;
+import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.protocol.sasl.IssuerTls;
 import io.ottla.web.FrontAccess;
 import io.ottla.web.Gate;
@@ -62,7 +63,7 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
             PortSecurity security,
             LoginLimit limit) {
         try {
-            Optional<Tls> tls = HttpTls.of(settings.broker(), security);
+            Optional<Tls> tls = HttpTls.of(settings.broker(), security, ClusterTls.of(system));
             if (HttpTls.hasOwnKeys(settings.broker())) {
                 system.scheduler()
                         .scheduleWithFixedDelay(
@@ -114,7 +115,8 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
 
     /** The port's TLS without its users: enough for the health endpoints, which are open to all. */
     static FrontAccess forProbes(NodeSettings settings, PortSecurity security) {
-        return new FrontAccess(HttpTls.of(settings.broker(), security).map(Tls::server), Gate.OPEN);
+        return new FrontAccess(
+                HttpTls.of(settings.broker(), security, Optional.empty()).map(Tls::server), Gate.OPEN);
     }
 
     /** A page of another site has no secrets, so a port that asks for them need not care what it is called. */

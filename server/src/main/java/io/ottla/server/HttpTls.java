@@ -3,6 +3,7 @@ package io.ottla.server;
 import akka.http.javadsl.ConnectionContext;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
+import io.ottla.keys.UsedCertificates;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.protocol.tls.KafkaPem;
@@ -59,23 +60,23 @@ final class HttpTls {
     }
 
     /** The port's TLS. A listener's is looked up for each connection, so the port follows its reloads. */
-    static Optional<Tls> of(BrokerSettings settings, PortSecurity security) {
+    static Optional<Tls> of(BrokerSettings settings, PortSecurity security, Optional<ClusterTls> cluster) {
         return listener(settings)
                 .map(Listener::name)
-                .map(name -> shared(() -> security.tls(name).orElseThrow(), settings.forListener(name)))
+                .map(name -> shared(() -> security.tls(name).orElseThrow(), settings.forListener(name), cluster))
                 .or(() -> own(settings));
     }
 
-    private static Tls shared(Supplier<ServerTls> current, BrokerSettings settings) {
+    private static Tls shared(Supplier<ServerTls> current, BrokerSettings settings, Optional<ClusterTls> cluster) {
         // The listener's trust store is for client certificates and need not cover the nodes.
-        Optional<ServerTls> node = NodeCertificate.authorityOf(settings)
-                .flatMap(authority -> NodeCertificate.load(settings))
-                .map(ClusterTls::listenerTls);
+        Optional<ClusterTls> node = NodeCertificate.authorityOf(settings).flatMap(authority -> cluster);
         return new Tls(
                 ConnectionContext.httpsServer(() -> serverEngine(current.get(), settings)),
-                ConnectionContext.httpsClient(
-                        (host, port) -> clientEngine(node.orElseGet(current), host, port, node.isEmpty())),
-                () -> {});
+                ConnectionContext.httpsClient((host, port) ->
+                        clientEngine(node.map(ClusterTls::listenerTls).orElseGet(current), host, port, node.isEmpty())),
+                () -> {},
+                () -> UsedCertificates.NONE,
+                () -> false);
     }
 
     private static SSLEngine serverEngine(ServerTls tls, BrokerSettings settings) {

@@ -4,7 +4,9 @@ import io.ottla.actors.Broker;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
+import io.ottla.protocol.outbound.ClusterEngines;
 import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.IncarnationKey;
 import io.ottla.protocol.outbound.Tickets;
 import io.ottla.server.address.HostAndPort;
 import java.nio.file.Path;
@@ -19,12 +21,18 @@ final class InternalClients {
     private final Broker broker;
     private final Optional<HostAndPort> internal;
     private final HostAndPort bootstrap;
+    private final Optional<IncarnationKey> key;
 
     /**
      * Chooses the listener. The plaintext one is used as long as it suffices, because a client needs its listener on every
      * node, and during a migration only some nodes have the internal one.
      */
-    InternalClients(Broker broker, AdvertisedAddresses advertised, Optional<HostAndPort> internalListener) {
+    InternalClients(
+            Broker broker,
+            AdvertisedAddresses advertised,
+            Optional<HostAndPort> internalListener,
+            Optional<IncarnationKey> key) {
+        this.key = key;
         BrokerSettings settings = broker.settings().get();
         this.broker = broker;
         this.internal = internalListener.filter(
@@ -70,7 +78,7 @@ final class InternalClients {
         if (!needsTickets()) {
             return Map.of();
         }
-        String ticket = Tickets.issue(broker.metadata().image(), broker.nodeId(), principal)
+        String ticket = Tickets.issue(broker.metadata().image(), broker.nodeId(), key, principal)
                 .orElseThrow(() -> new IllegalStateException("node " + broker.nodeId() + " is not registered"));
         Optional<Path> certificates = NodeCertificate.folder(broker.settings().get());
         Map<String, String> settings = new HashMap<>();
@@ -81,6 +89,7 @@ final class InternalClients {
                 "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"" + Tickets.USER
                         + "\" password=\"" + ticket + "\";");
         certificates.ifPresent(folder -> {
+            settings.put("ssl.engine.factory.class", ClusterEngines.class.getName());
             settings.put("ssl.keystore.type", "PEM");
             settings.put(
                     "ssl.keystore.location",

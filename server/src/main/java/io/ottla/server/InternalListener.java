@@ -55,8 +55,16 @@ final class InternalListener {
     static void secure(PortSecurity security, Optional<ClusterTls> tls, MetadataCache metadata) {
         security.addInternal(
                 Endpoints.INTERNAL,
-                tls.map(ClusterTls::listenerTls).orElse(null),
-                (user, password, peer) -> Login.of(Tickets.verify(metadata.image(), password)
-                        .orElseThrow(() -> new LoginFailure("the ticket is invalid, or its node has restarted"))));
+                () -> tls.map(ClusterTls::listenerTls),
+                (user, ticket, peer) -> login(Tickets.verify(metadata.image(), ticket)));
+    }
+
+    private static Login login(Tickets.Verdict verdict) throws LoginFailure {
+        if (verdict instanceof Tickets.Verdict.Valid valid) {
+            return Login.of(valid.principal());
+        }
+        throw verdict instanceof Tickets.Verdict.TooEarly
+                ? LoginFailure.undecided("the registration of the ticket's node has not arrived here yet")
+                : new LoginFailure("the ticket is invalid, or its node has restarted");
     }
 }

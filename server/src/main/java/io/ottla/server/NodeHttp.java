@@ -8,6 +8,7 @@ import io.ottla.actors.remote.NodeActors;
 import io.ottla.parts.Part;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.PortSecurity;
+import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.stats.NodeFacts;
 import io.ottla.server.stats.NodeStats;
@@ -43,12 +44,18 @@ final class NodeHttp {
     }
 
     /**
+     * The started port.
+     *
+     * @param front where the node's own HTTP port listens, when all of them do
+     */
+    record Started(CompletionStage<HostAndPort> front, SecurityWarnings warnings) {}
+
+    /**
      * Starts it on every address it has.
      *
      * @param resources gets what is to be closed before the broker stops
-     * @return where the node's own HTTP port listens, when all of them do
      */
-    CompletionStage<HostAndPort> start(
+    Started start(
             ActorSystem<?> system,
             BrokerNode broker,
             PortSecurity security,
@@ -59,7 +66,8 @@ final class NodeHttp {
         ClusterPeers peers = ClusterPeers.start(system, broker.broker(), url);
         HttpLogins logins =
                 new HttpLogins(settings.broker().getInt("connection.failed.authentication.delay.ms"), metrics);
-        HttpAccess access = HttpAccess.of(system, settings, advertised, peers::key, broker.broker(), security, logins);
+        HttpAccess access = HttpAccess.of(
+                system, settings, advertised, () -> peers.callKey(peers.ownId()), broker.broker(), security, logins);
         NodeStats stats = new NodeStats(system, broker, metrics);
         NodeParts parts = new NodeParts(
                 system,
@@ -76,6 +84,13 @@ final class NodeHttp {
             checks.add(running.health());
             routes.add(Right.guard(running.routes()));
         }
+        SecretSteps secret = new SecretSteps(broker.broker());
+        secret.start(system, peers::signAgain);
+        CertificatesInUse certificates =
+                CertificatesInUse.of(settings.broker(), security, ClusterTls.of(system), access.tls());
+        parts.export(certificates);
+        SecurityWarnings warnings = new SecurityWarnings(broker.broker(), clients, certificates, secret);
+        checks.add(warnings);
         Exposure exposure = Exposure.of(options, settings.broker());
         exposure.health().ifPresent(checks::add);
         parts.export(exposure.metric());
@@ -104,7 +119,7 @@ final class NodeHttp {
                 .map(fronts::start)
                 .map(CompletionStage::toCompletableFuture)
                 .toArray(CompletableFuture[]::new);
-        return front.thenCombine(CompletableFuture.allOf(others), (bound, ignored) -> bound);
+        return new Started(front.thenCombine(CompletableFuture.allOf(others), (bound, ignored) -> bound), warnings);
     }
 
     /**

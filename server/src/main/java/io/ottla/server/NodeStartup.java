@@ -12,6 +12,7 @@ import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.KafkaPort;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.IncarnationKey;
 import io.ottla.protocol.outbound.TcpOutbound;
 import io.ottla.server.address.HostAndPort;
 import java.time.Clock;
@@ -82,13 +83,15 @@ final class NodeStartup {
         Optional<ClusterTls> tls = NodeCertificate.load(settings.broker());
         PortSecurity security = resources.add(PortSecurity.load(settings.broker()));
         // The actor system and the folders are the two slow parts, and need nothing of each other.
-        CompletableFuture<ActorSystem<Void>> starting = ActorSystems.start(options, found, tls, metrics);
+        CompletableFuture<ActorSystem<Void>> starting =
+                ActorSystems.start(options, found, tls, metrics, checksCallers());
         resources.add(() -> ActorSystems.stop(starting, last.get()));
         KafkaPort port = resources.add(
                 KafkaPorts.bind(settings.broker(), InternalListener.of(options, settings.broker()), metrics));
         // Folders without a journal may be of Apache Kafka: they are not touched until a cluster has admitted them.
         Optional<OpenDisks> early = found.journalIsLost() ? Optional.empty() : Optional.of(open(found));
         ActorSystem<Void> system = starting.join();
+        tls.ifPresent(certificates -> certificates.follow(system));
         Vitals vitals = Vitals.start(system);
         Membership membership = Membership.start(system, found.membership(options, settings));
         vitals.over(VitalActor.MEMBERSHIP);
@@ -97,6 +100,12 @@ final class NodeStartup {
                 membership.address());
         return new Admitted(
                 tls, security, port, system, vitals, membership, folders, early.orElseGet(() -> open(found)));
+    }
+
+    /** An open node has nothing to guard with an {@link IncarnationKey}, and starts sooner without one. */
+    private boolean checksCallers() {
+        return InternalListener.of(options, settings.broker()).isPresent()
+                || HttpAccess.authenticates(settings.broker());
     }
 
     private OpenDisks open(FoundFolders found) {
@@ -114,7 +123,7 @@ final class NodeStartup {
         BrokerNode broker = startBroker(node, identity(node, advertised.first(), advertised.endpoints(internal)));
         internal.ifPresent(address ->
                 InternalListener.secure(security, node.tls(), broker.broker().metadata()));
-        InternalClients clients = new InternalClients(broker.broker(), advertised, internal);
+        InternalClients clients = new InternalClients(broker.broker(), advertised, internal, IncarnationKey.of(system));
         CompletionStage<Boolean> serving = node.membership()
                 .entered()
                 .thenCompose(entered -> broker.serving().thenApply(done -> true));
@@ -126,17 +135,16 @@ final class NodeStartup {
             security.start(broker.broker());
         }
         BrokerHealth health = new BrokerHealth(broker.broker());
-        SecurityWarnings warnings = new SecurityWarnings(broker.broker(), security, clients, node.tls());
         NodeResources http = resources.add(new NodeResources());
-        CompletionStage<HostAndPort> front = new NodeHttp(options, settings, advertised, clients)
-                .start(system, broker, security, List.of(health, warnings), metrics, http);
+        NodeHttp.Started started = new NodeHttp(options, settings, advertised, clients)
+                .start(system, broker, security, List.of(health), metrics, http);
         Awaits.doneUnlessEnded(serving, system.getWhenTerminated());
         if (!secured) {
             security.start(broker.broker());
         }
         KafkaPorts.serve(node.port(), broker, security, metrics);
-        int httpPort = Awaits.done(front, START_TIMEOUT_SECONDS).port();
-        warnings.check();
+        int httpPort = Awaits.done(started.front(), START_TIMEOUT_SECONDS).port();
+        started.warnings().check();
         health.serving();
         resources.add(health::drain);
         return new NodeRun(
@@ -200,7 +208,9 @@ final class NodeStartup {
         return new NodeIdentity(
                 node.folders().nodeId(),
                 node.folders().clusterId(),
-                UUID.randomUUID(),
+                IncarnationKey.of(node.system())
+                        .map(IncarnationKey::incarnation)
+                        .orElseGet(UUID::randomUUID),
                 advertised.host(),
                 advertised.port(),
                 settings.broker().findString("broker.rack"),

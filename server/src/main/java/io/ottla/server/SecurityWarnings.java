@@ -4,16 +4,12 @@ import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.protocol.net.PortSecurity;
-import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,16 +17,17 @@ import org.slf4j.LoggerFactory;
 /** Warns when this node's security does not fit the cluster's, or will soon stop working. Thread-safe. */
 final class SecurityWarnings implements HealthCheck {
     private static final Logger LOG = LoggerFactory.getLogger(SecurityWarnings.class);
-    private static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
+    private static final String EXPIRY_NOTICE = "ottla.ssl.expiry.warning.days";
 
     private final Broker broker;
-    private final PortSecurity listeners;
+    private final CertificatesInUse certificates;
+    private final SecretSteps secret;
     private final Setup setup;
     private final AtomicReference<List<String>> logged = new AtomicReference<>(List.of());
 
     /** What a node was started with. */
-    record Setup(boolean enforcesAcls, boolean needsTickets, Optional<Instant> certificateExpiry) {
-        List<String> problems(MetadataImage image, Instant now) {
+    record Setup(boolean enforcesAcls, boolean needsTickets) {
+        List<String> problems(MetadataImage image) {
             List<String> problems = new ArrayList<>();
             if (!enforcesAcls && !image.security().acls().byPattern().isEmpty()) {
                 problems.add("the cluster has ACLs, but this node does not enforce them: set authorizer.class.name");
@@ -43,19 +40,16 @@ final class SecurityWarnings implements HealthCheck {
                             + ": restart that node with " + InternalListener.PORT + " set");
                 }
             }
-            certificateExpiry
-                    .filter(expiry -> expiry.isBefore(now.plus(EXPIRY_NOTICE)))
-                    .ifPresent(expiry -> problems.add("the node certificate is valid only until " + expiry
-                            + ": renew it with 'ottla cluster certificates --renew' and restart"));
+
             return problems;
         }
     }
 
-    SecurityWarnings(Broker broker, PortSecurity listeners, InternalClients clients, Optional<ClusterTls> tls) {
+    SecurityWarnings(Broker broker, InternalClients clients, CertificatesInUse certificates, SecretSteps secret) {
         this.broker = broker;
-        this.listeners = listeners;
-        this.setup =
-                new Setup(broker.authorizer().acls().isPresent(), clients.needsTickets(), tls.map(ClusterTls::expiry));
+        this.certificates = certificates;
+        this.secret = secret;
+        this.setup = new Setup(broker.authorizer().acls().isPresent(), clients.needsTickets());
     }
 
     @Override
@@ -71,11 +65,13 @@ final class SecurityWarnings implements HealthCheck {
     /** Logs each new problem. The result gives no details, because it needs no login. */
     @Override
     public Health check() {
-        List<String> problems =
-                setup.problems(broker.metadata().image(), broker.clock().instant());
+        List<String> problems = new ArrayList<>(setup.problems(broker.metadata().image()));
+        Duration notice = Duration.ofDays(broker.settings().get().getInt(EXPIRY_NOTICE));
+        problems.addAll(certificates.expiring(broker.clock().instant(), notice));
+        secret.problem().ifPresent(problems::add);
         List<String> known = Objects.requireNonNull(logged.getAndSet(problems));
         problems.stream().filter(problem -> !known.contains(problem)).forEach(LOG::warn);
-        return problems.isEmpty() && !listeners.isOutdated()
+        return problems.isEmpty() && !certificates.isOutdated().getAsBoolean()
                 ? Health.ready()
                 : new Health.Warning("a security setting or certificate needs attention: see the log");
     }

@@ -2,6 +2,7 @@ package io.ottla.server;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
+import io.ottla.keys.ReloadingEngines;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +56,9 @@ final class UserConnection {
                 "bootstrap.servers", String.valueOf(advertised.byListener().get(chosen.name())));
         connection.put("security.protocol", chosen.protocol().name());
         passwordMechanism(broker, chosen).ifPresent(mechanism -> connection.put("sasl.mechanism", mechanism));
+        if (chosen.protocol().name().endsWith("SSL")) {
+            connection.put("ssl.engine.factory.class", ReloadingEngines.class.getName());
+        }
         Optional<Path> authority = NodeCertificate.authorityOf(settings);
         if (authority.isPresent()) {
             connection.put("ssl.truststore.type", "PEM");

@@ -9,9 +9,17 @@ import io.ottla.actors.metadata.security.Acl;
 import io.ottla.actors.metadata.security.AclPattern;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.keys.UsedCertificates;
+import io.ottla.protocol.tls.Pem;
+import io.ottla.server.certificates.CertificateAuthority;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.kafka.common.acl.AclOperation;
@@ -19,9 +27,9 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SecurityWarningsTest {
-    private static final Instant NOW = Instant.EPOCH;
 
     @Test
     void warnsOfAclsThatTheNodeIgnores() {
@@ -45,15 +53,34 @@ class SecurityWarningsTest {
     }
 
     @Test
-    void warnsThirtyDaysBeforeTheCertificateExpires() {
-        var setup = new SecurityWarnings.Setup(true, true, Optional.of(NOW.plus(Duration.ofDays(30))));
+    void warnsBeforeACertificateExpiresAndBeforeTheLastAuthorityOfAStoreDoes(@TempDir Path folder) throws Exception {
+        CertificateAuthority authority = CertificateAuthority.openOrCreate(folder);
+        X509Certificate early = Pem.certificates(Files.readString(authority.issue(folder.resolve("a"), "a", List.of())))
+                .get(0);
+        X509Certificate late =
+                Pem.certificates(Files.readString(authority.certificateFile())).get(0);
+        Map<String, UsedCertificates> uses = Map.of(
+                "listener APPS", new UsedCertificates(List.of(early, late), List.of()),
+                "http", new UsedCertificates(List.of(), List.of(early)),
+                "cluster", new UsedCertificates(List.of(), List.of(early, late)));
+        CertificatesInUse certificates = new CertificatesInUse(() -> uses, () -> false);
+        Duration notice = Duration.ofDays(30);
+        Instant expiry = early.getNotAfter().toInstant();
 
-        assertThat(setup.problems(MetadataImage.EMPTY, NOW)).isEmpty();
-        assertThat(setup.problems(MetadataImage.EMPTY, NOW.plusSeconds(1))).hasSize(1);
+        assertThat(certificates.expiring(expiry.minus(notice), notice)).isEmpty();
+        assertThat(certificates.expiring(expiry.minus(notice).plusSeconds(1), notice))
+                .satisfiesExactlyInAnyOrder(
+                        line -> assertThat(line).contains("'CN=a' (listener APPS) is valid only until " + expiry),
+                        line -> assertThat(line).contains("'CN=a' (http)"));
+        assertThat(((GaugeSnapshot) certificates.collect().get(0)).getDataPoints())
+                .hasSize(5)
+                .filteredOn(point -> "http".equals(point.getLabels().get("use")))
+                .extracting(point -> (long) point.getValue())
+                .containsExactly(expiry.getEpochSecond());
     }
 
     private static String problems(boolean acls, boolean tickets, MetadataEvent... events) {
         MetadataImage image = MetadataReplay.replay(MetadataImage.EMPTY, List.of(events));
-        return String.join("\n", new SecurityWarnings.Setup(acls, tickets, Optional.empty()).problems(image, NOW));
+        return String.join("\n", new SecurityWarnings.Setup(acls, tickets).problems(image));
     }
 }

@@ -149,9 +149,27 @@ public final class BrokerSettings {
         return set;
     }
 
-    /** The value of a setting of type PASSWORD, unless it is absent or empty. */
+    /**
+     * The value of a setting of type PASSWORD, unless it is absent or empty. A reference in an {@code ssl.*} setting is resolved
+     * by each call, which then blocks.
+     *
+     * @throws IllegalArgumentException if that reference cannot be resolved
+     */
     public Optional<String> findSecret(String name) {
-        return values.findSecret(name).filter(secret -> !secret.isEmpty());
+        try {
+            return values.findSecret(name)
+                    .map(secret -> ProviderReferences.isRenewed(name)
+                            ? new ProviderReferences(given).resolveListed(name, secret)
+                            : secret)
+                    .filter(secret -> !secret.isEmpty());
+        } catch (SettingsException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** Whether a setting of type PASSWORD has a value or a reference. */
+    public boolean hasSecret(String name) {
+        return values.findSecret(name).filter(secret -> !secret.isEmpty()).isPresent();
     }
 
     /** Throws an {@link IllegalArgumentException} if one of the settings names a class that is not Kafka's own. */

@@ -23,7 +23,8 @@ public final class GivenSettings {
     private GivenSettings() {}
 
     /**
-     * Returns the settings for {@link BrokerSettings#of}. Preparing them again changes nothing.
+     * Returns the settings for {@link BrokerSettings#of}. Preparing them again changes nothing. References to keys,
+     * certificates and their passwords are checked and kept: see {@link BrokerSettings#findSecret}.
      *
      * @throws SettingsException if a reference cannot be resolved or yields an invalid value
      */
@@ -33,7 +34,9 @@ public final class GivenSettings {
         List<String> problems = new ArrayList<>();
         new TreeMap<>(given).forEach((name, value) -> {
             try {
-                tidy(name, references.resolve(name, value)).ifPresent(kept -> prepared.put(name, kept));
+                String resolved = references.resolve(name, value);
+                tidy(name, ProviderReferences.isRenewed(name) ? value : resolved)
+                        .ifPresent(kept -> prepared.put(name, kept));
             } catch (SettingsException e) {
                 problems.addAll(e.problems());
             }

@@ -54,6 +54,21 @@ final class ProviderReferences {
         });
     }
 
+    /** Whether a setting holds a key, a certificate or the password of one. Tools renew these while a node runs. */
+    static boolean isRenewed(String name) {
+        return ListenerPrefix.setting(name)
+                .filter(setting -> setting.sensitive() && setting.name().startsWith("ssl."))
+                .isPresent();
+    }
+
+    /** As {@link #resolve}, but a text that names no listed provider stays as it is: a password may look like a reference. */
+    String resolveListed(String name, String value) {
+        List<String> listed = GivenSettings.elements(given.getOrDefault("config.providers", ""));
+        return REFERENCE.matcher(value).results().anyMatch(match -> listed.contains(match.group(1)))
+                ? resolve(name, value)
+                : value;
+    }
+
     /** A missing provider or file must not stop the start for a value that the node neither uses nor parses. */
     private static boolean isNeverRead(String name) {
         return ListenerPrefix.setting(name)

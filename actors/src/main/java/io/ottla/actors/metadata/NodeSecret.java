@@ -5,6 +5,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * The shared secret that authenticates data between nodes on channels that others can write to. The first controller
@@ -12,13 +13,17 @@ import java.util.random.RandomGenerator;
  *
  * <p>It stands in the metadata as a setting of a topic that cannot exist. Nodes of the first version read, keep and pass on this form
  * as any setting. No Kafka client sees or changes it at a node of either version: both refuse a name that no topic can have, and settings
- * of a topic that does not exist.
+ * of a topic that does not exist. {@link SecretReplacement} replaces it while the cluster runs.
  */
 public final class NodeSecret {
     /** No topic can have a slash in its name. */
-    private static final ConfigResource PLACE = ConfigResource.topic("/nodes");
+    public static final ConfigResource PLACE = ConfigResource.topic("/nodes");
 
-    private static final String NAME = "secret";
+    static final String NAME = "secret";
+
+    /** During a replacement: first the coming secret, then the former one. */
+    static final String OTHER = "other.secret";
+
     private static final String ONLY_OVER_TLS = "only.over.tls";
     private static final int BYTES = 32;
 
@@ -27,6 +32,23 @@ public final class NodeSecret {
     /** The secret; empty as long as every controller of the cluster was of the first version. */
     public static Optional<byte[]> of(MetadataImage image) {
         return Optional.ofNullable(image.config(PLACE).get(NAME)).map(Base64.getDecoder()::decode);
+    }
+
+    /** The coming or the former secret during a replacement. Nodes accept it, and sign nothing with it. */
+    public static Optional<byte[]> inTransition(MetadataImage image) {
+        return Optional.ofNullable(image.config(PLACE).get(OTHER)).map(Base64.getDecoder()::decode);
+    }
+
+    /** The secrets whose signatures count, the current one first. */
+    public static List<byte[]> accepted(MetadataImage image) {
+        return Stream.concat(of(image).stream(), inTransition(image).stream()).toList();
+    }
+
+    /** A new secret as it is stored. The generator must be a secure one. */
+    public static String draw(RandomGenerator random) {
+        byte[] secret = new byte[BYTES];
+        random.nextBytes(secret);
+        return Base64.getEncoder().encodeToString(secret);
     }
 
     /**
@@ -39,10 +61,8 @@ public final class NodeSecret {
         boolean onlyOverTls = image.config(PLACE).containsKey(ONLY_OVER_TLS);
         List<MetadataEvent> events = new ArrayList<>();
         if (of(image).isEmpty() || (tls && !onlyOverTls)) {
-            byte[] secret = new byte[BYTES];
-            random.nextBytes(secret);
-            events.add(new MetadataEvent.ConfigChanged(
-                    PLACE, NAME, Optional.of(Base64.getEncoder().encodeToString(secret))));
+            events.add(new MetadataEvent.ConfigChanged(PLACE, NAME, Optional.of(draw(random))));
+            events.addAll(SecretReplacement.of(image).end());
         }
         if (tls != onlyOverTls) {
             events.add(new MetadataEvent.ConfigChanged(

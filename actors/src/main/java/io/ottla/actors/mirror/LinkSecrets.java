@@ -7,6 +7,7 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.NodeSecret;
+import io.ottla.actors.metadata.SecretReplacement;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -48,7 +50,12 @@ public final class LinkSecrets {
         }
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
-        byte[] encrypted = crypt(Cipher.ENCRYPT_MODE, image, nonce, value.getBytes(StandardCharsets.UTF_8));
+        byte[] encrypted = crypt(
+                        Cipher.ENCRYPT_MODE,
+                        NodeSecret.of(image).orElseThrow(),
+                        nonce,
+                        value.getBytes(StandardCharsets.UTF_8))
+                .orElseThrow();
         return Base64.getEncoder().encodeToString(nonce) + ":"
                 + Base64.getEncoder().encodeToString(encrypted);
     }
@@ -96,21 +103,46 @@ public final class LinkSecrets {
         return events;
     }
 
-    private static String decrypt(MetadataImage image, String stored) {
-        String[] parts = stored.split(":");
-        Base64.Decoder base64 = Base64.getDecoder();
-        byte[] clear = crypt(Cipher.DECRYPT_MODE, image, base64.decode(parts[0]), base64.decode(parts[1]));
-        return new String(clear, StandardCharsets.UTF_8);
+    /**
+     * A stored value under the current secret. The node that encrypted it may have had the one before.
+     *
+     * @return empty if the cluster no longer accepts that secret
+     */
+    public static Optional<String> underCurrentSecret(MetadataImage image, String name, String value) {
+        if (!isSecret(name)
+                || SecretReplacement.of(image).step() == 0
+                || decrypt(NodeSecret.of(image).orElseThrow(), value).isPresent()) {
+            return Optional.of(value);
+        }
+        return NodeSecret.inTransition(image)
+                .flatMap(other -> decrypt(other, value))
+                .map(clear -> stored(image, name, clear));
     }
 
-    private static byte[] crypt(int mode, MetadataImage image, byte[] nonce, byte[] input) {
+    private static String decrypt(MetadataImage image, String stored) {
+        return decrypt(NodeSecret.of(image).orElseThrow(), stored)
+                .orElseThrow(() ->
+                        new IllegalStateException("a secret of a link is not encrypted with the cluster's secret"));
+    }
+
+    private static Optional<String> decrypt(byte[] secret, String stored) {
+        String[] parts = stored.split(":", 2);
+        Base64.Decoder base64 = Base64.getDecoder();
+        return crypt(Cipher.DECRYPT_MODE, secret, base64.decode(parts[0]), base64.decode(parts[1]))
+                .map(clear -> new String(clear, StandardCharsets.UTF_8));
+    }
+
+    /** Empty if the input was encrypted with another secret. */
+    private static Optional<byte[]> crypt(int mode, byte[] secret, byte[] nonce, byte[] input) {
         try {
             MessageDigest key = MessageDigest.getInstance("SHA-256");
             key.update(Links.LINKS.getBytes(StandardCharsets.UTF_8));
-            key.update(NodeSecret.of(image).orElseThrow());
+            key.update(secret);
             Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
             cipher.init(mode, new SecretKeySpec(key.digest(), "AES"), new GCMParameterSpec(TAG_BITS, nonce));
-            return cipher.doFinal(input);
+            return Optional.of(cipher.doFinal(input));
+        } catch (AEADBadTagException otherSecret) {
+            return Optional.empty();
         } catch (GeneralSecurityException failure) {
             throw new IllegalStateException("cannot encrypt or decrypt a secret of a link", failure);
         }

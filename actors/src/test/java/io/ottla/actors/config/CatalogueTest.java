@@ -46,6 +46,7 @@ class CatalogueTest {
                         "allow.everyone.if.no.acl.found",
                         "super.users",
                         "ottla.ssl.engine",
+                        "ottla.ssl.expiry.warning.days",
                         "ottla.authentication.timeout.ms",
                         "ottla.authentication.max.pending",
                         "ottla.sasl.disconnect.removed.users",

@@ -27,7 +27,8 @@ public record OwnerLogin(Map<String, String> kafka, Map<String, String> registry
     public static OwnerLogin of(Map<String, String> config) {
         if (config.containsKey(OWNER)) {
             throw new ConnectException("the connector's owner cannot be verified, because cluster certificates were"
-                    + " switched on or the configuration was changed outside this cluster's API;"
+                    + " switched on, the cluster's secret was replaced while no node ran Connect,"
+                    + " or the configuration was changed outside this cluster's API;"
                     + " submit it again with PUT /connectors/NAME/config");
         }
         return new OwnerLogin(ConnectorKeys.below(config, KAFKA), ConnectorKeys.below(config, REGISTRY));

@@ -2,6 +2,9 @@ package io.ottla.connect.node;
 
 import io.ottla.clients.ClusterClients;
 import io.ottla.connect.ipc.Message;
+import io.ottla.connect.state.ConfigRecords;
+import io.ottla.connect.state.Entry;
+import io.ottla.connect.state.StoredConnector;
 import io.ottla.parts.worker.Pipe;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.peer.NodeKey;
@@ -93,6 +96,27 @@ public final class ConnectNode implements AutoCloseable {
             throw new InterruptException(e);
         }
         throw HttpError.of(503, "Connect has not started: " + obstacle);
+    }
+
+    /** Signs the owners of all connectors with the cluster's current key. Blocks, and throws as {@link #activate} does. */
+    public void signOwnersAgain() {
+        if (!owners.areEnabled() || !settings.isSetUp() || !(activating || isUsed())) {
+            return;
+        }
+        InternalTopics topics = activate().internalTopics();
+        for (StoredConnector connector : topics.currentConfigs().connectors()) {
+            if (!withOwnerSignedAgain(connector).isEmpty()) {
+                topics.change(
+                        connector.name(),
+                        latest -> latest.map(this::withOwnerSignedAgain).orElse(List.of()));
+            }
+        }
+    }
+
+    private List<Entry> withOwnerSignedAgain(StoredConnector connector) {
+        return owners.signedAgain(connector.name(), connector.config())
+                .map(config -> ConfigRecords.signedAgain(connector, config))
+                .orElse(List.of());
     }
 
     /** Why Connect cannot run connectors at present. Does not block. */

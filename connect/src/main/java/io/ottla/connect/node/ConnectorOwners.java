@@ -9,6 +9,7 @@ import io.ottla.web.peer.WorkerPasswords;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -36,6 +37,26 @@ public final class ConnectorOwners {
             config.put(OwnerLogin.OWNER, key.get().signedName(caller.principal(), signedContent(name, config)));
         }
         return config;
+    }
+
+    /** Whether connectors on this node can have owners. */
+    boolean areEnabled() {
+        return enabled;
+    }
+
+    /** The stored configuration with its owner signed by the current key; empty if it is so already, or has no valid owner. */
+    Optional<Map<String, String>> signedAgain(String name, Map<String, String> stored) {
+        Map<String, String> config = OwnerLogin.strip(stored);
+        String content = signedContent(name, config);
+        NodeKey current = key.get();
+        Optional<String> signature = Optional.ofNullable(stored.get(OwnerLogin.OWNER))
+                .flatMap(signed -> current.verifiedName(signed, content))
+                .map(owner -> current.signedName(owner, content))
+                .filter(signed -> !signed.equals(stored.get(OwnerLogin.OWNER)));
+        return signature.map(signed -> {
+            config.put(OwnerLogin.OWNER, signed);
+            return config;
+        });
     }
 
     /** The configuration for a worker. An owner with a wrong signature stays in it, which fails the connector. */

@@ -47,6 +47,7 @@ public final class ConnectPart implements Part {
     public Running start(PartContext node) {
         ConnectService connect = new ConnectService(node);
         node.export(connect);
+        node.peers().onNewKey(connect::signOwnersAgain);
         node.shared(ApiDescriptions.class, ApiDescriptions::new).add(connect::description);
         Cancellable check = node.system()
                 .scheduler()

@@ -41,11 +41,20 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
 
     /** Joins the Connect cluster if there is one. Sends no request. */
     void activateIfUsed() {
-        if (!closed
-                && (ConnectSettingGroup.isConfigured(settings)
-                        || node.hasTopic(ConnectSettingGroup.DEFAULT_PLACEMENT_TOPIC))) {
+        if (!closed && mayBeUsed()) {
             connect().activateIfUsed();
         }
+    }
+
+    /** Follows a replacement of the cluster's secret. Blocks. */
+    void signOwnersAgain() {
+        if (mayBeUsed()) {
+            connect().signOwnersAgain();
+        }
+    }
+
+    private boolean mayBeUsed() {
+        return ConnectSettingGroup.isConfigured(settings) || node.hasTopic(ConnectSettingGroup.DEFAULT_PLACEMENT_TOPIC);
     }
 
     ObjectNode description() {

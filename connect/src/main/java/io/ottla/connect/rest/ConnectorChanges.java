@@ -37,7 +37,7 @@ final class ConnectorChanges {
             if (existing.isPresent()) {
                 throw HttpError.of(409, "Connector " + name + " already exists");
             }
-            return ConfigRecords.create(name, config, target);
+            return ConfigRecords.create(name, owned(request, name, config), target);
         });
         return created(request, name, config);
     }
@@ -51,8 +51,8 @@ final class ConnectorChanges {
                 .change(
                         name,
                         existing -> existing.isPresent()
-                                ? ConfigRecords.update(name, config)
-                                : ConfigRecords.create(name, config, Target.STARTED))
+                                ? ConfigRecords.update(name, owned(request, name, config))
+                                : ConfigRecords.create(name, owned(request, name, config), Target.STARTED))
                 .map(old -> Responses.ok(Responses.info(request, name, config, old.taskUnits())))
                 .orElseGet(() -> created(request, name, config));
     }
@@ -70,7 +70,7 @@ final class ConnectorChanges {
                     .change(
                             base.name(),
                             latest -> latest.filter(unchanged).isPresent()
-                                    ? ConfigRecords.update(base.name(), config)
+                                    ? ConfigRecords.update(base.name(), owned(request, base.name(), config))
                                     : List.of());
             if (found.filter(unchanged).isPresent()) {
                 return Responses.ok(Responses.info(request, base.name(), config, base.taskUnits()));
@@ -125,7 +125,7 @@ final class ConnectorChanges {
         };
     }
 
-    /** The configuration to store, with the caller as its owner. */
+    /** The configuration with its name, and without an owner. */
     private static Map<String, String> validated(Request request, String name, Map<String, String> given) {
         if (name.isBlank() || name.chars().anyMatch(Character::isISOControl)) {
             throw HttpError.of(400, "A connector needs a name that is not empty and has no control characters");
@@ -148,6 +148,11 @@ final class ConnectorChanges {
                     "Connector configuration is invalid and contains the following " + errors.size() + " error(s):\n"
                             + String.join("\n", ConnectJson.bind(errors, String[].class)));
         }
+        return config;
+    }
+
+    /** The caller is the owner. It is signed just before the write, because the cluster's secret may be replaced meanwhile. */
+    private static Map<String, String> owned(Request request, String name, Map<String, String> config) {
         return request.node().owners().ownedBy(request.call().rights(), name, config);
     }
 

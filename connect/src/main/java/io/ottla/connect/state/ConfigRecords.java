@@ -25,6 +25,15 @@ public final class ConfigRecords {
         return List.of(properties(Unit.of(name), config));
     }
 
+    /** Stores a configuration that differs only in its owner's signature. The tasks that belong to it are committed again. */
+    public static List<Entry> signedAgain(StoredConnector connector, Map<String, String> config) {
+        List<Entry> entries = new ArrayList<>(update(connector.name(), config));
+        if (connector.config().equals(connector.tasks().connectorConfig())) {
+            entries.addAll(generation(connector.name(), connector.tasks().configs()));
+        }
+        return List.copyOf(entries);
+    }
+
     /** Deletes a connector. The empty commit keeps its tasks from reappearing when the tombstone is compacted. */
     public static List<Entry> delete(String name) {
         return List.of(commit(name, 0), Entry.tombstone(Unit.of(name).key()), Entry.tombstone(TARGET + name));
@@ -43,11 +52,15 @@ public final class ConfigRecords {
         if (stored || version != connector.version() || connector.target() == Target.STOPPED) {
             return List.of();
         }
+        return generation(connector.name(), configs);
+    }
+
+    private static List<Entry> generation(String name, List<Map<String, String>> configs) {
         List<Entry> entries = new ArrayList<>();
         for (int task = 0; task < configs.size(); task++) {
-            entries.add(properties(new Unit(connector.name(), task), configs.get(task)));
+            entries.add(properties(new Unit(name, task), configs.get(task)));
         }
-        entries.add(commit(connector.name(), configs.size()));
+        entries.add(commit(name, configs.size()));
         return List.copyOf(entries);
     }
 

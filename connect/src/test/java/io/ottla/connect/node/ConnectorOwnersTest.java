@@ -7,6 +7,7 @@ import io.ottla.clients.ClusterClients;
 import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.ConfigState;
+import io.ottla.connect.state.StoredConnector;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Rights;
 import io.ottla.web.peer.NodeKey;
@@ -14,6 +15,7 @@ import io.ottla.web.peer.WorkerPasswords;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AclOperation;
@@ -82,6 +84,28 @@ class ConnectorOwnersTest {
         key = NodeKey.random();
         assertThatThrownBy(() -> login("sink", stored))
                 .hasMessageContainingAll("cluster certificates", "submit it again");
+    }
+
+    @Test
+    void aConnectorAndItsTasksKeepTheirOwnerWhenTheyAreSignedAgain() {
+        ConfigState topic = new ConfigState();
+        ConfigRecords.update("sink", stored).forEach(entry -> topic.apply(0, entry));
+        List<Map<String, String>> tasks = List.of(Map.of("task", "0"), Map.of("task", "1"));
+        ConfigRecords.tasks(topic.connector("sink").orElseThrow(), 0, tasks).forEach(entry -> topic.apply(1, entry));
+        NodeKey next = NodeKey.random();
+        key = next.alsoAccepting(List.of(key));
+
+        Map<String, String> signed = owners.signedAgain("sink", stored).orElseThrow();
+        ConfigRecords.signedAgain(topic.connector("sink").orElseThrow(), signed)
+                .forEach(entry -> topic.apply(2, entry));
+        assertThat(owners.signedAgain("sink", signed)).isEmpty();
+        assertThat(owners.signedAgain("copy", stored)).as("a forged owner").isEmpty();
+        key = next;
+
+        StoredConnector connector = topic.connector("sink").orElseThrow();
+        assertThat(login("sink", connector.config()).kafka()).containsEntry(JAAS, "User:alice");
+        assertThat(login("sink", connector.tasks().connectorConfig()).kafka()).containsEntry(JAAS, "User:alice");
+        assertThat(connector.tasks().configs()).isEqualTo(tasks);
     }
 
     @Test

@@ -21,6 +21,16 @@ public final class LonePeer implements PeerNodes {
     }
 
     @Override
+    public NodeKey callKey(int nodeId) {
+        return key();
+    }
+
+    @Override
+    public void onNewKey(Runnable signAgain) {
+        // The key never changes.
+    }
+
+    @Override
     public NodeKey key() {
         return key;
     }

@@ -41,6 +41,16 @@ final class TestPeers implements PeerNodes {
     }
 
     @Override
+    public NodeKey callKey(int nodeId) {
+        return key();
+    }
+
+    @Override
+    public void onNewKey(Runnable signAgain) {
+        // The key never changes.
+    }
+
+    @Override
     public NodeKey key() {
         return KEY;
     }

@@ -4,6 +4,8 @@ import static org.apache.kafka.common.config.ConfigDef.Importance.MEDIUM;
 import static org.apache.kafka.common.config.ConfigDef.Type.PASSWORD;
 import static org.apache.kafka.common.config.ConfigDef.Type.STRING;
 
+import io.ottla.keys.ReloadingEngines;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -95,7 +97,11 @@ public final class ClientSettings {
      * @param ownListener the address of the node's own broker
      */
     public static ClusterClients clients(AbstractConfig settings, String ownListener) {
+        Map<String, Object> security = new HashMap<>(settings.originals());
+        if (settings.getString("security.protocol").endsWith("SSL")) {
+            security.put("ssl.engine.factory.class", ReloadingEngines.class.getName());
+        }
         return new ClusterClients(
-                Objects.requireNonNullElse(settings.getString("bootstrap.servers"), ownListener), settings.originals());
+                Objects.requireNonNullElse(settings.getString("bootstrap.servers"), ownListener), security);
     }
 }

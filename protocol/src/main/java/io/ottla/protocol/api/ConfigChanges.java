@@ -95,6 +95,10 @@ final class ConfigChanges {
                 conclude(asked, LinkRequests.change(cluster, asked));
                 return;
             }
+            if (!replacing && SecretRequests.concerns(asked.resource())) {
+                conclude(asked, SecretRequests.change(cluster, asked));
+                return;
+            }
             Optional<ConfigRefusal> fault = ConfigAccess.fault(cluster, Operation.ALTER_CONFIGS, asked.resource())
                     .or(() -> asked.meansAllTopics()
                             ? Optional.of(ConfigRefusal.invalid("Default topic resources are not allowed."))

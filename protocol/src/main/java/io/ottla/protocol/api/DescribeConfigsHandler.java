@@ -55,6 +55,9 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         if (LinkRequests.concerns(resource)) {
             return LinkRequests.describe(cluster, resource.name(), result);
         }
+        if (SecretRequests.concerns(resource)) {
+            return SecretRequests.describe(cluster, result);
+        }
         Optional<ConfigRefusal> fault = fault(cluster, resource);
         if (fault.isPresent()) {
             Errors error = fault.get().error();

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.SslClientAuth;
 import org.jspecify.annotations.Nullable;
@@ -80,10 +81,10 @@ public final class PortSecurity implements AutoCloseable {
     }
 
     /** Secures a listener that the settings do not name, with SASL PLAIN. It is exempt from connection limits and rates. */
-    public void addInternal(String name, @Nullable ServerTls tls, PasswordLogin login) {
-        ListenerSecurity security = new ListenerSecurity(
-                BrokerSettings.defaults(), Optional.ofNullable(tls), Optional.of(SaslOptions.plain(login)));
-        listeners.put(name, new SecuredListener(() -> security));
+    public void addInternal(String name, Supplier<Optional<ServerTls>> tls, PasswordLogin login) {
+        Optional<SaslOptions> sasl = Optional.of(SaslOptions.plain(login));
+        listeners.put(
+                name, new SecuredListener(() -> new ListenerSecurity(BrokerSettings.defaults(), tls.get(), sasl)));
     }
 
     /** Follows the broker's users, dynamic settings and certificate files from now on. Call it before the port serves. */

@@ -181,8 +181,11 @@ final class SaslSession {
     }
 
     private void refuse(Attempt current, SaslWire.Token token, LoginFailure failure) {
-        authentication.fail(
-                failure, () -> token.refuse(current.options().mechanism().failureMessage()));
+        authentication.fail(failure, () -> {
+            if (!failure.isUndecided()) {
+                token.refuse(current.options().mechanism().failureMessage());
+            }
+        });
     }
 
     private void closeIfRemoved() {

@@ -3,29 +3,23 @@ package io.ottla.protocol.outbound;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.setup.Setup;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
-import io.ottla.protocol.tls.Certificates;
-import io.ottla.protocol.tls.Pem;
+import io.ottla.keys.Reloader;
+import io.ottla.keys.UsedCertificates;
 import io.ottla.protocol.tls.ServerTls;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyException;
-import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.cert.X509Certificate;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
-import org.apache.kafka.common.config.SslClientAuth;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import scala.Option;
 
 /**
@@ -39,50 +33,54 @@ public final class ClusterTls extends Setup implements SSLEngineProvider {
     /** The file with the node's private key and certificate chain. */
     public static final String NODE_FILE = "node.pem";
 
-    private static final String PROTOCOL = "TLSv1.3";
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterTls.class);
+    private static final Duration RELOAD_INTERVAL = Duration.ofMillis(500);
 
-    private final KeyManagerFactory keys;
-    private final TrustManagerFactory trust;
-    private final SSLContext context;
-    private final Instant expiry;
+    private final Path folder;
+    private final Reloader reloader;
+    private volatile NodeCertificates current;
 
     /** Reads a node's folder. Fails if its certificate has expired, does not match its key, or was signed by another CA. */
     public ClusterTls(Path folder) throws IOException, GeneralSecurityException {
-        KeyStore authorities = emptyStore();
-        for (X509Certificate authority : Pem.certificates(Files.readString(folder.resolve(CA_FILE)))) {
-            authorities.setCertificateEntry("ca-" + authorities.size(), authority);
-        }
-        trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(authorities);
-
-        String pem = Files.readString(folder.resolve(NODE_FILE));
-        PrivateKey key = Pem.privateKey(pem, Optional.empty());
-        List<X509Certificate> given = Pem.certificates(pem);
-        X509Certificate[] chain = Certificates.chain(key, given).toArray(X509Certificate[]::new);
-        // The node's Kafka clients read this file with Kafka's stricter parser.
-        if (!pem.contains("BEGIN PRIVATE KEY") || !given.get(0).equals(chain[0])) {
-            throw new KeyException(NODE_FILE + " needs a PKCS#8 key (openssl pkcs8 -topk8 -nocrypt), and the node's"
-                    + " certificate before any other");
-        }
-        expiry = chain[0].getNotAfter().toInstant();
-        ((X509TrustManager) trust.getTrustManagers()[0]).checkClientTrusted(chain, "UNKNOWN");
-        KeyStore own = emptyStore();
-        own.setKeyEntry("node", key, new char[0], chain);
-        keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(own, new char[0]);
-
-        context = SSLContext.getInstance(PROTOCOL);
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        this.folder = folder;
+        this.reloader = new Reloader("This node", "cluster certificates", version(folder));
+        this.current = NodeCertificates.read(folder);
     }
 
-    private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        return store;
+    /** Gives new connections the folder's current files, for as long as the actor system runs. */
+    public void follow(ActorSystem<?> system) {
+        system.scheduler()
+                .scheduleWithFixedDelay(
+                        RELOAD_INTERVAL,
+                        RELOAD_INTERVAL,
+                        this::refresh,
+                        system.dispatchers().lookup(DispatcherSelector.blocking()));
+    }
+
+    /** Reads the files again if they have changed. Blocks. */
+    synchronized void refresh() {
+        if (reloader.refresh(version(folder), () -> current = NodeCertificates.readAgain(folder))) {
+            UsedCertificates used = current.used();
+            LOG.info(
+                    "This node uses new cluster certificates expires={} authorities={}",
+                    used.presented().get(0).getNotAfter().toInstant(),
+                    used.trusted().size());
+        }
+    }
+
+    private static List<String> version(Path folder) {
+        return Stream.of(CA_FILE, NODE_FILE)
+                .map(name -> Reloader.versionOf(folder.resolve(name).toString()))
+                .toList();
+    }
+
+    /** Whether changed files could not be applied. */
+    public boolean isOutdated() {
+        return reloader.isOutdated();
     }
 
     /** The TLS that an actor system was started with, if any. */
-    static Optional<ClusterTls> of(ActorSystem<?> system) {
+    public static Optional<ClusterTls> of(ActorSystem<?> system) {
         return system.classicSystem().settings().setup().get(ClusterTls.class);
     }
 
@@ -91,14 +89,14 @@ public final class ClusterTls extends Setup implements SSLEngineProvider {
         return and(SSLEngineProviderSetup.create(system -> this));
     }
 
-    /** When the node's certificate expires. */
-    public Instant expiry() {
-        return expiry;
+    /** The node's certificate and the CAs that it trusts. */
+    public UsedCertificates certificates() {
+        return current.used();
     }
 
-    /** The TLS of the internal listener. */
+    /** The TLS of the internal listener. Ask again for each connection. */
     public ServerTls listenerTls() {
-        return ServerTls.of(keys, trust, SslClientAuth.REQUIRED);
+        return current.listenerTls();
     }
 
     @Override
@@ -115,9 +113,9 @@ public final class ClusterTls extends Setup implements SSLEngineProvider {
 
     /** An engine without a peer address resumes no session, so every connection checks the certificates. */
     private SSLEngine engine(boolean client) {
-        SSLEngine engine = context.createSSLEngine();
+        SSLEngine engine = current.context().createSSLEngine();
         engine.setUseClientMode(client);
-        engine.setEnabledProtocols(new String[] {PROTOCOL});
+        engine.setEnabledProtocols(new String[] {NodeCertificates.PROTOCOL});
         return engine;
     }
 

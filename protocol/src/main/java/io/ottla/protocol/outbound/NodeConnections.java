@@ -48,8 +48,8 @@ final class NodeConnections {
             return false;
         }
         Optional<NodeAddress> internal = broker.endpoints().flatMap(Endpoints::internal);
-        Optional<SaslMechanism> login = internal.flatMap(
-                        listener -> Tickets.issue(image, context.nodeId(), Tickets.node(context.nodeId())))
+        Optional<SaslMechanism> login = internal.flatMap(listener -> Tickets.issue(
+                        image, context.nodeId(), IncarnationKey.of(context.system()), Tickets.node(context.nodeId())))
                 .map(TicketMechanism::new);
         ClusterTls tls = ClusterTls.of(context.system()).orElse(null);
         // A node with a certificate never falls back to plaintext.

@@ -5,6 +5,7 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.keys.UsedCertificates;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -32,6 +33,7 @@ public final class ServerTls {
     private final SslContext context;
     private final SSLContext jdkContext;
     private final SslPrincipalMapper mapper;
+    private final boolean hasTrustStore;
 
     private ServerTls(
             BrokerSettings settings, TlsFiles.Keys keys, TrustManagerFactory trust, SslClientAuth clientAuth) {
@@ -39,6 +41,7 @@ public final class ServerTls {
         this.keys = keys;
         this.trust = trust;
         this.clientAuth = clientAuth;
+        this.hasTrustStore = new TlsFiles(settings).hasTrustStore();
         this.mapper = mapper(settings.getString("ssl.principal.mapping.rules"));
         this.context = TlsEngines.context(settings, keys, trust, clientAuth);
         try {
@@ -51,7 +54,8 @@ public final class ServerTls {
 
     /** TLS with an RSA or EC key and default settings. */
     public static ServerTls of(KeyManagerFactory keys, TrustManagerFactory trust, SslClientAuth clientAuth) {
-        return new ServerTls(BrokerSettings.defaults(), new TlsFiles.Keys(keys, List.of()), trust, clientAuth);
+        return new ServerTls(
+                BrokerSettings.defaults(), new TlsFiles.Keys(keys, List.of(), List.of()), trust, clientAuth);
     }
 
     /**
@@ -77,6 +81,11 @@ public final class ServerTls {
     /** The authorities whose client certificates are accepted. */
     public List<X509Certificate> authorities() {
         return List.of(((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers());
+    }
+
+    /** The certificates whose expiry matters. The JVM's own authorities are not among them. */
+    public UsedCertificates certificates() {
+        return new UsedCertificates(keys.chains(), hasTrustStore ? authorities() : List.of());
     }
 
     private static SslPrincipalMapper mapper(String rules) {
@@ -106,7 +115,7 @@ public final class ServerTls {
                     listener,
                     authorities().size());
         }
-        if (clientAuth != SslClientAuth.NONE && !new TlsFiles(settings).hasTrustStore()) {
+        if (clientAuth != SslClientAuth.NONE && !hasTrustStore) {
             LOG.warn(
                     "Listener {} accepts client certificates of every authority that the JVM trusts; set ssl.truststore.location",
                     listener);

@@ -2,6 +2,7 @@ package io.ottla.protocol.tls;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.keys.Reloader;
+import io.ottla.keys.UsedCertificates;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +32,8 @@ public final class TlsFiles {
 
     private final BrokerSettings settings;
 
-    /** Key managers and the certificates that they present. */
-    record Keys(KeyManagerFactory managers, List<X509Certificate> certificates) {}
+    /** Key managers, the certificates of their keys, and those together with the rest of their chains. */
+    record Keys(KeyManagerFactory managers, List<X509Certificate> certificates, List<X509Certificate> chains) {}
 
     interface Loader<T> {
         T load() throws GeneralSecurityException, IOException;
@@ -41,14 +43,29 @@ public final class TlsFiles {
         this.settings = settings;
     }
 
-    /** A value that changes when the key store file is written or replaced, also behind a symbolic link. */
+    /** A value that changes with the key store: with its file, also behind a symbolic link, and with what its references name. */
     public static String keysVersion(BrokerSettings settings) {
-        return new TlsFiles(settings).location(KEYS).map(Reloader::versionOf).orElse("");
+        return new TlsFiles(settings)
+                .version(
+                        KEYS,
+                        "ssl.keystore.key",
+                        "ssl.keystore.certificate.chain",
+                        "ssl.keystore.password",
+                        "ssl.key.password");
     }
 
     /** Like {@link #keysVersion} for the trust store. */
     public static String trustVersion(BrokerSettings settings) {
-        return new TlsFiles(settings).location(TRUST).map(Reloader::versionOf).orElse("");
+        return new TlsFiles(settings).version(TRUST, "ssl.truststore.certificates", "ssl.truststore.password");
+    }
+
+    private String version(String store, String... secrets) {
+        try {
+            return location(store).map(Reloader::versionOf).orElse("")
+                    + Stream.of(secrets).map(settings::findSecret).toList();
+        } catch (IllegalArgumentException unresolved) {
+            return "unresolved";
+        }
     }
 
     Keys keys() {
@@ -71,8 +88,7 @@ public final class TlsFiles {
     }
 
     boolean hasTrustStore() {
-        return location(TRUST).isPresent()
-                || settings.findSecret("ssl.truststore.certificates").isPresent();
+        return location(TRUST).isPresent() || settings.hasSecret("ssl.truststore.certificates");
     }
 
     /** Without a trust store the JVM's authorities are trusted, as in Kafka. */
@@ -147,7 +163,7 @@ public final class TlsFiles {
         }
         KeyManagerFactory managers = KeyManagerFactory.getInstance(settings.getString("ssl.keymanager.algorithm"));
         managers.init(store, password.toCharArray());
-        return new Keys(managers, certificates);
+        return new Keys(managers, certificates, UsedCertificates.chainsIn(store));
     }
 
     /** The JDK's JKS and PKCS12 stores each read both formats. */

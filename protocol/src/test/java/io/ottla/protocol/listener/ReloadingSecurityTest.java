@@ -4,21 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.GivenSettings;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.keys.Reloader;
 import io.ottla.protocol.sasl.Credentials;
+import io.ottla.protocol.tls.Pem;
 import io.ottla.protocol.tls.TestKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.SslClientAuth;
+import org.apache.kafka.common.config.provider.DirectoryConfigProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReloadingSecurityTest {
     @TempDir
@@ -43,6 +48,38 @@ class ReloadingSecurityTest {
         security.refresh(settings);
 
         assertThat(security.get() != before).isEqualTo(taken);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void followsTheFilesThatReferencesName(boolean dynamic) throws Exception {
+        Files.writeString(folder.resolve("tls.key"), TestKeys.text("rsa.key"));
+        Files.writeString(folder.resolve("tls.crt"), TestKeys.text("rsa.crt"));
+        Map<String, String> references = Map.of(
+                "listener.name.ssl.ssl.keystore.key", "${dir:" + folder + ":tls.key}",
+                "listener.name.ssl.ssl.keystore.certificate.chain", "${dir:" + folder + ":tls.crt}");
+        Map<String, String> given = new HashMap<>(dynamic ? Map.of() : references);
+        given.put("listeners", "SSL://127.0.0.1:0");
+        given.put("config.providers", "dir");
+        given.put("config.providers.dir.class", DirectoryConfigProvider.class.getName());
+        BrokerSettings settings =
+                BrokerSettings.of(GivenSettings.prepare(given)).withDynamic(Map.of(), dynamic ? references : Map.of());
+        ReloadingSecurity security = load(settings);
+
+        Files.delete(folder.resolve("tls.key"));
+        security.refresh(settings);
+        assertThat(security.isOutdated()).isTrue();
+        assertThat(presented(security)).isEqualTo(Pem.certificates(TestKeys.text("rsa.crt")));
+
+        Files.writeString(folder.resolve("tls.key"), TestKeys.text("ec.key"));
+        Files.writeString(folder.resolve("tls.crt"), TestKeys.text("ec.crt"));
+        security.refresh(settings);
+        assertThat(security.isOutdated()).isFalse();
+        assertThat(presented(security)).isEqualTo(Pem.certificates(TestKeys.text("ec.crt")));
+    }
+
+    private static List<X509Certificate> presented(ReloadingSecurity security) {
+        return security.get().tls().orElseThrow().certificates().presented();
     }
 
     @Test

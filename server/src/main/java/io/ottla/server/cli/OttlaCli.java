@@ -162,6 +162,7 @@ public final class OttlaCli {
         cluster.addSubcommand(new ClusterRecoverCommand(console));
         cluster.addSubcommand(new ClusterCertificatesCommand(console));
         cluster.addSubcommand(new ClusterInviteCommand(console));
+        cluster.addSubcommand(new ClusterSecretCommand(console));
         cluster.addSubcommand(new ClusterLevelCommand(console));
         cluster.addSubcommand(new ClusterDecommissionCommand(console));
         root.addSubcommand(new LogCommand());

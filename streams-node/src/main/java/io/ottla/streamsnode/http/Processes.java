@@ -39,7 +39,12 @@ final class Processes {
     /** What other nodes call. */
     List<Endpoint> endpoints() {
         Handler relay = call -> askLocal(relayed(call)).thenApply(Wire::response);
-        return Wire.endpoints(() -> node.peers().key(), relay, relay, call -> followLocal(relayed(call)), relay);
+        return Wire.endpoints(
+                () -> node.peers().callKey(node.peers().ownId()),
+                relay,
+                relay,
+                call -> followLocal(relayed(call)),
+                relay);
     }
 
     /** Asks all processes. Completes when all nodes have answered or timed out, or the answers so far are enough. */

@@ -6,6 +6,7 @@ import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.actors.metadata.NodeSecret;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -163,11 +164,15 @@ public final class ControllerDecisions {
 
         List<MetadataEvent> events = new ArrayList<>(firstLevel.tend(image, tend));
         events.addAll(upkeep.tend(MetadataReplay.replay(image, events), tend.answering(), tend.nowMs()));
+        events.addAll(SecretDecisions.advance(image));
         return events;
     }
 
     private Decision<Controller.ConfigResult> alterConfig(MetadataImage image, Controller.ConfigChange change) {
         ConfigResource resource = change.resource();
+        if (resource.equals(NodeSecret.PLACE)) {
+            return SecretDecisions.alter(image, change, reads);
+        }
         return resource.type() == ConfigResource.Type.TOPIC && Links.isPath(resource.name())
                 ? LinkDecisions.alter(image, change, topics)
                 : configs.alter(image, change);

@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.mirror.LinkSecrets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +52,7 @@ final class LinkDecisions {
                 .orElseThrow(() -> LinkArguments.invalid("A link name has 1 to 100 letters, digits, '.', '_' or '-'."));
         return switch (arguments.action(LinkAction.values(), "link")) {
             case CREATE -> create(image, link, arguments);
-            case UPDATE -> store(link, existing(image, link), arguments);
+            case UPDATE -> store(image, link, existing(image, link), arguments);
             case DELETE -> delete(image, link, arguments);
         };
     }
@@ -76,13 +77,17 @@ final class LinkDecisions {
         if (links.size() >= MAX_LINKS) {
             throw LinkArguments.invalid("A cluster has at most " + MAX_LINKS + " links. Delete one first.");
         }
-        return store(link, Map.of(), arguments);
+        return store(image, link, Map.of(), arguments);
     }
 
-    private static List<MetadataEvent> store(String link, Map<String, String> before, LinkArguments arguments) {
+    private static List<MetadataEvent> store(
+            MetadataImage image, String link, Map<String, String> before, LinkArguments arguments) {
         Map<String, String> after = new HashMap<>(before);
         List<MetadataEvent> events = new ArrayList<>();
-        arguments.values().forEach((name, value) -> {
+        arguments.values().forEach((name, given) -> {
+            Optional<String> value = given.map(text -> LinkSecrets.underCurrentSecret(image, name, text)
+                    .orElseThrow(
+                            () -> LinkArguments.invalid("The cluster's secret was replaced meanwhile. Try again.")));
             if (!name.equals(Links.ACTION) && !value.equals(Optional.ofNullable(before.get(name)))) {
                 value.ifPresentOrElse(text -> after.put(name, text), () -> after.remove(name));
                 events.add(new MetadataEvent.ConfigChanged(Links.resource(link), name, value));

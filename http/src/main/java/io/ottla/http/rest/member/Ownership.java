@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,7 @@ final class Ownership implements AutoCloseable {
         this.system = system;
         this.directory = new MemberDirectory(settings, system.executionContext(), this::changed);
         this.members = new Members(settings, system, this::removeUnused);
+        settings.peers().onNewKey(this::sealAgain);
     }
 
     Members members() {
@@ -140,8 +142,17 @@ final class Ownership implements AutoCloseable {
         }
     }
 
-    private void renew(MemberId id) {
-        members.execute(id, false, client -> update(client.descriptor())).whenComplete(Ownership::logFailure);
+    private CompletionStage<Void> renew(MemberId id) {
+        return members.execute(id, false, client -> update(client.descriptor())).whenComplete(Ownership::logFailure);
+    }
+
+    /** Stores the descriptor of every member under the current key. Blocks. */
+    private void sealAgain() {
+        CompletableFuture.allOf(members.all().stream()
+                        .map(id -> renew(id).toCompletableFuture())
+                        .toArray(CompletableFuture<?>[]::new))
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private void removeUnused(MemberId id) {

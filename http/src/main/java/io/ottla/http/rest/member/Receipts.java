@@ -139,7 +139,7 @@ final class Receipts {
     }
 
     private boolean isFromNode(Call call) {
-        return PassedCall.principal(peers.key(), call.request(), System.currentTimeMillis())
+        return PassedCall.principal(peers.callKey(peers.ownId()), call.request(), System.currentTimeMillis())
                 .isPresent();
     }
 

@@ -29,6 +29,16 @@ class MemberDirectoryTest {
 
     private record Peers(int ownId, NodeKey key) implements PeerNodes {
         @Override
+        public NodeKey callKey(int nodeId) {
+            return key();
+        }
+
+        @Override
+        public void onNewKey(Runnable signAgain) {
+            // The key never changes.
+        }
+
+        @Override
         public CompletionStage<String> url(int nodeId) {
             throw new AssertionError("the directory calls no other node");
         }

@@ -5,11 +5,13 @@ import static java.util.Objects.requireNonNull;
 import akka.http.javadsl.ConnectionContext;
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.keys.Reloader;
+import io.ottla.keys.UsedCertificates;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.KafkaException;
@@ -25,8 +27,15 @@ import org.slf4j.LoggerFactory;
  * @param server for the front
  * @param client for calls to the fronts of other nodes
  * @param reload reads changed files again, for new connections; blocks
+ * @param certificates those of the port's own stores
+ * @param isOutdated whether changed files could not be applied
  */
-public record Tls(HttpsConnectionContext server, HttpsConnectionContext client, Runnable reload) {
+public record Tls(
+        HttpsConnectionContext server,
+        HttpsConnectionContext client,
+        Runnable reload,
+        Supplier<UsedCertificates> certificates,
+        BooleanSupplier isOutdated) {
     private static final Logger log = LoggerFactory.getLogger(Tls.class);
     private static final String KEYSTORE = SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG;
     private static final String CLIENT_AUTH = "ssl.client.auth";
@@ -61,7 +70,12 @@ public record Tls(HttpsConnectionContext server, HttpsConnectionContext client, 
                     if (reloader.refresh(version.get(), () -> engines.set(load.get()))) {
                         log.info("The HTTP port has reloaded {}", files);
                     }
-                });
+                },
+                () -> {
+                    DefaultSslEngineFactory current = requireNonNull(engines.get());
+                    return UsedCertificates.of(current.keystore(), current.truststore());
+                },
+                reloader::isOutdated);
     }
 
     private static DefaultSslEngineFactory factory(Map<String, String> settings) {

@@ -6,6 +6,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -20,24 +21,33 @@ public final class NodeKey {
 
     private final SecretKeySpec key;
 
-    private NodeKey(byte[] secret) {
+    /** Keys whose seals count too. */
+    private final List<NodeKey> others;
+
+    private NodeKey(byte[] secret, List<NodeKey> others) {
         if (secret.length < MIN_BYTES) {
             throw new IllegalArgumentException(
                     "a secret of " + secret.length + " bytes can be guessed; it needs " + MIN_BYTES);
         }
-        key = new SecretKeySpec(secret, ALGORITHM);
+        this.key = new SecretKeySpec(secret, ALGORITHM);
+        this.others = List.copyOf(others);
     }
 
     /** The key with this secret of 32 bytes or more. */
     public static NodeKey of(byte[] secret) {
-        return new NodeKey(secret);
+        return new NodeKey(secret, List.of());
     }
 
     /** A key that nobody else has. */
     public static NodeKey random() {
         byte[] secret = new byte[MIN_BYTES];
         new SecureRandom().nextBytes(secret);
-        return new NodeKey(secret);
+        return of(secret);
+    }
+
+    /** A key that seals as this one does, and also accepts the seals of these. */
+    public NodeKey alsoAccepting(List<NodeKey> keys) {
+        return new NodeKey(key.getEncoded(), keys);
     }
 
     /**
@@ -61,7 +71,8 @@ public final class NodeKey {
 
     /** Whether somebody who has this key has sealed these parts for this purpose. */
     public boolean hasSealed(byte[] seal, String purpose, byte[]... parts) {
-        return MessageDigest.isEqual(seal, seal(purpose, parts));
+        return MessageDigest.isEqual(seal, seal(purpose, parts))
+                || others.stream().anyMatch(other -> other.hasSealed(seal, purpose, parts));
     }
 
     /** A name and its seal, as URL-safe text. The seal also covers the context, which the text does not contain. */
@@ -79,7 +90,9 @@ public final class NodeKey {
             byte[] expected = signedName(name, context).getBytes(StandardCharsets.UTF_8);
             return MessageDigest.isEqual(expected, signed.getBytes(StandardCharsets.UTF_8))
                     ? Optional.of(name)
-                    : Optional.empty();
+                    : others.stream()
+                            .flatMap(other -> other.verifiedName(signed, context).stream())
+                            .findFirst();
         } catch (IllegalArgumentException notBase64) {
             return Optional.empty();
         }

@@ -79,7 +79,7 @@ public final class PeerClient {
      * @param target the path and the query
      */
     public CompletionStage<HttpResponse> send(int nodeId, String target, HttpRequest request, String caller) {
-        return whileAlive(nodeId, url -> sendSigned(request.withUri(url + target), peers.key(), caller));
+        return whileAlive(nodeId, url -> sendSigned(request.withUri(url + target), peers.callKey(nodeId), caller));
     }
 
     /** The same for a process beside a node, which has a key of its own. The request holds the whole URL. */
@@ -103,7 +103,7 @@ public final class PeerClient {
             int nodeId, String target, List<HttpHeader> headers, Call call, WebSocketUpgrade upgrade) {
         return whileAlive(nodeId, url -> {
             WebSocketRequest request = WebSocketRequest.create(url.replaceFirst("^http", "ws") + target)
-                    .addHeader(proof(peers.key(), HttpMethods.GET, Uri.create(url + target), call.caller()));
+                    .addHeader(proof(peers.callKey(nodeId), HttpMethods.GET, Uri.create(url + target), call.caller()));
             for (HttpHeader header : headers) {
                 request = request.addHeader(header);
             }

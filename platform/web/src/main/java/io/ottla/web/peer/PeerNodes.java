@@ -16,6 +16,18 @@ public interface PeerNodes {
      */
     CompletionStage<String> url(int nodeId);
 
-    /** What this node seals with, and by which it knows what another has sealed. Ask anew each time. */
+    /** The key of what nodes sign and store. It comes from the cluster's secret. Ask anew each time. */
     NodeKey key();
+
+    /**
+     * The key of the calls that are passed on to a node, once {@link #url} has found that node. Ask anew each time. For
+     * this node's own id, it verifies the calls that arrive.
+     */
+    NodeKey callKey(int nodeId);
+
+    /**
+     * Runs a task when the cluster's secret has been replaced. The task signs with the new {@link #key} what it has stored under
+     * the former one, which stays valid until the task has returned on every node. It may block, and is run again if it throws.
+     */
+    void onNewKey(Runnable signAgain);
 }

@@ -83,6 +83,16 @@ class PeerClientTest implements PeerNodes {
     }
 
     @Override
+    public NodeKey callKey(int nodeId) {
+        return key();
+    }
+
+    @Override
+    public void onNewKey(Runnable signAgain) {
+        // The key never changes.
+    }
+
+    @Override
     public NodeKey key() {
         return key;
     }
