@@ -15,12 +15,17 @@ import java.util.regex.Pattern;
 /** Limits what the settings of a link may make a node do, because they arrive over the network. */
 public final class LinkPolicy {
     private static final String JAAS = "sasl.jaas.config";
+    /** This module reads a keytab or the ticket cache of a node. */
+    private static final String KERBEROS = "com.sun.security.auth.module.Krb5LoginModule";
+
     private static final Pattern ALLOWED = Pattern.compile(
             "security\\.protocol|sasl\\.(mechanism|jaas\\.config)"
+                    + "|sasl\\.kerberos\\.(service\\.name|min\\.time\\.before\\.relogin|ticket\\.renew\\.(jitter|window\\.factor))"
                     + "|ssl\\.(protocol|enabled\\.protocols|cipher\\.suites|endpoint\\.identification\\.algorithm|key\\.password"
                     + "|(key|trust)store\\.(type|location|password)|keystore\\.(key|certificate\\.chain)|truststore\\.certificates)");
     private static final Pattern LOGIN = Pattern.compile(
-            "(?s)\\s*(\\$\\{[^}]*}\\s*|org\\.apache\\.kafka\\.common\\.security\\.(plain\\.Plain|scram\\.Scram)LoginModule\\s.*)");
+            "(?s)\\s*(\\$\\{[^}]*}\\s*|org\\.apache\\.kafka\\.common\\.security\\.(plain\\.Plain|scram\\.Scram)LoginModule\\s.*|"
+                    + Pattern.quote(KERBEROS) + "\\s.*)");
 
     private LinkPolicy() {}
 
@@ -37,7 +42,8 @@ public final class LinkPolicy {
         }
         return Optional.ofNullable(given.get(JAAS))
                 .filter(LOGIN.asMatchPredicate().negate())
-                .map(login -> JAAS + " must name Kafka's PlainLoginModule or ScramLoginModule.");
+                .map(login -> JAAS
+                        + " must name Kafka's PlainLoginModule or ScramLoginModule, or the JDK's Krb5LoginModule.");
     }
 
     /** Whether the address is of a node's machine. As a last resort it resolves the nodes' host names. */
@@ -78,7 +84,7 @@ public final class LinkPolicy {
             String value = given.getOrDefault(name, "");
             boolean redirects =
                     hasCredentials && (LinkSettings.isSecurity(name) || name.equals(Links.BOOTSTRAP_SERVERS));
-            if (redirects || value.contains("${") || name.endsWith(".location")) {
+            if (redirects || value.contains("${") || value.contains(KERBEROS) || name.endsWith(".location")) {
                 return Optional.of("'" + name + "' would use files or secrets of the nodes."
                         + " Authenticate, or run the command on a node.");
             }

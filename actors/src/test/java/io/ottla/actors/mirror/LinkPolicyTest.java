@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,6 +17,8 @@ class LinkPolicyTest {
         "sasl.login.class, com.example.Login, false, false",
         "sasl.mechanisms, PLAIN, false, false",
         "sasl.jaas.config, my.Module required;, false, false",
+        "sasl.kerberos.kinit.cmd, /bin/true, false, false",
+        "sasl.kerberos.service.name, kafka, true, false",
         "config.providers, file, false, false",
         "ssl.truststore.location, trust.jks, true, false",
         "ssl.key.password, ${env:KEY}, true, false",
@@ -26,6 +29,15 @@ class LinkPolicyTest {
         assertThat(allows(name, value, InetAddress.getLoopbackAddress())).isEqualTo(local);
         assertThat(allows(name, value, InetAddress.getByAddress(new byte[] {(byte) 192, 0, 2, 77})))
                 .isEqualTo(remote);
+    }
+
+    @Test
+    void aKerberosLoginUsesTheNodesFiles() {
+        Map<String, String> given = Map.of(
+                "sasl.jaas.config", "com.sun.security.auth.module.Krb5LoginModule required useTicketCache=true;");
+
+        assertThat(LinkPolicy.fault(given)).isEmpty();
+        assertThat(LinkPolicy.needsTrust(given.keySet(), given, Map.of())).isPresent();
     }
 
     private static boolean allows(String name, String value, InetAddress from) {

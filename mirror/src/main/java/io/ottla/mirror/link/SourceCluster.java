@@ -8,11 +8,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import javax.security.auth.login.LoginException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
 
 /** A connection to the source of a link. Its errors never quote a security setting. */
 final class SourceCluster implements AutoCloseable {
@@ -28,10 +30,20 @@ final class SourceCluster implements AutoCloseable {
     static SourceCluster open(Link link, Map<String, String> connection, Duration timeout) {
 
         String address = connection.getOrDefault(LinkSettings.BOOTSTRAP, "");
+        Map<String, Object> settings = new HashMap<>(connection);
+        if (connection.getOrDefault("sasl.mechanism", "GSSAPI").strip().equals("GSSAPI")) {
+            settings.put("sasl.login.class", LateKerberosLogin.class);
+        }
         try {
             return new SourceCluster(
-                    new ClusterClients(address, connection).admin("ottla-mirror-" + link.name(), timeout), address);
+                    new ClusterClients(address, settings).admin("ottla-mirror-" + link.name(), timeout), address);
         } catch (RuntimeException e) {
+            if (isKerberos(e)) {
+                throw new KafkaException(
+                        "cannot get a Kerberos ticket for " + address + " (" + rootType(e)
+                                + "): check the link's principal and keytab, krb5.conf, and that the KDC answers",
+                        e);
+            }
             throw new InvalidConfigurationException(
                     "cannot create a client for " + address + " (" + rootType(e)
                             + "): check the address, the security settings, and the files that they name",
@@ -49,6 +61,10 @@ final class SourceCluster implements AutoCloseable {
             throw new InvalidConfigurationException(
                     "cannot resolve a reference in the link's settings: check it and the nodes' config.providers", e);
         }
+    }
+
+    private static boolean isKerberos(@Nullable Throwable failure) {
+        return failure != null && (failure instanceof LoginException || isKerberos(failure.getCause()));
     }
 
     private static String rootType(Throwable failure) {

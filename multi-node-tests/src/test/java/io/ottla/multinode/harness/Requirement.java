@@ -15,11 +15,18 @@ public final class Requirement {
 
     /** Debian's packages for the programs whose package has another name. */
     private static final Map<String, String> PACKAGES = Map.of(
-            "chromium", "chromium fonts-liberation",
-            "dpkg-deb", "dpkg",
-            "ip", "iproute2",
-            "mvn", "maven",
-            "node", "nodejs npm");
+            "chromium",
+            "chromium fonts-liberation",
+            "dpkg-deb",
+            "dpkg",
+            "ip",
+            "iproute2",
+            "kinit",
+            "krb5-user",
+            "mvn",
+            "maven",
+            "node",
+            "nodejs npm");
 
     private Requirement() {}
 

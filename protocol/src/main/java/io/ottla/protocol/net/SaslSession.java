@@ -163,7 +163,10 @@ final class SaslSession {
                     token,
                     new LoginFailure("re-authentication must not change the mechanism or the principal"));
         } else {
-            token.answer(challenge, openSession(current, login.get()));
+            long lifetimeMs = openSession(current, login.get());
+            if (!current.bareTokens() || current.options().mechanism().confirmsBareTokens()) {
+                token.answer(challenge, lifetimeMs);
+            }
             connection.resume();
         }
     }
@@ -182,7 +185,9 @@ final class SaslSession {
 
     private void refuse(Attempt current, SaslWire.Token token, LoginFailure failure) {
         authentication.fail(failure, () -> {
-            if (!failure.isUndecided()) {
+            if (failure.isUndecided()) {
+                connection.closeNow();
+            } else {
                 token.refuse(current.options().mechanism().failureMessage());
             }
         });

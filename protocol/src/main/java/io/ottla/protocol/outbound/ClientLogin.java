@@ -26,6 +26,7 @@ final class ClientLogin {
 
     private final @Nullable SaslMechanism mechanism;
     private final @Nullable Destination destination;
+    private final String host;
     private WireCodec awaited = VERSIONS;
     private int correlationId;
 
@@ -35,7 +36,8 @@ final class ClientLogin {
     private SaslMechanism.@Nullable Responder responder;
     private long sessionMs;
 
-    ClientLogin(@Nullable SaslMechanism mechanism, @Nullable Destination destination) {
+    ClientLogin(@Nullable SaslMechanism mechanism, @Nullable Destination destination, String host) {
+        this.host = host;
         this.mechanism = mechanism;
         this.destination = destination;
     }
@@ -76,7 +78,7 @@ final class ClientLogin {
                     handshake.errorCode(),
                     "the listener offers the SASL mechanisms " + handshake.mechanisms() + ", not " + mechanism.name()
                             + ": check sasl.mechanism and security.protocol");
-            responder = mechanism.begin();
+            responder = mechanism.begin(host);
             return respond(new byte[0]);
         }
         SaslAuthenticateResponseData step = (SaslAuthenticateResponseData) response.body();

@@ -36,12 +36,18 @@ final class ConnectorSettings {
             String protocol = String.valueOf(values.get(PROTOCOL)).toUpperCase(Locale.ROOT);
             return new KafkaConnector(
                     protocol.endsWith("SSL") ? engines(values) : null,
-                    protocol.startsWith("SASL") ? new JaasMechanism(values) : null,
+                    protocol.startsWith("SASL") ? mechanism(values) : null,
                     duration(values, CONNECT_MS),
                     duration(values, LOGIN_MS));
         } catch (KafkaException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    private static SaslMechanism mechanism(Map<String, Object> values) {
+        return KerberosMechanism.NAME.equals(values.get("sasl.mechanism"))
+                ? new KerberosMechanism(values)
+                : new JaasMechanism(values);
     }
 
     private static Duration duration(Map<String, Object> values, String name) {

@@ -50,7 +50,8 @@ final class JaasMechanism implements SaslMechanism {
         this.settings = settings;
         this.name = String.valueOf(settings.get("sasl.mechanism"));
         if (!NAMES.contains(name)) {
-            throw new IllegalArgumentException("sasl.mechanism=" + name + " is not supported: use one of " + NAMES);
+            throw new IllegalArgumentException(
+                    "sasl.mechanism=" + name + " is not supported: use GSSAPI or one of " + NAMES);
         }
         if (settings.get("sasl.client.callback.handler.class") != null) {
             throw new IllegalArgumentException(
@@ -63,7 +64,7 @@ final class JaasMechanism implements SaslMechanism {
                         + " PlainLoginModule, ScramLoginModule or OAuthBearerLoginModule, ending in a semicolon"));
     }
 
-    private static Optional<JaasContext> parse(Map<String, Object> settings) {
+    static Optional<JaasContext> parse(Map<String, Object> settings) {
         try {
             return Optional.ofNullable(settings.get("sasl.jaas.config"))
                     .map(given -> JaasContext.loadClientContext(settings));
@@ -78,19 +79,23 @@ final class JaasMechanism implements SaslMechanism {
     }
 
     @Override
-    public Responder begin() {
+    public Responder begin(String host) {
         try {
-            Subject subject = subject();
-            SaslClient client = as(subject, this::newClient);
-            return challenge -> client.isComplete()
-                    ? Optional.empty()
-                    : Optional.ofNullable(as(subject, () -> client.evaluateChallenge(challenge)));
+            return responder(name, subject(), this::newClient);
         } catch (LoginException e) {
             throw new SaslAuthenticationException("cannot get credentials for " + name + ": " + e.getMessage(), e);
         }
     }
 
-    private <T> T as(Subject subject, Callable<T> action) {
+    /** Creates a SASL client and runs it, with the subject's credentials. */
+    static Responder responder(String name, Subject subject, Callable<SaslClient> create) {
+        SaslClient client = as(name, subject, create);
+        return challenge -> client.isComplete()
+                ? Optional.empty()
+                : Optional.ofNullable(as(name, subject, () -> client.evaluateChallenge(challenge)));
+    }
+
+    private static <T> T as(String name, Subject subject, Callable<T> action) {
         try {
             return SecurityManagerCompatibility.get().callAs(subject, action);
         } catch (CompletionException e) {

@@ -60,22 +60,24 @@ public final class KafkaConnector implements AutoCloseable {
      */
     public Flow<ByteString, ByteString, NotUsed> connection(ActorSystem<?> system, String host, int port) {
         Flow<ByteString, ByteString, NotUsed> transport = transport(system, host, port);
-        return tls == null && sasl == null ? transport : login(system, null).join(transport);
+        return tls == null && sasl == null
+                ? transport
+                : login(system, null, host).join(transport);
     }
 
     /** The same to a node of this cluster. It fails with a {@link MisdirectedException} if another broker answers. */
     Flow<ByteString, ByteString, NotUsed> connection(ActorSystem<?> system, Destination node) {
-        return login(system, node)
+        return login(system, node, node.address().host())
                 .join(transport(system, node.address().host(), node.address().port()));
     }
 
     private BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> login(
-            ActorSystem<?> system, @Nullable Destination node) {
+            ActorSystem<?> system, @Nullable Destination node, String host) {
         Executor blocking = Runnable::run;
         if (sasl != null) {
-            blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+            blocking = sasl.executor().orElseGet(() -> system.dispatchers().lookup(DispatcherSelector.blocking()));
         }
-        return BidiFlow.fromGraph(new LoginStage(sasl, node, loginTimeout, blocking, System::nanoTime));
+        return BidiFlow.fromGraph(new LoginStage(sasl, node, host, loginTimeout, blocking, System::nanoTime));
     }
 
     private Flow<ByteString, ByteString, NotUsed> transport(ActorSystem<?> system, String host, int port) {

@@ -40,6 +40,7 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
 
     private final @Nullable SaslMechanism mechanism;
     private final @Nullable Destination destination;
+    private final String host;
     private final String hint;
     private final Duration timeout;
     private final Executor blocking;
@@ -53,11 +54,13 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
     LoginStage(
             @Nullable SaslMechanism mechanism,
             @Nullable Destination destination,
+            String host,
             Duration timeout,
             Executor blocking,
             LongSupplier nanoTime) {
         this.mechanism = mechanism;
         this.destination = destination;
+        this.host = host;
         this.hint = destination == null ? ": check that security.protocol matches the listener" : "";
         this.timeout = timeout;
         this.blocking = blocking;
@@ -81,7 +84,7 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
     }
 
     private final class Logic extends TimerGraphStageLogic {
-        private final ClientLogin login = new ClientLogin(mechanism, destination);
+        private final ClientLogin login = new ClientLogin(mechanism, destination, host);
         private final FrameCounter sent = new FrameCounter();
         private final FrameCounter received = new FrameCounter();
         private Phase phase = Phase.LOGGING_IN;

@@ -19,7 +19,7 @@ final class TicketMechanism implements SaslMechanism {
     }
 
     @Override
-    public Responder begin() {
+    public Responder begin(String host) {
         AtomicBoolean sent = new AtomicBoolean();
         return challenge -> sent.getAndSet(true) ? Optional.empty() : Optional.of(message);
     }

@@ -16,6 +16,11 @@ public interface Mechanism {
         return Optional.empty();
     }
 
+    /** Whether the last message of a login is answered when tokens travel in bare frames, after SaslHandshake v0. */
+    default boolean confirmsBareTokens() {
+        return true;
+    }
+
     /** Whether the user or token of an earlier login still exists. */
     default boolean knows(Login login) {
         return true;

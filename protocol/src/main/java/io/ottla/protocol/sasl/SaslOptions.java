@@ -16,7 +16,7 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
  */
 public record SaslOptions(Map<String, Enabled> enabled, Optional<BearerTokens> bearer) {
     private static final String WAY_OUT =
-            "set sasl.enabled.mechanisms to some of SCRAM-SHA-512, SCRAM-SHA-256, PLAIN, OAUTHBEARER";
+            "set sasl.enabled.mechanisms to some of SCRAM-SHA-512, SCRAM-SHA-256, PLAIN, OAUTHBEARER, GSSAPI";
 
     /** A mechanism and its {@code connections.max.reauth.ms}. */
     public record Enabled(Mechanism mechanism, long maxReauthMs) {}
@@ -49,8 +49,11 @@ public record SaslOptions(Map<String, Enabled> enabled, Optional<BearerTokens> b
                             new ScramLogins(ScramMechanism.forMechanismName(name), credentials);
                         case "OAUTHBEARER" -> new BearerMechanism(running.orElseGet(() -> new BearerTokens(settings)));
                         case "GSSAPI" ->
-                            throw new IllegalArgumentException(
-                                    "Kerberos (GSSAPI, Kafka's default mechanism) is not supported; " + WAY_OUT);
+                            KerberosLogins.load(listener, settings)
+                                    .orElseThrow(() -> new IllegalArgumentException(
+                                            "Kerberos (GSSAPI, Kafka's default mechanism) needs a keytab; name it in listener.name."
+                                                    + listener.toLowerCase(Locale.ROOT)
+                                                    + ".gssapi.sasl.jaas.config, or " + WAY_OUT));
                         default ->
                             throw new IllegalArgumentException(
                                     "the SASL mechanism " + written + " is unknown; " + WAY_OUT);

@@ -102,7 +102,7 @@ class LoginStageTest {
     @Test
     void refusesBadSettingsWithoutQuotingSecrets() {
         assertThatThrownBy(() -> KafkaConnector.of(Map.of("security.protocol", "SASL_PLAINTEXT")))
-                .hasMessageContaining("GSSAPI is not supported");
+                .hasMessageContainingAll("sasl.mechanism is GSSAPI", "Krb5LoginModule");
         for (String jaas : List.of(MODULE + " required password hunter2", "example.OtherModule required;")) {
             assertThatThrownBy(() -> mechanism(jaas))
                     .hasMessageContaining("sasl.jaas.config")
@@ -122,7 +122,7 @@ class LoginStageTest {
         SaslMechanism plain = mechanism(MODULE + " required username=\"alice\" password=\"" + password + "\";");
         try {
             return Source.from(List.of(REQUEST, REQUEST))
-                    .via(BidiFlow.fromGraph(new LoginStage(plain, null, timeout, Runnable::run, nanos::get))
+                    .via(BidiFlow.fromGraph(new LoginStage(plain, null, "broker", timeout, Runnable::run, nanos::get))
                             .join(broker))
                     .runFold(ByteString.emptyByteString(), (all, more) -> all.concat(more), KIT.system())
                     .toCompletableFuture()

@@ -1,0 +1,96 @@
+package io.ottla.protocol.sasl;
+
+import io.ottla.actors.config.BrokerSettings;
+import java.security.cert.X509Certificate;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
+import javax.security.auth.callback.Callback;
+import javax.security.sasl.AuthorizeCallback;
+import javax.security.sasl.Sasl;
+import javax.security.sasl.SaslException;
+import javax.security.sasl.SaslServer;
+import org.apache.kafka.common.internals.SecurityManagerCompatibility;
+import org.jspecify.annotations.Nullable;
+
+/** SASL GSSAPI (RFC 4752) through the JDK, without a security layer. As in Kafka, a session outlasts the client's ticket. */
+record KerberosLogins(ServiceKeytab keytab, KerberosNames names) implements Mechanism {
+    /** A ticket that is not valid yet, or a suspected replay (RFC 4120, 7.5.9). The client's next attempt may succeed. */
+    private static final Pattern PASSING = Pattern.compile("\\((33|34)\\)");
+
+    /** Reads the listener's settings; empty without any JAAS configuration. Blocks, and throws as {@link SaslOptions#load} does. */
+    static Optional<Mechanism> load(String listener, BrokerSettings settings) {
+        return ListenerJaas.load(listener, "GSSAPI", settings).map(jaas -> {
+            ServiceKeytab keytab = ServiceKeytab.load(jaas, settings);
+            return new KerberosLogins(keytab, KerberosNames.load(settings, keytab.principal()));
+        });
+    }
+
+    @Override
+    public Conversation start(Optional<X509Certificate> peer) {
+        return new Attempt();
+    }
+
+    @Override
+    public String failureMessage() {
+        return "Authentication failed during authentication due to invalid credentials with SASL mechanism GSSAPI";
+    }
+
+    @Override
+    public boolean confirmsBareTokens() {
+        return false;
+    }
+
+    /** Without a host name the JDK takes the subject's principal, and makes no DNS look-up. */
+    private SaslServer newServer() {
+        return SecurityManagerCompatibility.get()
+                .callAs(
+                        keytab.subject(),
+                        () -> Sasl.createSaslServer(
+                                "GSSAPI", keytab.service(), null, Map.of(), KerberosLogins::authorize));
+    }
+
+    /** As in Kafka, the client acts as the principal of its ticket, whatever authorization id it sends. */
+    private static void authorize(Callback[] callbacks) {
+        for (Callback callback : callbacks) {
+            if (callback instanceof AuthorizeCallback request) {
+                request.setAuthorized(true);
+                request.setAuthorizedID(request.getAuthenticationID());
+            }
+        }
+    }
+
+    /** One client's exchange. The server is created with the first message, because that may read the keytab. */
+    private final class Attempt implements Conversation {
+        private @Nullable SaslServer server;
+        private Optional<Login> login = Optional.empty();
+
+        @Override
+        public byte[] respond(byte[] message) throws LoginFailure {
+            try {
+                if (server == null) {
+                    server = newServer();
+                }
+                byte[] challenge = server.evaluateResponse(message);
+                if (server.isComplete()) {
+                    login = Optional.of(Login.ofUser(names.userOf(server.getAuthorizationID()), Login.NEVER));
+                    server.dispose();
+                }
+                return challenge == null ? new byte[0] : challenge;
+            } catch (SaslException | CompletionException e) {
+                String cause = String.valueOf(
+                        Objects.requireNonNullElse(e.getCause(), e).getMessage());
+                String reason =
+                        "the Kerberos login to " + keytab.principal() + " with " + keytab.file() + " failed: " + cause;
+                throw PASSING.matcher(cause).find() ? LoginFailure.undecided(reason) : new LoginFailure(reason);
+            }
+        }
+
+        @Override
+        public Optional<Login> login() {
+            return login;
+        }
+    }
+}
