@@ -1,6 +1,5 @@
 package io.ottla.protocol.outbound;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
@@ -27,12 +26,7 @@ final class KerberosMechanism implements SaslMechanism {
     private static final int MAX_WAITING_STEPS = 1_024;
 
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            0,
-            1,
-            1,
-            TimeUnit.MINUTES,
-            new LinkedBlockingQueue<>(MAX_WAITING_STEPS),
-            new DefaultThreadFactory("kerberos-login", true));
+            0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(MAX_WAITING_STEPS), KerberosMechanism::newThread);
     private final KerberosLogin login = new KerberosLogin();
     private boolean loggedIn;
 
@@ -47,6 +41,12 @@ final class KerberosMechanism implements SaslMechanism {
                         "sasl.mechanism is GSSAPI, so sasl.jaas.config must be one entry for " + MODULE
                                 + ", ending in a semicolon"));
         login.configure(settings, jaas.name(), jaas.configuration(), new AbstractLogin.DefaultLoginCallbackHandler());
+    }
+
+    private static Thread newThread(Runnable task) {
+        Thread created = new Thread(task, "kerberos-login");
+        created.setDaemon(true);
+        return created;
     }
 
     @Override
