@@ -45,7 +45,8 @@ record BearerMechanism(BearerTokens tokens) implements Mechanism {
         OAuthBearerClientInitialResponse request;
         try {
             request = new OAuthBearerClientInitialResponse(message);
-        } catch (SaslException e) {
+        } catch (SaslException | IllegalArgumentException e) {
+            // Kafka's parser throws the second for a scheme other than Bearer.
             throw new LoginFailure("the OAUTHBEARER message is malformed");
         }
         Login login = tokens.verify(request.tokenValue());
