@@ -70,7 +70,8 @@ final class ActorSystems {
                 config = config.withValue("akka.remote.artery.transport", ConfigValueFactory.fromAnyRef("tls-tcp"));
             }
             ActorSystemSetup setup = tls.map(own -> own.actorSystemSetup()
-                            .and(SSLEngineProviderSetup.create(system -> new NodeHandshakes(own, metrics))))
+                            .and(SSLEngineProviderSetup.create(
+                                    system -> new NodeHandshakes(own, metrics, NodeHandshakes.MAX_UNFINISHED))))
                     .orElseGet(ActorSystemSetup::empty)
                     .and(BootstrapSetup.create(config));
             return ActorSystem.create(

@@ -19,15 +19,15 @@ import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Bounds the connections to the port for other nodes that have shown no certificate yet. A connection must finish its handshake
- * before so many others have arrived; otherwise it is closed. Artery has neither a limit nor a time-out for them, and its only
+ * Bounds the connections to the port for other nodes that have shown no certificate yet. When there are too many, the
+ * oldest is closed. Artery has neither a limit nor a time-out for them, and its only
  * hook is the creation of the TLS engine, so this class relies on internals of the pinned Akka. Thread-safe.
  */
 final class NodeHandshakes implements SSLEngineProvider {
     /** The buffers of Akka's TLS actor and of the engine, and one read from the socket. */
     private static final int HANDSHAKE_BYTES = 160 << 10;
 
-    private static final int MAX_RECENT = HeapBudget.NODE_HANDSHAKES.count(HANDSHAKE_BYTES, 1_024);
+    static final int MAX_UNFINISHED = HeapBudget.NODE_HANDSHAKES.count(HANDSHAKE_BYTES, 1_024);
 
     /** The number by which the TLS actor knows its input from the socket. */
     private static final int TRANSPORT_IN = 0;
@@ -36,16 +36,20 @@ final class NodeHandshakes implements SSLEngineProvider {
 
     private final SSLEngineProvider engines;
     private final RequestMetrics metrics;
+    private final int limit;
     private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(NodeHandshakes.class));
-    private final Deque<Handshake> recent = new ArrayDeque<>();
+    private final Deque<Handshake> unfinished = new ArrayDeque<>();
 
     private record Handshake(SSLEngine engine, ActorRef actor) {
-        boolean isUnfinished() {
-            return !engine.isOutboundDone() && engine.getSession().getProtocol().equals("NONE");
+        /** A probe of the port connects and closes. Its actor then ends without a word to the engine. */
+        @SuppressWarnings("deprecation") // Watching needs an actor; this reads the mailbox of a local one.
+        boolean isOver() {
+            return actor.isTerminated() || !engine.getSession().getProtocol().equals("NONE");
         }
     }
 
-    NodeHandshakes(SSLEngineProvider engines, RequestMetrics metrics) {
+    NodeHandshakes(SSLEngineProvider engines, RequestMetrics metrics, int limit) {
+        this.limit = limit;
         this.engines = engines;
         this.metrics = metrics;
     }
@@ -63,15 +67,15 @@ final class NodeHandshakes implements SSLEngineProvider {
     }
 
     private synchronized void admit(Handshake handshake) {
-        recent.addLast(handshake);
-        if (recent.size() > MAX_RECENT) {
-            Handshake oldest = recent.removeFirst();
-            if (oldest.isUnfinished()) {
-                oldest.actor()
-                        .tell(new FanIn.OnError(TRANSPORT_IN, new StreamTcpException(REASON)), ActorRef.noSender());
-                metrics.nodeConnectionRefused();
-                log.warn(System.nanoTime(), "closing a connection to the port for other nodes: " + REASON);
-            }
+        unfinished.removeIf(Handshake::isOver);
+        unfinished.addLast(handshake);
+        if (unfinished.size() > limit) {
+            unfinished
+                    .removeFirst()
+                    .actor()
+                    .tell(new FanIn.OnError(TRANSPORT_IN, new StreamTcpException(REASON)), ActorRef.noSender());
+            metrics.nodeConnectionRefused();
+            log.warn(System.nanoTime(), "closing a connection to the port for other nodes: " + REASON);
         }
     }
 
