@@ -6,9 +6,8 @@ import io.ottla.keys.UsedCertificates;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.web.access.Tls;
+import io.ottla.web.metrics.CertificateFamilies;
 import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -73,25 +72,7 @@ record CertificatesInUse(Supplier<Map<String, UsedCertificates>> byUse, BooleanS
 
     @Override
     public MetricSnapshots collect() {
-        Map<Labels, Instant> series = new LinkedHashMap<>();
-        byUse.get().forEach((use, used) -> {
-            used.presented()
-                    .forEach(certificate -> series.put(labels(use, "presented", certificate), expiry(certificate)));
-            used.trusted().forEach(certificate -> series.put(labels(use, "trusted", certificate), expiry(certificate)));
-        });
-        GaugeSnapshot.Builder gauge = GaugeSnapshot.builder()
-                .name("ottla_certificate_expiry_timestamp_seconds")
-                .help("When a certificate that the node presents or trusts expires");
-        series.forEach((labels, expiry) -> gauge.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
-                .labels(labels)
-                .value((double) expiry.getEpochSecond())
-                .build()));
-        return MetricSnapshots.of(gauge.build());
-    }
-
-    private static Labels labels(String use, String role, X509Certificate certificate) {
-        String serial = certificate.getSerialNumber().toString(16);
-        return Labels.of("use", use, "role", role, "subject", subject(certificate), "serial", serial);
+        return MetricSnapshots.of(CertificateFamilies.expiry(byUse.get()));
     }
 
     private static String subject(X509Certificate certificate) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,9 +28,12 @@ class MonitoringDocsTest {
 
     @Test
     void everyMetricOfTheAlertRulesExists() throws IOException {
+        List<String> all = new ArrayList<>(names);
+        all.add(CertificateFamilies.expiry(Map.of()).getMetadata().getName());
+
         assertThat(find("\\b((?:kafka|ottla|jvm|process)_\\w+)", ALERTS))
                 .isNotEmpty()
-                .isSubsetOf(names);
+                .isSubsetOf(all);
     }
 
     @Test
