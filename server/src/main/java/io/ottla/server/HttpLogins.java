@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -40,6 +41,9 @@ final class HttpLogins implements LoginLimit {
     private static final int MAX_WAITING = 2 * CROWDED;
     static final long MAX_WAITING_BYTES = HttpMemory.Share.LOGINS.bytes();
     private static final int MAX_KNOWN = 10_000;
+
+    /** A signature cannot be guessed, and behind a proxy one client with an expired token must not shut the others out. */
+    private static final Pattern SIGNED_TOKEN = Pattern.compile("(?i:bearer) +eyJ[\\w-]*+\\.[\\w-]++\\.");
 
     private final Supplier<CompletionStage<?>> delay;
     private final RequestMetrics metrics;
@@ -77,7 +81,7 @@ final class HttpLogins implements LoginLimit {
     public CompletionStage<Optional<String>> check(Attempt attempt) {
         String hash = SecretHashes.of(attempt.address() + " " + attempt.credentials());
         boolean isKnown = known.contains(hash);
-        if (isKnown || isQuiet(attempt.address())) {
+        if (isKnown || SIGNED_TOKEN.matcher(attempt.credentials()).lookingAt() || isQuiet(attempt.address())) {
             Optional<String> user = attempt.quickCheck().get();
             if (user.isPresent()) {
                 if (!isKnown) {

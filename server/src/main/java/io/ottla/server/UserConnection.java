@@ -82,7 +82,8 @@ final class UserConnection {
     private static Optional<String> passwordMechanism(BrokerSettings broker, Listener listener) {
         return broker.forListener(listener.name()).getList("sasl.enabled.mechanisms").stream()
                 .map(name -> name.toUpperCase(Locale.ROOT))
-                .filter(name -> listener.protocol().name().startsWith("SASL") && !name.equals("OAUTHBEARER"))
+                .filter(name -> listener.protocol().name().startsWith("SASL")
+                        && (name.equals("PLAIN") || name.startsWith("SCRAM-")))
                 .findFirst();
     }
 }

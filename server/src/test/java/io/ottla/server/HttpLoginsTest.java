@@ -63,6 +63,21 @@ class HttpLoginsTest {
     }
 
     @Test
+    void aValidSignedTokenPassesBesideAGuesserAtItsAddressAndAnOpaqueOneDoesNot() {
+        fill("proxy");
+
+        assertThat(validToken("Bearer eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiJhIn0.c2ln"))
+                .isCompletedWithValue(Optional.of("alice"));
+        assertThat(validToken("Bearer opaque")).isCompletedExceptionally();
+    }
+
+    private CompletableFuture<Optional<String>> validToken(String header) {
+        return logins.check(new LoginLimit.Attempt(
+                        "proxy", header, 0, () -> Optional.of("alice"), () -> Verdict.of("alice")))
+                .toCompletableFuture();
+    }
+
+    @Test
     void manyGuessersLeaveAPlaceForAnotherAddress() {
         int guessers = 2 * HttpLogins.CROWDED / PLACES;
         for (int guess = 0; guess < guessers * PLACES; guess++) {

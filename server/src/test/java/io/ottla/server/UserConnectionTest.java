@@ -14,7 +14,7 @@ class UserConnectionTest {
     void aUserTakesTheSecuredListenerBesideAPlaintextOne() {
         BrokerSettings settings = BrokerSettings.of(Map.of(
                 "listeners", "PLAINTEXT://node:1,SASL_SSL://node:2",
-                "sasl.enabled.mechanisms", "SCRAM-SHA-512",
+                "sasl.enabled.mechanisms", "GSSAPI,SCRAM-SHA-512",
                 "ssl.keystore.location", "/certificates/node.pem",
                 "ottla.cluster.certificates", "/certificates"));
         AdvertisedAddresses advertised = AdvertisedAddresses.of(settings, Optional.empty(), List.of());
@@ -23,6 +23,7 @@ class UserConnectionTest {
         assertThat(UserConnection.of(settings, advertised, false)).containsEntry("bootstrap.servers", "node:1");
         assertThat(UserConnection.of(settings, advertised, true))
                 .containsEntry("bootstrap.servers", "node:2")
+                .containsEntry("sasl.mechanism", "SCRAM-SHA-512")
                 .containsEntry("ssl.truststore.location", "/certificates/ca.pem");
     }
 

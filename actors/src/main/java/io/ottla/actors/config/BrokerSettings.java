@@ -150,17 +150,16 @@ public final class BrokerSettings {
     }
 
     /**
-     * The value of a setting of type PASSWORD, unless it is absent or empty. A reference in an {@code ssl.*} setting is resolved
+     * The value of a setting of type PASSWORD, unless it is absent or empty. A reference to the file of a key or certificate is resolved
      * by each call, which then blocks.
      *
      * @throws IllegalArgumentException if that reference cannot be resolved
      */
     public Optional<String> findSecret(String name) {
+        ProviderReferences references = new ProviderReferences(given);
         try {
             return values.findSecret(name)
-                    .map(secret -> ProviderReferences.isRenewed(name)
-                            ? new ProviderReferences(given).resolveListed(name, secret)
-                            : secret)
+                    .map(secret -> references.isFollowed(name, secret) ? references.resolve(name, secret) : secret)
                     .filter(secret -> !secret.isEmpty());
         } catch (SettingsException e) {
             throw new IllegalArgumentException(e.getMessage(), e);

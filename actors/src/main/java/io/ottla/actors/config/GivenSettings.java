@@ -23,8 +23,8 @@ public final class GivenSettings {
     private GivenSettings() {}
 
     /**
-     * Returns the settings for {@link BrokerSettings#of}. Preparing them again changes nothing. References to keys,
-     * certificates and their passwords are checked and kept: see {@link BrokerSettings#findSecret}.
+     * Returns the settings for {@link BrokerSettings#of}. Preparing them again changes nothing. References to files
+     * with keys and certificates are checked and kept: see {@link BrokerSettings#findSecret}.
      *
      * @throws SettingsException if a reference cannot be resolved or yields an invalid value
      */
@@ -35,7 +35,7 @@ public final class GivenSettings {
         new TreeMap<>(given).forEach((name, value) -> {
             try {
                 String resolved = references.resolve(name, value);
-                tidy(name, ProviderReferences.isRenewed(name) ? value : resolved)
+                tidy(name, references.isFollowed(name, value) ? value : resolved)
                         .ifPresent(kept -> prepared.put(name, kept));
             } catch (SettingsException e) {
                 problems.addAll(e.problems());

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.config.provider.ConfigProvider;
+import org.apache.kafka.common.config.provider.DirectoryConfigProvider;
 import org.apache.kafka.common.config.provider.FileConfigProvider;
 
 /** Resolves references to config providers (KIP-421) with the classes of kafka-clients. Messages never show their values. */
@@ -25,6 +27,10 @@ final class ProviderReferences {
     private static final Pattern REFERENCE = ConfigTransformer.DEFAULT_PATTERN;
     private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$\\{\\w+}");
     private static final int UNDECODABLE = 0xFFFD;
+    private static final Set<String> RENEWED =
+            Set.of("ssl.keystore.key", "ssl.keystore.certificate.chain", "ssl.truststore.certificates");
+    private static final Set<String> FILE_PROVIDERS =
+            Set.of(FileConfigProvider.class.getName(), DirectoryConfigProvider.class.getName());
 
     private final Map<String, String> given;
     private final List<String> provided = new ArrayList<>();
@@ -54,19 +60,21 @@ final class ProviderReferences {
         });
     }
 
-    /** Whether a setting holds a key, a certificate or the password of one. Tools renew these while a node runs. */
-    static boolean isRenewed(String name) {
-        return ListenerPrefix.setting(name)
-                .filter(setting -> setting.sensitive() && setting.name().startsWith("ssl."))
-                .isPresent();
-    }
-
-    /** As {@link #resolve}, but a text that names no listed provider stays as it is: a password may look like a reference. */
-    String resolveListed(String name, String value) {
-        List<String> listed = GivenSettings.elements(given.getOrDefault("config.providers", ""));
-        return REFERENCE.matcher(value).results().anyMatch(match -> listed.contains(match.group(1)))
-                ? resolve(name, value)
-                : value;
+    /**
+     * Whether a value is resolved at each use: a key or certificate that refers to files alone. Tools renew those while a node
+     * runs. Other providers may call a service, so they are asked once.
+     */
+    boolean isFollowed(String name, String value) {
+        if (!RENEWED.contains(ListenerPrefix.behindListener(name))) {
+            return false;
+        }
+        List<String> providers = REFERENCE
+                .matcher(value)
+                .results()
+                .map(match -> given.getOrDefault(PREFIX + match.group(1) + ".class", "")
+                        .strip())
+                .toList();
+        return !providers.isEmpty() && FILE_PROVIDERS.containsAll(providers);
     }
 
     /** A missing provider or file must not stop the start for a value that the node neither uses nor parses. */

@@ -111,6 +111,19 @@ class GivenSettingsTest {
     }
 
     @Test
+    void followsOnlyTheFilesOfKeysAndCertificates() throws IOException {
+        Path file = Files.writeString(folder.resolve("value"), "old");
+        BrokerSettings key = provided("ssl.keystore.key", "${dir:" + folder + ":value}");
+        BrokerSettings password = provided("ssl.keystore.password", "${dir:" + folder + ":value}");
+
+        Files.writeString(file, "new");
+
+        assertThat(key.findSecret("ssl.keystore.key")).contains("new");
+        assertThat(password.findSecret("ssl.keystore.password")).contains("old");
+        assertThat(provided("ssl.keystore.key", "${env:PATH}").given()).containsValue(System.getenv("PATH"));
+    }
+
+    @Test
     void keepsReferencesOfUnusedSettingsAndPasswordsThatLookLikeOne() {
         Map<String, String> given = Map.of(
                 "confluent.license",

@@ -52,11 +52,19 @@ final class RequestReader extends ByteBufferAccessor {
         return remaining;
     }
 
-    /** A response may repeat a string, and keeps its encoded form as well. */
+    /** A response may repeat a string, and keeps its encoded form as well. {@link #readArray} charges the third copy. */
+    @Override
+    public String readString(int length) {
+        if (length > 0 && length <= super.remaining()) {
+            estimate(2L * length);
+        }
+        return super.readString(length);
+    }
+
     @Override
     public byte[] readArray(int length) {
         if (length > 0 && length <= super.remaining()) {
-            estimate(3L * length);
+            estimate(length);
         }
         return super.readArray(length);
     }

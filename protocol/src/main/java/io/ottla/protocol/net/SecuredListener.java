@@ -1,6 +1,7 @@
 package io.ottla.protocol.net;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.protocol.listener.ListenerSecurity;
 import io.ottla.protocol.memory.HeapBudget;
 import java.util.concurrent.Executor;
@@ -18,6 +19,8 @@ final class SecuredListener {
     /** A message of the ordinary size, and as much that was sent ahead. */
     private static final int PENDING_LOGIN_BYTES = 2 * LoginFrames.FREE_BYTES;
 
+    private static final String MAX_PENDING = "ottla.authentication.max.pending";
+
     private final Supplier<ListenerSecurity> security;
     private final LoginChecks plainChecks;
     private final LoginChecks otherChecks;
@@ -33,8 +36,13 @@ final class SecuredListener {
         this.security = security;
         this.plainChecks = new LoginChecks(threads.get());
         this.otherChecks = new LoginChecks(threads.get());
-        this.pending = new PendingLogins<>(HeapBudget.PENDING_LOGINS.count(
-                PENDING_LOGIN_BYTES, security.get().settings().getInt("ottla.authentication.max.pending")));
+        this.pending = new PendingLogins<>(maxPending(security.get().settings()));
+    }
+
+    /** A small heap lowers the default, but never a number that the operator has set. */
+    static int maxPending(BrokerSettings settings) {
+        int wanted = settings.getInt(MAX_PENDING);
+        return settings.isSet(MAX_PENDING) ? wanted : HeapBudget.PENDING_LOGINS.count(PENDING_LOGIN_BYTES, wanted);
     }
 
     private static Executor newThread() {

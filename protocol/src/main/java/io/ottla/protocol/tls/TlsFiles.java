@@ -45,18 +45,12 @@ public final class TlsFiles {
 
     /** A value that changes with the key store: with its file, also behind a symbolic link, and with what its references name. */
     public static String keysVersion(BrokerSettings settings) {
-        return new TlsFiles(settings)
-                .version(
-                        KEYS,
-                        "ssl.keystore.key",
-                        "ssl.keystore.certificate.chain",
-                        "ssl.keystore.password",
-                        "ssl.key.password");
+        return new TlsFiles(settings).version(KEYS, "ssl.keystore.key", "ssl.keystore.certificate.chain");
     }
 
     /** Like {@link #keysVersion} for the trust store. */
     public static String trustVersion(BrokerSettings settings) {
-        return new TlsFiles(settings).version(TRUST, "ssl.truststore.certificates", "ssl.truststore.password");
+        return new TlsFiles(settings).version(TRUST, "ssl.truststore.certificates");
     }
 
     private String version(String store, String... secrets) {
