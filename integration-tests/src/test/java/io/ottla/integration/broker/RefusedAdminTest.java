@@ -162,6 +162,18 @@ class RefusedAdminTest {
     }
 
     @Test
+    void rightsOnAllTopicsNeitherShowNorReplaceTheClustersSecret() {
+        ConfigResource secret = new ConfigResource(ConfigResource.Type.TOPIC, "/nodes");
+        AlterConfigOp replace = new AlterConfigOp(new ConfigEntry("replace", ""), AlterConfigOp.OpType.SET);
+
+        assertThatThrownBy(carol.describeConfigs(List.of(secret)).all()::get)
+                .hasCauseInstanceOf(ClusterAuthorizationException.class);
+        assertThatThrownBy(carol.incrementalAlterConfigs(Map.of(secret, List.of(replace)))
+                        .all()::get)
+                .hasCauseInstanceOf(ClusterAuthorizationException.class);
+    }
+
+    @Test
     void noCallOfTheAdminClientIsLeftOut() {
         List<String> known = new ArrayList<>(NOT_REFUSED);
         refusals().forEach(refusal -> known.add(refusal.method()));

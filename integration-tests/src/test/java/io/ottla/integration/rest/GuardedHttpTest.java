@@ -24,7 +24,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -123,16 +123,21 @@ class GuardedHttpTest {
 
     /** It stands in the metadata as a setting of a topic that cannot exist. */
     @Test
-    void theSecretOfTheNodesIsNeitherShownNorChanged() {
+    void theSecretOfTheNodesIsNeitherShownNorChosen() throws Exception {
         ConfigResource place = new ConfigResource(ConfigResource.Type.TOPIC, "/nodes");
         AlterConfigOp known = new AlterConfigOp(new ConfigEntry("secret", "known"), AlterConfigOp.OpType.SET);
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrapServers()))) {
-            assertThatThrownBy(() -> admin.describeConfigs(List.of(place)).all().get())
-                    .hasCauseInstanceOf(InvalidTopicException.class);
+            assertThat(admin.describeConfigs(List.of(place))
+                            .all()
+                            .get()
+                            .get(place)
+                            .entries())
+                    .extracting(entry -> entry.name() + "=" + entry.value())
+                    .containsExactlyInAnyOrder("phase=idle", "finished=0", "awaited.nodes=");
             assertThatThrownBy(() -> admin.incrementalAlterConfigs(Map.of(place, List.of(known)))
                             .all()
                             .get())
-                    .hasCauseInstanceOf(InvalidTopicException.class);
+                    .hasCauseInstanceOf(InvalidRequestException.class);
         }
     }
 
