@@ -17,6 +17,9 @@ public final class Delivery {
 
     private final BooleanSupplier clientGone;
     private final CompletableFuture<State> written = new CompletableFuture<>();
+    /** Completes when the connection has ended or carries another request. No reset counts after that. */
+    private final CompletableFuture<Boolean> settled = new CompletableFuture<>();
+
     private volatile boolean reset;
 
     /** The outcome of a response. */
@@ -55,7 +58,19 @@ public final class Delivery {
         }
         return written.copy()
                 .completeOnTimeout(State.LOST, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
-                .thenApply(state -> state == State.SENT && reset ? State.RESET : state);
+                .thenCompose(state -> state == State.SENT ? sentOrReset() : CompletableFuture.completedFuture(state));
+    }
+
+    /** A reset reaches the socket before Akka reports it, and a call on another connection can come in between. */
+    private CompletionStage<State> sentOrReset() {
+        CompletableFuture<Boolean> known = settled.isDone() || !isClientGone()
+                ? CompletableFuture.completedFuture(true)
+                : settled.copy().completeOnTimeout(true, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        return known.thenApply(done -> reset ? State.RESET : State.SENT);
+    }
+
+    void settle() {
+        settled.complete(true);
     }
 
     /** Tracks a response of unknown length. The server does this for entities; routes do it for WebSocket messages. */

@@ -135,6 +135,11 @@ public final class Exchange {
         connection.ifPresent(watch::answered);
     }
 
+    /** The connection has ended, or carries the next request. */
+    void superseded() {
+        delivery.settle();
+    }
+
     /** No further request comes on the connection. */
     void requestsEnded(@Nullable Throwable failure) {
         if (failure instanceof StreamTcpException) {

@@ -41,6 +41,7 @@ final class ExchangeStage extends GraphStage<FlowShape<HttpRequest, HttpRequest>
                 public void onPush() {
                     HttpRequest request = grab(in);
                     Exchange exchange = new Exchange(request, watch);
+                    last.ifPresent(Exchange::superseded);
                     last = Optional.of(exchange);
                     push(out, exchange.forRoutes(request));
                 }
@@ -62,6 +63,11 @@ final class ExchangeStage extends GraphStage<FlowShape<HttpRequest, HttpRequest>
                     cancelStage(cause);
                 }
             });
+        }
+
+        @Override
+        public void postStop() {
+            last.ifPresent(Exchange::superseded);
         }
     }
 }
