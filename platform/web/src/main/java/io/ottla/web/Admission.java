@@ -42,9 +42,9 @@ record Admission(HttpLimits limits, ConnectionWatch watch) {
                 : Optional.empty();
     }
 
-    /** Ends keep-alive while the reserved connections are in use, so that they become free again. */
+    /** Ends keep-alive while the reserved connections are in use or the heap is short, so that no idle one must be closed. */
     HttpResponse closingIfCrowded(HttpResponse response) {
-        return watch.hasMoreThan(limits.connections()) && !response.status().equals(StatusCodes.SWITCHING_PROTOCOLS)
+        return watch.endsKeepAlive() && !response.status().equals(StatusCodes.SWITCHING_PROTOCOLS)
                 ? closing(response)
                 : response;
     }

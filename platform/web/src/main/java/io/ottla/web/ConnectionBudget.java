@@ -1,38 +1,41 @@
 package io.ottla.web;
 
-import java.net.InetAddress;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
- * Bounds the sum of all {@link Footprint}s by closing connections. Strangers go first, unless they hold little. Among them it
- * takes the address that holds the most, and there the connection that has held the most for longest. Thread-safe.
+ * Bounds the sum of all {@link Footprint}s. Users' keep-alive ends before the share is used up. Once it is, these give way in turn:
+ * strangers beyond a quarter of it, uploads and stalled connections, strangers beyond an eighth, and then anybody. Thread-safe.
  */
 final class ConnectionBudget {
-    /** Strangers may keep this fraction against users, because every user begins as one. */
+    /** Strangers may keep this fraction against uploads and stalled connections, because every user begins as one. */
     private static final int STRANGERS_FRACTION = 4;
 
-    /** Added to each idle time, so that size counts among active connections too. */
-    private static final long IDLE_FLOOR_MS = 100;
+    /** Strangers may keep this fraction against everybody. */
+    private static final int LEAST_STRANGERS_FRACTION = 8;
+
+    /** It leaves room for the least of strangers, and for requests on the connections that are kept. */
+    private static final double KEEP_ALIVE_PART = 13.0 / 16;
+
+    /** A search frees this fraction more than is needed, so that it is rare. */
+    private static final int SPARE_FRACTION = 64;
 
     private final long limitBytes;
     private final LongSupplier nanos;
     private final AtomicLong total = new AtomicLong();
+    private final AtomicLong ofUsers = new AtomicLong();
     private final Set<Footprint> open = ConcurrentHashMap.newKeySet();
     private final RefusalLog closed;
 
     ConnectionBudget(long limitBytes, LongSupplier nanos) {
         this.limitBytes = limitBytes;
         this.nanos = nanos;
-        this.closed = new RefusalLog("Closed an HTTP connection", nanos);
+        this.closed = new RefusalLog("Ended an HTTP connection or upload", nanos);
     }
 
     void add(Footprint footprint) {
@@ -43,10 +46,24 @@ final class ConnectionBudget {
         open.remove(footprint);
     }
 
-    void count(long bytes) {
+    /** The open connections of all ports. */
+    int connections() {
+        return open.size();
+    }
+
+    /** Changes the sum by so many bytes, and the users' part of it by {@code userBytes}. */
+    void count(long bytes, long userBytes) {
         if (bytes != 0) {
             total.addAndGet(bytes);
         }
+        if (userBytes != 0) {
+            ofUsers.addAndGet(userBytes);
+        }
+    }
+
+    /** Whether users hold so much that no further connection may stay open. Strangers cannot cause that. */
+    boolean endsKeepAlive() {
+        return ofUsers.get() > limitBytes * KEEP_ALIVE_PART;
     }
 
     long now() {
@@ -57,47 +74,46 @@ final class ConnectionBudget {
         return closed.count();
     }
 
-    /** Closes connections until the others fit. */
+    /** Evicts connections until the others fit. */
     void makeRoom() {
         boolean found = true;
         while (found && total.get() > limitBytes) {
-            found = closeOneIfFull();
+            found = evictIfFull();
         }
     }
 
-    private synchronized boolean closeOneIfFull() {
-        List<Footprint> strangers = open.stream()
-                .filter(one -> one.role() == Footprint.Role.STRANGER)
-                .toList();
-        boolean many = strangers.stream().mapToLong(Footprint::counted).sum() > limitBytes / STRANGERS_FRACTION;
-        return total.get() > limitBytes
-                && closeOneOf(many ? strangers : open, "waiting connections have used up their share of the heap");
-    }
-
-    /** Returns false if none of these can be closed. */
-    synchronized boolean closeOneOf(Collection<Footprint> candidates, String reason) {
-        Map<InetAddress, Long> byAddress = new HashMap<>();
-        candidates.forEach(one -> byAddress.merge(one.address(), one.counted(), Long::sum));
-        if (byAddress.isEmpty()) {
+    private synchronized boolean evictIfFull() {
+        long excess = total.get() - limitBytes;
+        if (excess <= 0) {
             return false;
         }
-        InetAddress busiest = Collections.max(byAddress.entrySet(), Map.Entry.comparingByValue())
-                .getKey();
+        long wanted = excess + limitBytes / SPARE_FRACTION;
         long now = now();
-        Footprint chosen = null;
-        long highest = 0;
-        for (Footprint one : candidates) {
-            long score = one.counted()
-                    * (Math.max(0, TimeUnit.NANOSECONDS.toMillis(now - one.activeNanos())) + IDLE_FLOOR_MS);
-            if (score > highest && one.address().equals(busiest)) {
-                highest = score;
-                chosen = one;
-            }
+        return evictStrangers(wanted, limitBytes / STRANGERS_FRACTION)
+                || evictWhere(one -> one.isBurden(now), excess)
+                || evictStrangers(wanted, limitBytes / LEAST_STRANGERS_FRACTION)
+                || evictWhere(one -> true, wanted);
+    }
+
+    private boolean evictStrangers(long bytes, long keptBytes) {
+        long surplus = total.get() - ofUsers.get() - keptBytes;
+        return surplus > 0 && evictWhere(one -> one.role() == Footprint.Role.STRANGER, Math.min(bytes, surplus));
+    }
+
+    private boolean evictWhere(Predicate<Footprint> candidate, long bytes) {
+        return evict(
+                open.stream().filter(candidate).toList(),
+                bytes,
+                "waiting connections have used up their share of the heap");
+    }
+
+    /** Evicts some of these that hold so many bytes together. Returns false if none holds any. */
+    synchronized boolean evict(Collection<Footprint> candidates, long bytes, String reason) {
+        List<Footprint> chosen = EvictionOrder.first(candidates, bytes, now());
+        for (Footprint one : chosen) {
+            closed.refused(one.address().getHostAddress(), reason);
+            one.evict();
         }
-        if (chosen != null) {
-            chosen.evict();
-            closed.refused(busiest.getHostAddress(), reason);
-        }
-        return chosen != null;
+        return !chosen.isEmpty();
     }
 }

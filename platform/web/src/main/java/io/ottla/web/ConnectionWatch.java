@@ -27,6 +27,9 @@ final class ConnectionWatch extends Inet.AbstractSocketOptionV2 {
     /** So many strangers stay on a port that is full of users, because health probes and newcomers are strangers. */
     private static final int KEPT_STRANGERS = 128;
 
+    /** A search closes this fraction of the strangers, so that it is rare. */
+    private static final int DISPLACED_FRACTION = 64;
+
     private final Map<SocketAddress, Connection> connections = new ConcurrentHashMap<>();
     private final ConnectionBudget budget;
     private final int maxStreams;
@@ -70,7 +73,7 @@ final class ConnectionWatch extends Inet.AbstractSocketOptionV2 {
 
     /** On a full port, a new connection takes the place of a stranger's. */
     private void makeWay() {
-        if (connections.size() <= maxServed) {
+        if (connections.size() <= maxServed || budget.connections() <= maxServed) {
             return;
         }
         List<Footprint> strangers = connections.values().stream()
@@ -78,7 +81,8 @@ final class ConnectionWatch extends Inet.AbstractSocketOptionV2 {
                 .filter(one -> one.role() == Footprint.Role.STRANGER && one.counted() > 0)
                 .toList();
         if (strangers.size() > KEPT_STRANGERS && hasMoreThan(maxServed - strangers.size())) {
-            budget.closeOneOf(strangers, "the port has no room for more connections without a login");
+            long bytes = strangers.stream().mapToLong(Footprint::counted).sum() / DISPLACED_FRACTION;
+            budget.evict(strangers, bytes, "the port has no room for more connections without a login");
         }
     }
 
@@ -96,6 +100,11 @@ final class ConnectionWatch extends Inet.AbstractSocketOptionV2 {
             connection.startStreaming();
         }
         return connection.isStreaming();
+    }
+
+    /** Whether a connection must be closed after its response. */
+    boolean endsKeepAlive() {
+        return budget.endsKeepAlive() || hasMoreThan(maxStreams);
     }
 
     /** Whether more than this many connections are in use. */

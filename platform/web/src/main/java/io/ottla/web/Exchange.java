@@ -5,15 +5,18 @@ import akka.http.javadsl.model.AttributeKeys;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.stream.StreamTcpException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the server knows about one request and its connection, beyond the request itself. Thread-safe. */
 public final class Exchange {
     private static final AttributeKey<Exchange> KEY = AttributeKey.create("ottla-exchange", Exchange.class);
+    private static final Set<StatusCode> DENIALS = Set.of(StatusCodes.UNAUTHORIZED, StatusCodes.FORBIDDEN);
 
     private final ConnectionWatch watch;
     private final Optional<Connection> connection;
@@ -98,10 +101,10 @@ public final class Exchange {
         become(bodyIsComplete ? Footprint.Role.WORKING : Footprint.Role.USER);
     }
 
-    /** A route holds another piece of the body. */
-    synchronized void buffered(int bytes) {
+    /** A route holds another piece of the body. {@code refuse} fails the body. */
+    synchronized void buffered(int bytes, Runnable refuse) {
         if (!responded) {
-            connection.ifPresent(open -> open.footprint().buffered(bytes));
+            connection.ifPresent(open -> open.footprint().buffered(bytes, refuse));
         }
     }
 
@@ -118,9 +121,10 @@ public final class Exchange {
         if (upgrades) {
             connection.ifPresent(Connection::upgrade);
         }
-        admitted = admitted && !response.status().isFailure();
-        streams = admitted
-                && (upgrades || response.entity().getContentLengthOption().isEmpty());
+        admitted = admitted && !DENIALS.contains(response.status());
+        long length = response.entity().getContentLengthOption().orElse(-1);
+        streams = admitted && !response.status().isFailure() && (upgrades || length < 0);
+        connection.ifPresent(open -> open.footprint().responding(length));
         become(streams ? Footprint.Role.WORKING : admitted ? Footprint.Role.USER : Footprint.Role.STRANGER);
     }
 

@@ -1,14 +1,16 @@
 package io.ottla.web;
 
 import java.net.InetAddress;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Estimates the heap that one connection holds, and keeps the {@link ConnectionBudget} informed. Thread-safe. */
 final class Footprint {
-    /** Akka's stages and actors, and a head of the ordinary size. */
+    /** Akka's stages and actors, measured at 22 KiB, and a head of the ordinary size. */
     private static final int PLAIN_BYTES = 32 << 10;
 
-    /** The same with the buffers of Akka's TLS actor and of the engine. */
-    private static final int TLS_BYTES = 144 << 10;
+    /** The same with TLS, measured at 116 KiB. Akka's TLS actor has 89 KiB of buffers that no setting changes. */
+    private static final int TLS_BYTES = 128 << 10;
 
     /** The pieces of a response that queue up behind a full socket. Akka's TLS has buffers of 16 pieces on both of its sides. */
     private static final int PLAIN_OUTPUT_BYTES = 128 << 10;
@@ -18,11 +20,16 @@ final class Footprint {
     /** The objects around one piece of a body, which may be a single byte. */
     private static final int PIECE_BYTES = 96;
 
+    /** A connection that holds less than this beyond an idle one is no burden. */
+    private static final int BURDEN_BYTES = 64 << 10;
+
+    private static final long STALLED_MS = 1_000;
+
     /** Whom the connection serves, which decides how soon it is closed for others. */
     enum Role {
-        /** It has made no request yet, or its last one was public or has failed. */
+        /** It has made no request yet, or its last one was public or was denied. */
         STRANGER,
-        /** Its last request has succeeded, or the body of an admitted one is arriving. */
+        /** Its last request was admitted. The body may still be arriving. */
         USER,
         /** A handler works for it or streams to it. Other limits bound these, so it is neither counted nor closed. */
         WORKING
@@ -41,7 +48,11 @@ final class Footprint {
     private long headBytes;
     private long aheadBytes;
     private long bodyBytes;
+    private @Nullable Runnable refuseBody;
+    private long responseBytes;
+    private long writtenBytes;
     private boolean blocked;
+    private long countedAsUser;
 
     Footprint(ConnectionBudget budget, InetAddress address) {
         this.budget = budget;
@@ -66,9 +77,24 @@ final class Footprint {
         }
     }
 
+    /** Refuses a user's unfinished body, so that it gets a status. Aborts any other connection, unless work has begun. */
     void evict() {
-        ended();
-        abort.run();
+        Runnable refuse = takeBackBody();
+        if (refuse != null) {
+            refuse.run();
+        } else if (role != Role.WORKING) {
+            ended();
+            abort.run();
+        }
+    }
+
+    private synchronized @Nullable Runnable takeBackBody() {
+        Runnable refuse = role == Role.USER ? refuseBody : null;
+        refuseBody = null;
+        bodyBytes = 0;
+        activeNanos = budget.now();
+        recount();
+        return refuse;
     }
 
     /** Bytes have come from the socket. */
@@ -89,14 +115,34 @@ final class Footprint {
         });
     }
 
-    /** A route keeps a piece of a body until it has the whole. */
-    void buffered(int bytes) {
-        change(() -> bodyBytes += (long) bytes + PIECE_BYTES);
+    /** A route keeps a piece of a body until it has the whole. {@code refuse} makes it drop them all, and must not block. */
+    void buffered(int bytes, Runnable refuse) {
+        change(() -> {
+            bodyBytes += (long) bytes + PIECE_BYTES;
+            refuseBody = refuse;
+        });
     }
 
-    /** Whether a response waits for the socket. */
-    void blocked(boolean waits) {
-        change(() -> blocked = waits);
+    /** A response of this length is on its way to the socket. A negative length is an unknown one. */
+    synchronized void responding(long length) {
+        responseBytes += length < 0 ? TLS_OUTPUT_BYTES : length;
+    }
+
+    /** The socket has taken so many bytes, and waits for more. */
+    void written(int bytes) {
+        change(() -> {
+            blocked = false;
+            writtenBytes += bytes;
+            if (writtenBytes >= responseBytes) {
+                writtenBytes = 0;
+                responseBytes = 0;
+            }
+        });
+    }
+
+    /** A response waits for the socket. */
+    void blocked() {
+        change(() -> blocked = true);
     }
 
     /** A new role also ends the body of the former one. */
@@ -104,6 +150,7 @@ final class Footprint {
         change(() -> {
             role = next;
             bodyBytes = 0;
+            refuseBody = null;
         });
     }
 
@@ -117,11 +164,22 @@ final class Footprint {
     }
 
     private void recount() {
-        long output = tls ? TLS_OUTPUT_BYTES : PLAIN_OUTPUT_BYTES;
-        long bytes = (tls ? TLS_BYTES : PLAIN_BYTES) + parserBytes + aheadBytes + bodyBytes + (blocked ? output : 0);
-        long now = open && role != Role.WORKING ? bytes : 0;
-        budget.count(now - counted);
+        long now = open && role != Role.WORKING ? (tls ? TLS_BYTES : PLAIN_BYTES) + extraBytes() : 0;
+        long asUser = role == Role.USER ? now : 0;
+        budget.count(now - counted, asUser - countedAsUser);
         counted = now;
+        countedAsUser = asUser;
+    }
+
+    /** A response that waits is there twice: as it was made, and as it is sent. */
+    private long extraBytes() {
+        long output = Math.min(2 * responseBytes, tls ? TLS_OUTPUT_BYTES : PLAIN_OUTPUT_BYTES);
+        return parserBytes + aheadBytes + bodyBytes + (blocked ? output : 0);
+    }
+
+    /** Whether it holds much, and either can be told so by a status or does not move. */
+    synchronized boolean isBurden(long nowNanos) {
+        return extraBytes() >= BURDEN_BYTES && (refuseBody != null || stillMs(nowNanos) >= STALLED_MS);
     }
 
     /** The heap of the current request's head. */
@@ -133,8 +191,8 @@ final class Footprint {
         return counted;
     }
 
-    long activeNanos() {
-        return activeNanos;
+    long stillMs(long nowNanos) {
+        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - activeNanos));
     }
 
     Role role() {

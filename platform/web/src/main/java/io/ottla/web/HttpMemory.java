@@ -45,7 +45,7 @@ public final class HttpMemory {
         return heads.refusals();
     }
 
-    /** How many connections were closed to make room for others. */
+    /** How many connections were closed and uploads refused to make room for others. */
     public long closedConnections() {
         return connections.closed();
     }

@@ -40,10 +40,11 @@ final class Refusals {
                 .withFallback(RejectionHandler.defaultHandler().mapRejectionResponse(Refusals::asJson));
     }
 
-    /** A body beyond the limit (413), a request that turned out to be illegal (4xx), a defect of ours (500). */
+    /** A body beyond the limit (413) or without room (503), a request that turned out to be illegal (4xx), a defect of ours (500). */
     static ExceptionHandler exceptions() {
         return ExceptionHandler.newBuilder()
                 .match(EntityStreamSizeException.class, Refusals::tooLarge)
+                .match(NoRoomForBody.class, Refusals::noRoom)
                 .match(
                         IllegalRequestException.class,
                         illegal -> complete(JsonError.response(
@@ -54,6 +55,9 @@ final class Refusals {
 
     /** A body that a route could not read. Akka's own message would quote the exception. */
     private static Route malformed(MalformedRequestContentRejection rejection) {
+        if (rejection.getCause() instanceof NoRoomForBody refusal) {
+            return noRoom(refusal);
+        }
         return rejection.getCause() instanceof EntityStreamSizeException excess
                 ? tooLarge(excess)
                 : complete(UNREADABLE);
@@ -70,6 +74,10 @@ final class Refusals {
     private static Route tooLarge(EntityStreamSizeException excess) {
         return complete(JsonError.response(
                 StatusCodes.CONTENT_TOO_LARGE, "The request body is longer than " + excess.limit() + " bytes"));
+    }
+
+    private static Route noRoom(NoRoomForBody refusal) {
+        return complete(JsonError.response(StatusCodes.SERVICE_UNAVAILABLE, String.valueOf(refusal.getMessage())));
     }
 
     private static Route failed(HttpRequest request, Throwable failure) {

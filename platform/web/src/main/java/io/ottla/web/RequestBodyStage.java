@@ -15,7 +15,6 @@ import akka.stream.stage.TimerGraphStageLogic;
 import akka.util.ByteString;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntConsumer;
 
 /**
  * Passes a body through up to the limit. If its reader cancels, the body stays open, so that the remaining bytes can be
@@ -29,20 +28,26 @@ final class RequestBodyStage extends GraphStage<FlowShape<ByteString, ByteString
     private final OptionalLong length;
     private final boolean asksFirst;
     private final HttpLimits limits;
-    private final IntConsumer onBuffered;
+    private final Buffering buffering;
     private final CompletableFuture<Done> unwanted = new CompletableFuture<>();
     private final CompletableFuture<Done> ended = new CompletableFuture<>();
     private volatile boolean read;
+
+    /** Counts what the reader holds. */
+    interface Buffering {
+        /** {@code refuse} fails the body with {@link NoRoomForBody}, from any thread. */
+        void buffered(int bytes, Runnable refuse);
+    }
 
     /**
      * A stage for one body.
      *
      * @param length how long it is, if the client said so
      * @param asksFirst the client sends nothing before it is told to, which happens with the first pull
-     * @param onBuffered told the length of each piece that the reader gets, unless the body is endless
+     * @param buffering told of each piece that the reader gets, unless the body is endless
      */
-    RequestBodyStage(OptionalLong length, boolean asksFirst, HttpLimits limits, IntConsumer onBuffered) {
-        this.onBuffered = onBuffered;
+    RequestBodyStage(OptionalLong length, boolean asksFirst, HttpLimits limits, Buffering buffering) {
+        this.buffering = buffering;
         this.length = length;
         this.asksFirst = asksFirst;
         this.limits = limits;
@@ -80,6 +85,7 @@ final class RequestBodyStage extends GraphStage<FlowShape<ByteString, ByteString
         private static final String SILENCE = "silence";
 
         private final long limit;
+        private final Runnable refuseForRoom;
         private long bytes;
         private boolean asked;
         private boolean heard;
@@ -87,6 +93,12 @@ final class RequestBodyStage extends GraphStage<FlowShape<ByteString, ByteString
         Logic(long limit) {
             super(shape);
             this.limit = limit;
+            AsyncCallback<Done> noRoom = createAsyncCallback(done -> {
+                if (!isClosed(out)) {
+                    fail(out, new NoRoomForBody());
+                }
+            });
+            refuseForRoom = () -> noRoom.invoke(Done.getInstance());
             setHandler(in, new Reading());
             setHandler(out, new Reader());
         }
@@ -165,7 +177,7 @@ final class RequestBodyStage extends GraphStage<FlowShape<ByteString, ByteString
                     refuse();
                 } else {
                     if (limit != Long.MAX_VALUE) {
-                        onBuffered.accept(part.size());
+                        buffering.buffered(part.size(), refuseForRoom);
                     }
                     push(out, part);
                 }

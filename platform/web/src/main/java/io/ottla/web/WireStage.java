@@ -43,7 +43,7 @@ final class WireStage extends GraphStage<BidiShape<ByteString, ByteString, ByteS
     }
 
     private final class Logic extends GraphStageLogic {
-        private boolean blocked;
+        private int pushedBytes;
 
         Logic() {
             super(shape);
@@ -59,23 +59,19 @@ final class WireStage extends GraphStage<BidiShape<ByteString, ByteString, ByteS
                 @Override
                 public void onPush() {
                     ByteString bytes = grab(fromServer);
-                    block(bytes.size() > SMALL_OUTPUT_BYTES);
+                    pushedBytes = bytes.size();
+                    if (pushedBytes > SMALL_OUTPUT_BYTES) {
+                        footprint.blocked();
+                    }
                     push(toSocket, bytes);
                 }
 
                 @Override
                 public void onPull() {
-                    block(false);
+                    footprint.written(pushedBytes);
                     super.onPull();
                 }
             });
-        }
-
-        private void block(boolean waits) {
-            if (waits != blocked) {
-                blocked = waits;
-                footprint.blocked(waits);
-            }
         }
 
         @Override

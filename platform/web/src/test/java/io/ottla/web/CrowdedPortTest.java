@@ -10,7 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.StatusCodes;
+import akka.http.javadsl.server.Route;
 import akka.http.javadsl.unmarshalling.Unmarshaller;
+import io.ottla.web.endpoint.Endpoint;
+import io.ottla.web.endpoint.Endpoints;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -91,6 +95,47 @@ class CrowdedPortTest {
     }
 
     @Test
+    void anUploadWithoutRoomGets503AndIdleConnectionsStay() throws IOException {
+        start(4_096, SHARE_BYTES);
+        Socket idle = sending(CALL);
+        assertThat(status(idle)).isEqualTo(200);
+        String body = "x".repeat(2 * SHARE_BYTES);
+
+        for (String path : List.of("/hello", "/endpoint")) {
+            assertThat(status(sending("POST " + path + " HTTP/1.1\r\nHost: a\r\nContent-Length: " + body.length()
+                            + "\r\n\r\n" + body)))
+                    .as(path)
+                    .isEqualTo(503);
+        }
+
+        idle.getOutputStream().write(CALL.getBytes(US_ASCII));
+        assertThat(status(idle)).isEqualTo(200);
+    }
+
+    @Test
+    void keepAliveEndsBeforeTheShareIsUsedUpSoNoPooledConnectionIsClosed() throws IOException {
+        start(4_096, SHARE_BYTES);
+        List<Socket> pool = new ArrayList<>();
+        for (int i = 0; i < 150; i++) {
+            Socket socket = sending(i % 2 == 0 ? CALL : "GET /missing HTTP/1.1\r\nHost: a\r\n\r\n");
+            if (response(socket).contains("Connection: close")) {
+                socket.close();
+            } else {
+                pool.add(socket);
+            }
+        }
+        for (int i = 0; i < 50; i++) {
+            assertThat(status(sending(PROBE))).isEqualTo(200);
+        }
+
+        assertThat(pool).hasSizeBetween(80, 110);
+        for (Socket socket : pool) {
+            socket.getOutputStream().write(CALL.getBytes(US_ASCII));
+            assertThat(status(socket)).isEqualTo(200);
+        }
+    }
+
+    @Test
     void longListsInHeadersCountAsTheObjectsTheyBecome() throws IOException {
         start(4_096, SHARE_BYTES);
         String list = "Accept: " + "a/b,".repeat(SHARE_BYTES / 5 / HeadWeight.ITEM_BYTES) + "*/*";
@@ -113,8 +158,18 @@ class CrowdedPortTest {
                             asked.complete(null);
                             return completeWithFuture(late);
                         }),
+                        path("missing", () -> complete(StatusCodes.NOT_FOUND, "!")),
+                        endpoints(),
                         entity(Unmarshaller.entityToString(), body -> complete("!")))),
                 memory);
+    }
+
+    private Route endpoints() {
+        Endpoint upload = Endpoint.post(
+                "/endpoint",
+                "",
+                call -> call.body().thenApply(body -> HttpResponse.create().withEntity("!")));
+        return new Endpoints(front.system(), (endpoint, status, nanos) -> {}, List.of(upload)).route();
     }
 
     private Socket sending(String request) throws IOException {
@@ -130,18 +185,24 @@ class CrowdedPortTest {
         return socket;
     }
 
-    /** Reads a response up to the "!" that ends every body here. Returns -1 if the connection is closed. */
+    /** Returns -1 if the connection is closed. */
     private static int status(Socket socket) throws IOException {
+        String response = response(socket);
+        return response.isEmpty() ? -1 : Integer.parseInt(response.substring(9, 12));
+    }
+
+    /** Reads a response up to the "!" or "}" that ends every body here. Empty if the connection is closed. */
+    private static String response(Socket socket) throws IOException {
         StringBuilder response = new StringBuilder();
         try {
             for (int next = socket.getInputStream().read();
-                    next >= 0 && next != '!';
+                    next >= 0 && next != '!' && next != '}';
                     next = socket.getInputStream().read()) {
                 response.append((char) next);
             }
         } catch (SocketException reset) {
-            return -1;
+            return "";
         }
-        return response.isEmpty() ? -1 : Integer.parseInt(response.substring(9, 12));
+        return response.toString();
     }
 }

@@ -11,6 +11,7 @@ import akka.util.ByteString;
 import io.ottla.web.AkkaStages;
 import io.ottla.web.Caller;
 import io.ottla.web.Exchange;
+import io.ottla.web.NoRoomForBody;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +122,7 @@ public record Call(HttpRequest request, Map<String, String> parameters, ActorSys
     /**
      * The whole body, with any number of values.
      *
-     * @return fails with a {@link HttpError} (408) if it does not arrive in half a minute, and with Akka's own exception, which
+     * @return fails with a {@link HttpError} (408) if it does not arrive in half a minute or (503) the heap has no room, and with Akka's own exception, which
      *     the front answers with 413, if it is longer than the front allows
      */
     public CompletionStage<ByteString> records() {
@@ -190,6 +191,9 @@ public record Call(HttpRequest request, Map<String, String> parameters, ActorSys
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof TimeoutException) {
             return HttpError.of(408, "The request body did not arrive in time");
+        }
+        if (cause instanceof NoRoomForBody) {
+            return HttpError.of(503, String.valueOf(cause.getMessage()));
         }
         // Anybody can break a connection, so that is no error for the log.
         return cause instanceof EntityStreamSizeException tooLong
