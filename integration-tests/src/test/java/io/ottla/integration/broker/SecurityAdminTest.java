@@ -7,11 +7,13 @@ import io.ottla.integration.SmallClusters;
 import io.ottla.testkit.OttlaCluster;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -114,6 +116,21 @@ class SecurityAdminTest {
                     .isEmpty();
             fails(alice.createDelegationToken().delegationToken(), DelegationTokenDisabledException.class);
         }
+    }
+
+    @Test
+    void aUserWithRightsAsksForAMillionOffsetsInOneRequest() throws Exception {
+        ListConsumerGroupOffsetsSpec partitions = new ListConsumerGroupOffsetsSpec()
+                .topicPartitions(IntStream.range(0, 10_000)
+                        .mapToObj(index -> new TopicPartition("watched", index))
+                        .toList());
+        Map<String, ListConsumerGroupOffsetsSpec> groups =
+                IntStream.range(0, 100).boxed().collect(Collectors.toMap(i -> "lag" + i, i -> partitions));
+
+        assertThat(admin.listConsumerGroupOffsets(groups).all().get().values().stream()
+                        .mapToInt(Map::size)
+                        .sum())
+                .isEqualTo(1_000_000);
     }
 
     @Test

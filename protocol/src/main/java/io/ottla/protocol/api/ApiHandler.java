@@ -2,6 +2,7 @@ package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
+import io.ottla.actors.access.Caller;
 import io.ottla.actors.reply.Reply;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -22,6 +23,11 @@ public interface ApiHandler<Q extends ApiMessage, S extends ApiMessage> {
 
     /** Handles one request. */
     void handle(RequestContext context, Q request, Reply<S> reply);
+
+    /** Whether the elements of this caller's requests may be taken for plain numbers, which hold little heap. A wrapper passes it on. */
+    default boolean hasSmallElements(Caller caller) {
+        return false;
+    }
 
     /** Starts the authorization checks of one request. */
     default Access access(Broker broker, RequestContext context) {

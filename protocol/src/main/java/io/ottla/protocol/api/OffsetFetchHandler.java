@@ -1,6 +1,9 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
+import io.ottla.actors.access.Caller;
+import io.ottla.actors.access.Operation;
+import io.ottla.actors.access.Resource;
 import io.ottla.actors.reply.Reply;
 import java.util.List;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -21,6 +24,12 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
     @Override
     public ApiVersionRange versions() {
         return ApiVersionRange.of(ApiKeys.OFFSET_FETCH, 1, 10);
+    }
+
+    /** A lag monitor may name a million partitions. Groups and topics take more heap, so only a caller with rights is believed. */
+    @Override
+    public boolean hasSmallElements(Caller caller) {
+        return broker.authorizer().allowsAny(caller, Operation.DESCRIBE, Resource.Type.GROUP);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
+import io.ottla.actors.access.Caller;
 import io.ottla.actors.coordinator.Coordinators;
 import io.ottla.actors.reply.Reply;
 import java.util.List;
@@ -61,6 +62,11 @@ record WrongCoordinator<Q extends ApiMessage, S extends ApiMessage>(Broker broke
     @Override
     public ApiVersionRange versions() {
         return handler.versions();
+    }
+
+    @Override
+    public boolean hasSmallElements(Caller caller) {
+        return handler.hasSmallElements(caller);
     }
 
     @Override

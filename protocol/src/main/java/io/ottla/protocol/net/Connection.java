@@ -357,7 +357,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
             if (authentication != null && !authentication.admits(frame)) {
                 return;
             }
-            ParsedRequest request = port.parser().parse(frame.bytes(), chargeHeap);
+            ParsedRequest request = port.parser().parse(frame.bytes(), caller, chargeHeap);
             if (!disconnected || !request.wantsResponse()) {
                 requests.handle(request, frame);
             }

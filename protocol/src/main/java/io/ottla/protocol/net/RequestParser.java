@@ -1,5 +1,6 @@
 package io.ottla.protocol.net;
 
+import io.ottla.actors.access.Caller;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.api.ApiVersionRange;
@@ -11,6 +12,7 @@ import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Reads requests by Kafka's own message definitions. Stateless. */
 final class RequestParser {
@@ -22,6 +24,9 @@ final class RequestParser {
 
     /** Its response lists all APIs, and needs no login. */
     private static final int API_VERSIONS_BYTES = 5 << 10;
+
+    /** A request up to this length is not worth a look at the caller's rights. */
+    private static final int ORDINARY_BYTES = 256 << 10;
 
     private final ApiHandlers handlers;
 
@@ -36,11 +41,11 @@ final class RequestParser {
      *     nothing can be answered that the client would understand
      */
     ParsedRequest parse(ByteBuffer frame) {
-        return parse(frame, bytes -> {});
+        return parse(frame, null, bytes -> {});
     }
 
-    /** The same, and tells {@code charge} of the heap that the request takes; see {@link RequestReader}. */
-    ParsedRequest parse(ByteBuffer frame, LongConsumer charge) {
+    /** The same, and tells {@code charge} of the heap that this caller's request takes; see {@link RequestReader}. */
+    ParsedRequest parse(ByteBuffer frame, @Nullable Caller caller, LongConsumer charge) {
         short key = frame.getShort(0);
         short version = frame.getShort(VERSION_AT);
         ApiHandler<?, ?> handler = handlerOf(key);
@@ -49,7 +54,9 @@ final class RequestParser {
             return answerUnsupported(range, version, frame.getInt(CORRELATION_ID_AT));
         }
         try {
-            RequestReader reader = new RequestReader(frame, charge);
+            boolean small = frame.remaining() > ORDINARY_BYTES && caller != null && handler.hasSmallElements(caller);
+            RequestReader reader = new RequestReader(
+                    frame, small ? RequestReader.SMALL_ELEMENT_BYTES : RequestReader.ELEMENT_BYTES, charge);
             ParsedRequest request = read(reader, handler, version);
             reader.finish(range.api() == ApiKeys.API_VERSIONS ? API_VERSIONS_BYTES : REQUEST_BYTES);
             return request;

@@ -19,11 +19,15 @@ final class RequestReader extends ByteBufferAccessor {
     /** An element of an array, its counterpart in the response, and the handler's entries for it. */
     static final int ELEMENT_BYTES = 256;
 
+    /** The same for an element that is a plain number. At the default heap, {@link #MAX_FIELDS} of them fit. */
+    static final int SMALL_ELEMENT_BYTES = 100;
+
     /** Smaller amounts are charged together, so that an ordinary request touches the shared counter once. */
     private static final int CHARGE_STEP_BYTES = 64 << 10;
 
     private static final long MAX_HEAP_BYTES = HeapBudget.REQUESTS.bytes();
 
+    private final int elementBytes;
     private final LongConsumer charge;
     private int fields;
     private int lastLength;
@@ -31,8 +35,9 @@ final class RequestReader extends ByteBufferAccessor {
     private long charged;
 
     /** {@code charge} is told of the heap before it is taken, and may throw an {@link InvalidRequestException}. */
-    RequestReader(ByteBuffer buffer, LongConsumer charge) {
+    RequestReader(ByteBuffer buffer, int elementBytes, LongConsumer charge) {
         super(buffer);
+        this.elementBytes = elementBytes;
         this.charge = charge;
     }
 
@@ -46,7 +51,7 @@ final class RequestReader extends ByteBufferAccessor {
     public int remaining() {
         int remaining = super.remaining();
         if (lastLength > 0 && lastLength <= remaining) {
-            estimate((long) lastLength * ELEMENT_BYTES);
+            estimate((long) lastLength * elementBytes);
         }
         lastLength = 0;
         return remaining;

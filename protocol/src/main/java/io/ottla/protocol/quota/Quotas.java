@@ -58,6 +58,11 @@ public final class Quotas {
             }
 
             @Override
+            public boolean hasSmallElements(Caller caller) {
+                return handler.hasSmallElements(caller);
+            }
+
+            @Override
             public void handle(RequestContext context, Q request, Reply<S> reply) {
                 QuotaLimits current = limits.get();
                 if (!current.limitsClients() || isExempt(context.caller(), request)) {

@@ -100,7 +100,8 @@ class RequestParserTest {
     @Test
     void readsOnlySoManyFields() throws Exception {
         Sizes.ofLimit("net.RequestReader", "MAX_FIELDS", (fields, within) -> {
-            RequestReader reader = new RequestReader(ByteBuffer.allocate(fields), bytes -> {});
+            RequestReader reader =
+                    new RequestReader(ByteBuffer.allocate(fields), RequestReader.ELEMENT_BYTES, bytes -> {});
 
             Throwable refusal = catchThrowable(() -> IntStream.range(0, fields).forEach(field -> reader.readByte()));
 
