@@ -1,12 +1,12 @@
 package io.ottla.server;
 
+import io.ottla.limits.HeapBudget;
+import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.metrics.AuthenticationMetrics;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.LoginChecks;
-import io.ottla.protocol.net.RateLimitedLog;
 import io.ottla.protocol.sasl.LoginFailure;
 import io.ottla.protocol.sasl.SecretHashes;
-import io.ottla.web.HttpMemory;
 import io.ottla.web.access.LoginLimit;
 import io.ottla.web.access.Verdict;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ final class HttpLogins implements LoginLimit {
     static final int CROWDED = 512;
 
     private static final int MAX_WAITING = 2 * CROWDED;
-    static final long MAX_WAITING_BYTES = HttpMemory.Share.LOGINS.bytes();
+    static final long MAX_WAITING_BYTES = HeapBudget.HTTP_LOGINS.bytes();
     private static final int MAX_KNOWN = 10_000;
 
     /** A signature cannot be guessed, and behind a proxy one client with an expired token must not shut the others out. */
@@ -47,7 +47,7 @@ final class HttpLogins implements LoginLimit {
 
     private final Supplier<CompletionStage<?>> delay;
     private final RequestMetrics metrics;
-    private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(HttpLogins.class));
+    private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(HttpLogins.class)::warn);
     private final LongAdder refusals = new LongAdder();
     private final SecretHashes known = new SecretHashes(MAX_KNOWN);
 

@@ -6,9 +6,9 @@ import akka.actor.ActorRef;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import akka.stream.StreamTcpException;
 import akka.stream.impl.FanIn;
-import io.ottla.protocol.memory.HeapBudget;
+import io.ottla.limits.HeapBudget;
+import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.metrics.RequestMetrics;
-import io.ottla.protocol.net.RateLimitedLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -37,7 +37,7 @@ final class NodeHandshakes implements SSLEngineProvider {
     private final SSLEngineProvider engines;
     private final RequestMetrics metrics;
     private final int limit;
-    private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(NodeHandshakes.class));
+    private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(NodeHandshakes.class)::warn);
     private final Deque<Handshake> unfinished = new ArrayDeque<>();
 
     private record Handshake(SSLEngine engine, ActorRef actor) {

@@ -2,8 +2,7 @@ package io.ottla.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.protocol.memory.HeapBudget;
-import io.ottla.web.HttpMemory;
+import io.ottla.limits.HeapBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,9 +49,6 @@ class HeapBudgetsTest {
         List<LongUnaryOperator> shares = new ArrayList<>();
         for (HeapBudget budget : HeapBudget.values()) {
             shares.add(budget::of);
-        }
-        for (HttpMemory.Share share : HttpMemory.Share.values()) {
-            shares.add(share::of);
         }
         return shares;
     }

@@ -1,5 +1,7 @@
 package io.ottla.actors.access;
 
+import io.ottla.limits.LineLimit;
+import java.time.Duration;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.utils.internals.SecurityUtils;
 import org.slf4j.Logger;
@@ -16,7 +18,10 @@ final class AuditLog {
     /** A name may have 32 KiB. */
     private static final int MAX_NAME_CHARS = 1_000;
 
-    private static final DenialLines DENIALS = new DenialLines();
+    /** For each principal. One request can cause a million denials. */
+    private static final int DENIALS_PER_SECOND = 100;
+
+    private static final LineLimit DENIALS = new LineLimit(DENIALS_PER_SECOND, Duration.ofSeconds(1));
 
     private AuditLog() {}
 
@@ -25,16 +30,16 @@ final class AuditLog {
         if (!LOG.isEnabledForLevel(level)) {
             return;
         }
-        DenialLines.Line kind = ruling.allowed()
-                ? DenialLines.Line.FULL
+        LineLimit.Line kind = ruling.allowed()
+                ? LineLimit.Line.FULL
                 : DENIALS.next(caller.principal().getName(), System.nanoTime());
-        if (kind == DenialLines.Line.FULL) {
+        if (kind == LineLimit.Line.FULL) {
             LOG.atLevel(level).log(line(caller, operation, resource, api, ruling));
-        } else if (kind == DenialLines.Line.NOTICE) {
+        } else if (kind == LineLimit.Line.NOTICE) {
             LOG.info(
                     "Principal = {} has more than {} denials in this second; the others are not logged",
                     CONTROL_CHARACTERS.matcher(caller.principal().toString()).replaceAll("?"),
-                    DenialLines.PER_SECOND);
+                    DENIALS_PER_SECOND);
         }
     }
 

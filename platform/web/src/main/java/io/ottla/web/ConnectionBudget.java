@@ -1,5 +1,6 @@
 package io.ottla.web;
 
+import io.ottla.limits.RateLimitedLog;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -7,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.slf4j.LoggerFactory;
 
 /**
  * Bounds the sum of all {@link Footprint}s. Users' keep-alive ends before the share is used up. Once it is, these give way in turn:
@@ -30,12 +32,12 @@ final class ConnectionBudget {
     private final AtomicLong total = new AtomicLong();
     private final AtomicLong ofUsers = new AtomicLong();
     private final Set<Footprint> open = ConcurrentHashMap.newKeySet();
-    private final RefusalLog closed;
+    private final RateLimitedLog closed =
+            RateLimitedLog.onceAMinute(LoggerFactory.getLogger(ConnectionBudget.class)::warn);
 
     ConnectionBudget(long limitBytes, LongSupplier nanos) {
         this.limitBytes = limitBytes;
         this.nanos = nanos;
-        this.closed = new RefusalLog("Ended an HTTP connection or upload", nanos);
     }
 
     void add(Footprint footprint) {
@@ -111,7 +113,9 @@ final class ConnectionBudget {
     synchronized boolean evict(Collection<Footprint> candidates, long bytes, String reason) {
         List<Footprint> chosen = EvictionOrder.first(candidates, bytes, now());
         for (Footprint one : chosen) {
-            closed.refused(one.address().getHostAddress(), reason);
+            closed.warn(
+                    now(),
+                    "Ended an HTTP connection or upload of " + one.address().getHostAddress() + ": " + reason);
             one.evict();
         }
         return !chosen.isEmpty();

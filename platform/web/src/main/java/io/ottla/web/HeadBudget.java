@@ -1,11 +1,14 @@
 package io.ottla.web;
 
+import io.ottla.limits.HeapBudget;
+import io.ottla.limits.RateLimitedLog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * The memory of the large request heads of a node's ports. A head counts while it arrives, and then until its connection ends,
@@ -16,12 +19,13 @@ final class HeadBudget {
     /** A head up to this size is not counted and never refused. It is part of its connection's {@link Footprint}. */
     static final int FREE_BYTES = 4 << 10;
 
-    static final long PORT_BYTES = HttpMemory.Share.HEADS.bytes();
+    static final long PORT_BYTES = HeapBudget.HTTP_HEADS.bytes();
 
     /** The bytes of each holder, oldest head first. */
     private final Map<Holder, Integer> held = new LinkedHashMap<>();
 
-    private final RefusalLog refusals;
+    private final RateLimitedLog refusals = RateLimitedLog.onceAMinute(LoggerFactory.getLogger(HeadBudget.class)::warn);
+    private final LongSupplier nanos;
     private long total;
 
     /** A connection with a large head. */
@@ -31,7 +35,7 @@ final class HeadBudget {
     }
 
     HeadBudget(LongSupplier nanos) {
-        refusals = new RefusalLog("Refused an HTTP request", nanos);
+        this.nanos = nanos;
     }
 
     /** Sets how many bytes a holder has, and evicts holders until all fit. */
@@ -56,7 +60,7 @@ final class HeadBudget {
     }
 
     void refused(String client, String reason) {
-        refusals.refused(client, reason);
+        refusals.warn(nanos.getAsLong(), "Refused an HTTP request of " + client + ": " + reason);
     }
 
     long refusals() {

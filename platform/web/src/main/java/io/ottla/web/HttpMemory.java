@@ -1,39 +1,15 @@
 package io.ottla.web;
 
+import io.ottla.limits.HeapBudget;
+
 /** The heap that callers can make a node's HTTP ports hold. All ports of a node share one. Thread-safe. */
 public final class HttpMemory {
-    /** The shares of the heap. docs/limits.md adds them up with those of the other ports. */
-    public enum Share {
-        /** Connections that no handler works for, with the bytes that they have sent or not taken. */
-        CONNECTIONS(6),
-        /** Large request heads. */
-        HEADS(16),
-        /** Requests that wait for the check of their password or token. */
-        LOGINS(64);
-
-        private final int divisor;
-
-        Share(int divisor) {
-            this.divisor = divisor;
-        }
-
-        /** The bytes of this share in a heap of so many. */
-        public long of(long heapBytes) {
-            return heapBytes / divisor;
-        }
-
-        /** The bytes of this share in this process. */
-        public long bytes() {
-            return of(Runtime.getRuntime().maxMemory());
-        }
-    }
-
     final HeadBudget heads = new HeadBudget(System::nanoTime);
     final ConnectionBudget connections;
 
     /** Unused memory with the shares of this process. */
     public HttpMemory() {
-        this(Share.CONNECTIONS.bytes());
+        this(HeapBudget.HTTP_CONNECTIONS.bytes());
     }
 
     HttpMemory(long connectionBytes) {

@@ -2,6 +2,7 @@ package io.ottla.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.limits.HeapBudget;
 import io.ottla.web.Footprint.Role;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ class ConnectionBudgetTest {
 
     private long nanos;
     private final ConnectionBudget budget =
-            new ConnectionBudget(HttpMemory.Share.CONNECTIONS.of(1_024L * MIB), () -> nanos);
+            new ConnectionBudget(HeapBudget.HTTP_CONNECTIONS.of(1_024L * MIB), () -> nanos);
     private final List<String> ended = new ArrayList<>();
 
     @Test

@@ -17,7 +17,7 @@ import com.tngtech.archunit.lang.ArchRule;
 class DependencyTest {
     @ArchTest
     static final ArchRule knowsNeitherTheBrokerNorAnyPart =
-            noClasses().should().dependOnClassesThat().haveNameMatching("io[.]ottla[.](?!(web|keys|text)[.]).*");
+            noClasses().should().dependOnClassesThat().haveNameMatching("io[.]ottla[.](?!(web|keys|text|limits)[.]).*");
 
     @ArchTest
     static final ArchRule figuresAreReadWithoutAkka = noClasses()

@@ -1,6 +1,6 @@
 package io.ottla.protocol.fetch;
 
-import io.ottla.protocol.memory.HeapBudget;
+import io.ottla.limits.HeapBudget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

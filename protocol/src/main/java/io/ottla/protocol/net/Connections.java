@@ -1,6 +1,6 @@
 package io.ottla.protocol.net;
 
-import io.ottla.protocol.memory.HeapBudget;
+import io.ottla.limits.HeapBudget;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Comparator;

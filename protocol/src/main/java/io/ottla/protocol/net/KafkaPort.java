@@ -10,6 +10,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.node.StallDetector;
+import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.metrics.RequestMetrics;
@@ -48,7 +49,7 @@ public final class KafkaPort implements AutoCloseable {
     private final KafkaPortSettings settings;
     private final RequestMetrics metrics;
     private final Connections connections;
-    private final RateLimitedLog warnings = new RateLimitedLog(LOG);
+    private final RateLimitedLog warnings = new RateLimitedLog(LOG::warn);
     private final Transport transport;
     private final EventLoopGroup eventLoops;
     private final List<Channel> servers = new ArrayList<>();

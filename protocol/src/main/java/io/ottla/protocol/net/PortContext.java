@@ -1,6 +1,7 @@
 package io.ottla.protocol.net;
 
 import io.ottla.actors.node.StallDetector;
+import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.metrics.RequestMetrics;
 
 /**

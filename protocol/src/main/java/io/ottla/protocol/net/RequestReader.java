@@ -1,6 +1,6 @@
 package io.ottla.protocol.net;
 
-import io.ottla.protocol.memory.HeapBudget;
+import io.ottla.limits.HeapBudget;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongConsumer;

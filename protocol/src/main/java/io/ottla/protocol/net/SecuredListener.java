@@ -2,8 +2,9 @@ package io.ottla.protocol.net;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.limits.HeapBudget;
+import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.listener.ListenerSecurity;
-import io.ottla.protocol.memory.HeapBudget;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -26,7 +27,7 @@ final class SecuredListener {
     private final LoginChecks otherChecks;
     private final PendingLogins<Authentication> pending;
     private final RequestMemory loginMemory = new RequestMemory(LOGIN_MEMORY_BYTES);
-    private final RateLimitedLog warnings = new RateLimitedLog(LoggerFactory.getLogger(KafkaPort.class));
+    private final RateLimitedLog warnings = new RateLimitedLog(LoggerFactory.getLogger(KafkaPort.class)::warn);
 
     SecuredListener(Supplier<ListenerSecurity> security) {
         this(security, SecuredListener::newThread);

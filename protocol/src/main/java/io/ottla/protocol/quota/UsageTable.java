@@ -1,6 +1,6 @@
 package io.ottla.protocol.quota;
 
-import io.ottla.protocol.memory.HeapBudget;
+import io.ottla.limits.HeapBudget;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;

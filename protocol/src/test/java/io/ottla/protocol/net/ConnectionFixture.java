@@ -7,6 +7,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.node.StallDetector;
+import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.metrics.RequestMetrics;
 import java.net.InetAddress;
@@ -67,7 +68,7 @@ abstract class ConnectionFixture {
             responseMemory,
             metrics,
             connections,
-            new RateLimitedLog(org.slf4j.helpers.NOPLogger.NOP_LOGGER),
+            new RateLimitedLog(line -> {}),
             new StallDetector(nanos::get, unused -> {}));
     final Connection connection = new Connection(
             port, channel, new Caller(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(), "PLAINTEXT"), "test");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.ottla.protocol.memory.HeapBudget;
+import io.ottla.limits.HeapBudget;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,20 +1,23 @@
-package io.ottla.actors.access;
+package io.ottla.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.access.DenialLines.Line;
+import io.ottla.limits.LineLimit.Line;
+import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class DenialLinesTest {
-    private final DenialLines lines = new DenialLines();
+class LineLimitTest {
+    private static final int PER_SECOND = 100;
+
+    private final LineLimit lines = new LineLimit(PER_SECOND, Duration.ofSeconds(1));
 
     @Test
     void aFloodOfOnePrincipalEndsInOneNoticeAndHidesNoOther() {
         assertThat(IntStream.range(0, 10_000)
                         .mapToObj(i -> lines.next("mallory", 0))
                         .filter(line -> line != Line.NONE))
-                .hasSize(DenialLines.PER_SECOND + 1)
+                .hasSize(PER_SECOND + 1)
                 .containsOnlyOnce(Line.NOTICE)
                 .endsWith(Line.NOTICE);
 
@@ -27,6 +30,6 @@ class DenialLinesTest {
         assertThat(IntStream.range(0, 10_000)
                         .mapToObj(i -> lines.next("user" + i, 0))
                         .filter(line -> line == Line.FULL))
-                .hasSize(DenialLines.MAX_PRINCIPALS + DenialLines.PER_SECOND);
+                .hasSize(LineLimit.MAX_SOURCES + PER_SECOND);
     }
 }

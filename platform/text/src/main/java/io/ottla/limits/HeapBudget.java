@@ -1,6 +1,6 @@
-package io.ottla.protocol.memory;
+package io.ottla.limits;
 
-/** The shares of the heap that callers of the Kafka port and of the node port can fill. docs/limits.md adds them up with those of HTTP. */
+/** The shares of the heap that callers can fill, on the Kafka port unless another is named. docs/limits.md adds them up. */
 public enum HeapBudget {
     /** Open connections of clients. */
     CONNECTIONS(10),
@@ -15,7 +15,13 @@ public enum HeapBudget {
     /** The meters of quotas. */
     QUOTA_METERS(32),
     /** Unfinished TLS handshakes on the port for other nodes. */
-    NODE_HANDSHAKES(32);
+    NODE_HANDSHAKES(32),
+    /** HTTP connections that no handler works for, with the bytes that they have sent or not taken. */
+    HTTP_CONNECTIONS(6),
+    /** Large heads of HTTP requests. */
+    HTTP_HEADS(16),
+    /** HTTP requests that wait for the check of their password or token. */
+    HTTP_LOGINS(64);
 
     private final int divisor;
 
