@@ -68,7 +68,7 @@ final class KafkaPorts {
     private static ApiHandlers handlers(Broker broker, PortSecurity security, RequestMetrics metrics) {
         List<ApiHandler<?, ?>> all = new ArrayList<>();
         all.addAll(DataHandlers.create(broker, metrics.traffic()));
-        all.addAll(AdminHandlers.create(broker, LogbackLevels.ofProcess(), security::tls));
+        all.addAll(AdminHandlers.create(broker, LogbackLevels.ofProcess(), security::of));
         all.addAll(GroupHandlers.create(broker));
         all.addAll(TransactionHandlers.create(broker));
         return ApiHandlers.advertised(

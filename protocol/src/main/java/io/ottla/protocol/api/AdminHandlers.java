@@ -1,7 +1,7 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.Broker;
-import io.ottla.protocol.tls.ServerTls;
+import io.ottla.protocol.listener.ListenerSecurity;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,10 +15,10 @@ public final class AdminHandlers {
         return create(broker, LogLevels.NONE, listener -> Optional.empty());
     }
 
-    /** The handlers of a node with these log levels, and with this running TLS configuration by listener name. */
+    /** The handlers of a node with these log levels, and with this running security by listener name. */
     public static List<ApiHandler<?, ?>> create(
-            Broker broker, LogLevels logLevels, Function<String, Optional<ServerTls>> runningTls) {
-        ConfigChanges configChanges = new ConfigChanges(broker, logLevels, runningTls);
+            Broker broker, LogLevels logLevels, Function<String, Optional<ListenerSecurity>> running) {
+        ConfigChanges configChanges = new ConfigChanges(broker, logLevels, running);
         return List.of(
                 new MetadataHandler(broker),
                 new DescribeTopicPartitionsHandler(broker),

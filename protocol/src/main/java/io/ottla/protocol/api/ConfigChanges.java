@@ -9,8 +9,8 @@ import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.ConfigResult;
 import io.ottla.actors.controller.Controller.ConfigsAltered;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.protocol.listener.ListenerSecurity;
 import io.ottla.protocol.listener.SecurityChanges;
-import io.ottla.protocol.tls.ServerTls;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,12 +26,12 @@ import org.apache.kafka.common.protocol.Errors;
 final class ConfigChanges {
     private final Broker broker;
     private final LogLevels logLevels;
-    private final Function<String, Optional<ServerTls>> runningTls;
+    private final Function<String, Optional<ListenerSecurity>> running;
 
-    ConfigChanges(Broker broker, LogLevels logLevels, Function<String, Optional<ServerTls>> runningTls) {
+    ConfigChanges(Broker broker, LogLevels logLevels, Function<String, Optional<ListenerSecurity>> running) {
         this.broker = broker;
         this.logLevels = logLevels;
-        this.runningTls = runningTls;
+        this.running = running;
     }
 
     Broker broker() {
@@ -110,7 +110,7 @@ final class ConfigChanges {
             }
             AlterationResult result = decide(asked);
             if (result instanceof AlterationResult.Accepted valid && touchesSecurity(asked, valid)) {
-                result = SecurityChanges.prepare(broker, runningTls, valid.changes(), validateOnly);
+                result = SecurityChanges.prepare(broker, running, valid.changes(), validateOnly);
             }
             conclude(asked, result);
         }

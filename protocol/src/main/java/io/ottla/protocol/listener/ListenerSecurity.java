@@ -20,9 +20,11 @@ public record ListenerSecurity(BrokerSettings settings, Optional<ServerTls> tls,
     /**
      * Reads a listener's settings and the files that they name. Blocks.
      *
+     * @param running the SASL mechanisms that the listener uses now
      * @throws IllegalArgumentException with the cause and the way out
      */
-    public static ListenerSecurity load(Listener listener, BrokerSettings broker, Credentials credentials) {
+    public static ListenerSecurity load(
+            Listener listener, BrokerSettings broker, Credentials credentials, Optional<SaslOptions> running) {
         BrokerSettings settings = broker.forListener(listener.name());
         settings.refusePlugins("principal.builder.class");
         boolean hasSasl = listener.protocol() != SecurityProtocol.SSL;
@@ -31,7 +33,7 @@ public record ListenerSecurity(BrokerSettings settings, Optional<ServerTls> tls,
                 settings,
                 hasTls ? Optional.of(loadTls(listener.name(), broker, hasSasl)) : Optional.empty(),
                 hasSasl
-                        ? Optional.of(SaslOptions.load(listener.name(), broker, credentials, Optional.empty()))
+                        ? Optional.of(SaslOptions.load(listener.name(), broker, credentials, running))
                         : Optional.empty());
     }
 
@@ -83,8 +85,7 @@ public record ListenerSecurity(BrokerSettings settings, Optional<ServerTls> tls,
 
     /** The same with the SASL settings read again; throws as {@link #load} does. */
     public ListenerSecurity reloadSasl(String listener, BrokerSettings broker, Credentials credentials) {
-        return new ListenerSecurity(
-                settings, tls, Optional.of(SaslOptions.load(listener, broker, credentials, bearer())));
+        return new ListenerSecurity(settings, tls, Optional.of(SaslOptions.load(listener, broker, credentials, sasl)));
     }
 
     /** The token verifier, if OAUTHBEARER is enabled. */

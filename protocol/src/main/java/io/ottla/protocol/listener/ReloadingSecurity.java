@@ -6,6 +6,7 @@ import io.ottla.keys.Reloader;
 import io.ottla.protocol.sasl.Credentials;
 import io.ottla.protocol.tls.TlsFiles;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A listener's current security. It follows changed files and settings; an unusable change is logged once and retried. */
@@ -25,7 +26,7 @@ public final class ReloadingSecurity implements Supplier<ListenerSecurity> {
         this.sasl = new Reloader(owner, "SASL settings", broker.securityValues());
         this.tls = new Reloader(owner, "TLS settings", tlsVersion(broker));
         this.trust = new Reloader(owner, "trust store", trustVersion(broker));
-        this.current = ListenerSecurity.load(listener, broker, credentials);
+        this.current = ListenerSecurity.load(listener, broker, credentials, Optional.empty());
     }
 
     @Override
@@ -54,6 +55,11 @@ public final class ReloadingSecurity implements Supplier<ListenerSecurity> {
     private boolean refresh(BrokerSettings broker, boolean serving) {
         if (current.sasl().isPresent()) {
             sasl.refresh(broker.securityValues(), () -> current = current.reloadSasl(name, broker, credentials));
+            current.sasl()
+                    .orElseThrow()
+                    .enabled()
+                    .values()
+                    .forEach(enabled -> enabled.mechanism().refresh());
         }
         if (current.tls().isEmpty()) {
             return false;

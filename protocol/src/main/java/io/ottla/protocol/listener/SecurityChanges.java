@@ -20,11 +20,11 @@ public final class SecurityChanges {
     /**
      * Returns the changes as they are to be stored, or refuses them if a listener could not use them.
      *
-     * @param runningTls the TLS configuration in use, by listener name
+     * @param running the security in use, by listener name
      */
     public static AlterationResult prepare(
             Broker broker,
-            Function<String, Optional<ServerTls>> runningTls,
+            Function<String, Optional<ListenerSecurity>> running,
             Map<String, Optional<String>> changes,
             boolean validateOnly) {
         BrokerSettings now = broker.settings().get();
@@ -34,10 +34,12 @@ public final class SecurityChanges {
         boolean aboutKeys = changes.isEmpty() || changes.keySet().stream().anyMatch(name -> name.contains("ssl.key"));
         for (Listener listener : ListenerSecurity.securedListeners(now)) {
             try {
-                Optional<ServerTls> tls =
-                        ListenerSecurity.load(listener, next, credentials).tls();
+                Optional<ListenerSecurity> inUse = running.apply(listener.name());
+                Optional<ServerTls> tls = ListenerSecurity.load(
+                                listener, next, credentials, inUse.flatMap(ListenerSecurity::sasl))
+                        .tls();
                 if (aboutKeys) {
-                    tls.ifPresent(wanted -> runningTls.apply(listener.name()).ifPresent(wanted::checkReplaces));
+                    tls.ifPresent(wanted -> inUse.flatMap(ListenerSecurity::tls).ifPresent(wanted::checkReplaces));
                 }
             } catch (IllegalArgumentException e) {
                 return new AlterationResult.Refused(

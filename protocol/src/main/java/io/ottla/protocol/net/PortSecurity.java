@@ -110,9 +110,14 @@ public final class PortSecurity implements AutoCloseable {
         }
     }
 
+    /** The current security of a listener; empty for a plaintext one. */
+    public Optional<ListenerSecurity> of(String listener) {
+        return find(listener).map(SecuredListener::security);
+    }
+
     /** The current TLS configuration of a listener. Ask again for each connection. */
     public Optional<ServerTls> tls(String listener) {
-        return find(listener).flatMap(found -> found.security().tls());
+        return of(listener).flatMap(ListenerSecurity::tls);
     }
 
     /** The current password checks of the client listeners that have PLAIN. */

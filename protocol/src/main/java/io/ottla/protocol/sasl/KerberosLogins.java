@@ -14,18 +14,50 @@ import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.internals.SecurityManagerCompatibility;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** SASL GSSAPI (RFC 4752) through the JDK, without a security layer. As in Kafka, a session outlasts the client's ticket. */
-record KerberosLogins(ServiceKeytab keytab, KerberosNames names) implements Mechanism {
+final class KerberosLogins implements Mechanism {
+    private static final Logger LOG = LoggerFactory.getLogger(KerberosLogins.class);
+
     /** A ticket that is not valid yet, or a suspected replay (RFC 4120, 7.5.9). The client's next attempt may succeed. */
     private static final Pattern PASSING = Pattern.compile("\\((33|34)\\)");
 
+    private final ServiceKeytab keytab;
+    private final KerberosNames names;
+    private volatile Optional<String> keytabFault = Optional.empty();
+
+    private KerberosLogins(ServiceKeytab keytab, KerberosNames names) {
+        this.keytab = keytab;
+        this.names = names;
+    }
+
     /** Reads the listener's settings; empty without any JAAS configuration. Blocks, and throws as {@link SaslOptions#load} does. */
-    static Optional<Mechanism> load(String listener, BrokerSettings settings) {
+    static Optional<Mechanism> load(String listener, BrokerSettings settings, Optional<Mechanism> running) {
+        Optional<ServiceKeytab> inUse = running.map(logins -> ((KerberosLogins) logins).keytab);
         return ListenerJaas.load(listener, "GSSAPI", settings).map(jaas -> {
-            ServiceKeytab keytab = ServiceKeytab.load(jaas, settings);
+            ServiceKeytab keytab = ServiceKeytab.load(jaas, settings, inUse);
             return new KerberosLogins(keytab, KerberosNames.load(settings, keytab.principal()));
         });
+    }
+
+    KerberosNames names() {
+        return names;
+    }
+
+    @Override
+    public synchronized void refresh() {
+        Optional<String> fault = keytab.fault();
+        if (!fault.equals(keytabFault)) {
+            fault.ifPresent(reason -> LOG.warn("No Kerberos client can log in: {}", reason));
+            keytabFault = fault;
+        }
+    }
+
+    @Override
+    public Optional<String> unavailable() {
+        return keytabFault.map(reason -> "its Kerberos keytab is unusable; see the log");
     }
 
     @Override
@@ -84,7 +116,11 @@ record KerberosLogins(ServiceKeytab keytab, KerberosNames names) implements Mech
                         Objects.requireNonNullElse(e.getCause(), e).getMessage());
                 String reason =
                         "the Kerberos login to " + keytab.principal() + " with " + keytab.file() + " failed: " + cause;
-                throw PASSING.matcher(cause).find() ? LoginFailure.undecided(reason) : new LoginFailure(reason);
+                // A keytab that is being overwritten must not end the client.
+                refresh();
+                throw keytabFault.isPresent() || PASSING.matcher(cause).find()
+                        ? LoginFailure.undecided(reason)
+                        : new LoginFailure(reason);
             }
         }
 

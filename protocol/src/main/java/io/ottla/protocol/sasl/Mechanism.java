@@ -16,6 +16,9 @@ public interface Mechanism {
         return Optional.empty();
     }
 
+    /** Looks at the files that {@link #unavailable} depends on. Blocks. */
+    default void refresh() {}
+
     /** Whether the last message of a login is answered when tokens travel in bare frames, after SaslHandshake v0. */
     default boolean confirmsBareTokens() {
         return true;

@@ -29,11 +29,11 @@ public record SaslOptions(Map<String, Enabled> enabled, Optional<BearerTokens> b
     /**
      * Reads a listener's settings. Blocks.
      *
-     * @param running the listener's token verifier, which a reload keeps with its keys
+     * @param running what the listener uses now; a reload keeps its token verifier with the keys, and does not check its keytab again
      * @throws IllegalArgumentException with the cause and the way out
      */
     public static SaslOptions load(
-            String listener, BrokerSettings broker, Credentials credentials, Optional<BearerTokens> running) {
+            String listener, BrokerSettings broker, Credentials credentials, Optional<SaslOptions> running) {
         Map<String, Enabled> enabled = new LinkedHashMap<>();
         Optional<BearerTokens> bearer = Optional.empty();
         for (String written : broker.forListener(listener).getList("sasl.enabled.mechanisms")) {
@@ -47,9 +47,15 @@ public record SaslOptions(Map<String, Enabled> enabled, Optional<BearerTokens> b
                                     .orElseGet(() -> new ScramPasswords(credentials)));
                         case "SCRAM-SHA-256", "SCRAM-SHA-512" ->
                             new ScramLogins(ScramMechanism.forMechanismName(name), credentials);
-                        case "OAUTHBEARER" -> new BearerMechanism(running.orElseGet(() -> new BearerTokens(settings)));
+                        case "OAUTHBEARER" ->
+                            new BearerMechanism(
+                                    running.flatMap(SaslOptions::bearer).orElseGet(() -> new BearerTokens(settings)));
                         case "GSSAPI" ->
-                            KerberosLogins.load(listener, settings)
+                            KerberosLogins.load(
+                                            listener,
+                                            settings,
+                                            running.map(now -> now.enabled.get(name))
+                                                    .map(Enabled::mechanism))
                                     .orElseThrow(() -> new IllegalArgumentException(
                                             "Kerberos (GSSAPI, Kafka's default mechanism) needs a keytab; name it in listener.name."
                                                     + listener.toLowerCase(Locale.ROOT)

@@ -39,9 +39,10 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
     /**
      * Reads and checks the listener's entry. Blocks, for up to 3 s on the KDC.
      *
+     * @param inUse is not checked again, so that a keytab that has gone bad blocks no other change of the listener
      * @throws IllegalArgumentException with the cause and the way out
      */
-    static ServiceKeytab load(ListenerJaas jaas, BrokerSettings settings) {
+    static ServiceKeytab load(ListenerJaas jaas, BrokerSettings settings, Optional<ServiceKeytab> inUse) {
         Map<String, ?> options = jaas.entriesOf(MODULE, EXAMPLE).stream()
                 .findFirst()
                 .orElseThrow(() ->
@@ -58,6 +59,9 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
         settings.findString(SERVICE_NAME)
                 .filter(given -> !given.isEmpty())
                 .ifPresent(given -> keytab.requireService(SERVICE_NAME, given));
+        if (inUse.equals(Optional.of(keytab))) {
+            return keytab;
+        }
         keytab.requireKeys();
         if (!"false".equalsIgnoreCase(String.valueOf(options.get("isInitiator")))) {
             keytab.askKdc();
@@ -68,6 +72,16 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
     /** The first part of the principal, which clients give as their {@code sasl.kerberos.service.name}. */
     String service() {
         return principal.getName().split("[/@]")[0];
+    }
+
+    /** Why the file cannot accept tickets now, if it cannot. Blocks. */
+    Optional<String> fault() {
+        try {
+            requireKeys();
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
     }
 
     /** The credentials for the JDK's GSS-API. */

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Authorizer;
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.protocol.listener.ListenerSecurity;
 import io.ottla.protocol.tls.ServerTls;
 import io.ottla.protocol.tls.TestKeys;
 import java.io.IOException;
@@ -36,7 +38,11 @@ class TlsConfigChangesTest {
         node.publish(new MetadataEvent.ConfigChanged(
                 ConfigNames.stored(samePath.resource()), KEY_STORE, Optional.of(file.toString())));
         Files.writeString(file, TestKeys.text("ec.key", "other-subject.crt"));
-        ConfigChanges changes = new ConfigChanges(node.broker(), LogLevels.NONE, listener -> Optional.of(running));
+        ConfigChanges changes = new ConfigChanges(
+                node.broker(),
+                LogLevels.NONE,
+                listener -> Optional.of(
+                        new ListenerSecurity(BrokerSettings.defaults(), Optional.of(running), Optional.empty())));
         Access access = new Access(Authorizer.ALLOW_ALL, node.caller, "test");
 
         var outcomes = removedByAlterConfigs

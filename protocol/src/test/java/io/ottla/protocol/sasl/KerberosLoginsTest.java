@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -107,6 +109,39 @@ class KerberosLoginsTest {
         assertThat(conversation.login()).isEmpty();
     }
 
+    @Test
+    void aKeytabThatHasGoneBadBlocksNoOtherChange() throws IOException {
+        SaslOptions running = options(Map.of(), Optional.empty());
+        Files.writeString(folder.resolve("keytab"), "");
+
+        assertThat(options(Map.of("sasl.enabled.mechanisms", "GSSAPI,SCRAM-SHA-512"), Optional.of(running))
+                        .enabled())
+                .containsOnlyKeys("GSSAPI", "SCRAM-SHA-512");
+        assertThatThrownBy(() -> options(Map.of("sasl.jaas.config", jaas("text", PRINCIPAL)), Optional.of(running)))
+                .hasMessageContaining("text is not a Kerberos keytab");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 40})
+    void clientsRetryAndTheNodeIsNotReadyWhileTheKeytabIsCut(int bytes) throws IOException {
+        KerberosLogins logins = load(Map.of());
+        Path keytab = folder.resolve("keytab");
+        byte[] whole = Files.readAllBytes(keytab);
+        FileTime written = Files.getLastModifiedTime(keytab);
+
+        // The JDK reads a keytab again when its time differs.
+        Files.setLastModifiedTime(Files.write(keytab, Arrays.copyOf(whole, bytes)), FileTime.fromMillis(1_000));
+        assertThatThrownBy(() -> logins.start(Optional.empty()).respond(new byte[1]))
+                .isInstanceOfSatisfying(
+                        LoginFailure.class,
+                        failure -> assertThat(failure.isUndecided()).isTrue());
+        assertThat(logins.unavailable()).contains("its Kerberos keytab is unusable; see the log");
+
+        Files.setLastModifiedTime(Files.write(keytab, whole), written);
+        logins.refresh();
+        assertThat(logins.unavailable()).isEmpty();
+    }
+
     private void assertRefused(Map<String, String> settings, String reason) {
         assertThatThrownBy(() -> load(settings))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -116,12 +151,15 @@ class KerberosLoginsTest {
     }
 
     private KerberosLogins load(Map<String, String> given) {
+        return (KerberosLogins)
+                options(given, Optional.empty()).enabled().get("GSSAPI").mechanism();
+    }
+
+    private SaslOptions options(Map<String, String> given, Optional<SaslOptions> running) {
         Map<String, String> all = new HashMap<>(given);
         all.putIfAbsent("sasl.jaas.config", jaas("keytab", PRINCIPAL));
         BrokerSettings settings = BrokerSettings.of(all);
-        SaslOptions options = SaslOptions.load(
-                "SASL", settings, new Credentials(() -> SecurityImage.EMPTY, settings), Optional.empty());
-        return (KerberosLogins) options.enabled().get("GSSAPI").mechanism();
+        return SaslOptions.load("SASL", settings, new Credentials(() -> SecurityImage.EMPTY, settings), running);
     }
 
     private String jaas(String file, String principal) {
