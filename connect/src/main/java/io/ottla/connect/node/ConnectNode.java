@@ -114,9 +114,7 @@ public final class ConnectNode implements AutoCloseable {
     }
 
     private List<Entry> withOwnerSignedAgain(StoredConnector connector) {
-        return owners.signedAgain(connector.name(), connector.config())
-                .map(config -> ConfigRecords.signedAgain(connector, config))
-                .orElse(List.of());
+        return ConfigRecords.signedAgain(connector, config -> owners.signedAgain(connector.name(), config));
     }
 
     /** Why Connect cannot run connectors at present. Does not block. */

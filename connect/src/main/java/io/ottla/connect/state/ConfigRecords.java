@@ -3,6 +3,8 @@ package io.ottla.connect.state;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Turns changes into records of Kafka Connect's config topic. Each list is written in one transaction. */
 public final class ConfigRecords {
@@ -25,11 +27,26 @@ public final class ConfigRecords {
         return List.of(properties(Unit.of(name), config));
     }
 
-    /** Stores a configuration that differs only in its owner's signature. The tasks that belong to it are committed again. */
-    public static List<Entry> signedAgain(StoredConnector connector, Map<String, String> config) {
-        List<Entry> entries = new ArrayList<>(update(connector.name(), config));
-        if (connector.config().equals(connector.tasks().connectorConfig())) {
-            entries.addAll(generation(connector.name(), connector.tasks().configs()));
+    /**
+     * Stores a connector and its tasks with new signatures of their owners. Empty if none needs one.
+     *
+     * @param signAgain a configuration with its new signature, if it needs one
+     */
+    public static List<Entry> signedAgain(
+            StoredConnector connector, Function<Map<String, String>, Optional<Map<String, String>>> signAgain) {
+        String name = connector.name();
+        Optional<Map<String, String>> current = signAgain.apply(connector.config());
+        Optional<Map<String, String>> ofTasks =
+                signAgain.apply(connector.tasks().connectorConfig());
+        if (ofTasks.isEmpty()) {
+            return current.map(config -> update(name, config)).orElse(List.of());
+        }
+        // Tasks belong to the configuration before their commit. That is an older one until the connector generates new
+        // tasks.
+        List<Entry> entries = new ArrayList<>(update(name, ofTasks.get()));
+        entries.addAll(generation(name, connector.tasks().configs()));
+        if (!ofTasks.equals(current)) {
+            entries.addAll(update(name, current.orElse(connector.config())));
         }
         return List.copyOf(entries);
     }

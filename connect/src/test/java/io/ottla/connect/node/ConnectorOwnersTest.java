@@ -7,6 +7,7 @@ import io.ottla.clients.ClusterClients;
 import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.ConfigState;
+import io.ottla.connect.state.Entry;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Rights;
@@ -20,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AclOperation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectorOwnersTest {
     private static final String JAAS = "sasl.jaas.config";
@@ -96,8 +99,7 @@ class ConnectorOwnersTest {
         key = next.alsoAccepting(List.of(key));
 
         Map<String, String> signed = owners.signedAgain("sink", stored).orElseThrow();
-        ConfigRecords.signedAgain(topic.connector("sink").orElseThrow(), signed)
-                .forEach(entry -> topic.apply(2, entry));
+        signAgain(topic);
         assertThat(owners.signedAgain("sink", signed)).isEmpty();
         assertThat(owners.signedAgain("copy", stored)).as("a forged owner").isEmpty();
         key = next;
@@ -106,6 +108,31 @@ class ConnectorOwnersTest {
         assertThat(login("sink", connector.config()).kafka()).containsEntry(JAAS, "User:alice");
         assertThat(login("sink", connector.tasks().connectorConfig()).kafka()).containsEntry(JAAS, "User:alice");
         assertThat(connector.tasks().configs()).isEqualTo(tasks);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void tasksOfAnOlderConfigurationKeepTheirOwnOwner(boolean changedUnderTheNewKey) {
+        ConfigState topic = new ConfigState();
+        ConfigRecords.update("sink", stored).forEach(entry -> topic.apply(0, entry));
+        ConfigRecords.tasks(topic.connector("sink").orElseThrow(), 0, List.of(Map.of("task", "0")))
+                .forEach(entry -> topic.apply(1, entry));
+        NodeKey next = NodeKey.random();
+        NodeKey both = next.alsoAccepting(List.of(key));
+        key = changedUnderTheNewKey ? both : key;
+        ConfigRecords.update("sink", owners.ownedBy(caller("bob"), "sink", Map.of("topics", "refunds")))
+                .forEach(entry -> topic.apply(2, entry));
+
+        key = both;
+        signAgain(topic);
+        assertThat(signAgain(topic)).isEmpty();
+        key = next;
+
+        StoredConnector connector = topic.connector("sink").orElseThrow();
+        assertThat(connector.config()).containsEntry("topics", "refunds");
+        assertThat(login("sink", connector.config()).kafka()).containsEntry(JAAS, "User:bob");
+        assertThat(connector.tasks().connectorConfig()).containsEntry("topics", "orders");
+        assertThat(login("sink", connector.tasks().connectorConfig()).kafka()).containsEntry(JAAS, "User:alice");
     }
 
     @Test
@@ -121,6 +148,13 @@ class ConnectorOwnersTest {
         ConnectorOwners external = node("one", Map.of("ottla.connect.bootstrap.servers", "other:1"));
         assertThat(external.ownedBy(caller("alice"), "sink", CONFIG)).isEqualTo(CONFIG);
         assertThat(external.withLogin("sink", stored)).isEqualTo(CONFIG);
+    }
+
+    private List<Entry> signAgain(ConfigState topic) {
+        List<Entry> entries = ConfigRecords.signedAgain(
+                topic.connector("sink").orElseThrow(), config -> owners.signedAgain("sink", config));
+        entries.forEach(entry -> topic.apply(3, entry));
+        return entries;
     }
 
     private OwnerLogin login(String name, Map<String, String> config) {

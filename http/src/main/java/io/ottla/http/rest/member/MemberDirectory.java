@@ -1,5 +1,7 @@
 package io.ottla.http.rest.member;
 
+import static io.ottla.clients.KafkaResults.result;
+
 import io.ottla.clients.CompactedTopic;
 import io.ottla.clients.TopicFollower;
 import io.ottla.clients.TopicState;
@@ -19,6 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -77,6 +81,24 @@ final class MemberDirectory implements TopicState.Builder, AutoCloseable {
                 return table.notWrittenSince(since);
             }
         });
+    }
+
+    /** The members of this node, after reading the topic to its end. Creates no topic. Blocks. */
+    List<MemberId> ownedBy(int node) {
+        try (Admin admin = settings.clients().admin("ottla-rest-members-check", settings.clientTimeout())) {
+            if (!result(admin.listTopics(new ListTopicsOptions().listInternal(true))
+                            .names())
+                    .contains(TOPIC)) {
+                return List.of();
+            }
+        }
+        return after(TopicFollower::upToDate, () -> {
+                    synchronized (this) {
+                        return table.ownedBy(node);
+                    }
+                })
+                .toCompletableFuture()
+                .join();
     }
 
     @Override

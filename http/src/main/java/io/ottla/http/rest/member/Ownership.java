@@ -10,6 +10,7 @@ import io.ottla.http.rest.member.state.MemberSettings;
 import io.ottla.http.rest.member.state.MemberTable;
 import io.ottla.http.rest.settings.RestSettings;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -146,13 +147,25 @@ final class Ownership implements AutoCloseable {
         return members.execute(id, false, client -> update(client.descriptor())).whenComplete(Ownership::logFailure);
     }
 
-    /** Stores the descriptor of every member under the current key. Blocks. */
+    /** Stores the descriptor of every member of this node under the current key. Blocks. */
     private void sealAgain() {
-        CompletableFuture.allOf(members.all().stream()
-                        .map(id -> renew(id).toCompletableFuture())
+        CompletableFuture.allOf(directory.ownedBy(ownId).stream()
+                        .map(id -> sealAgain(id).toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
+    }
+
+    /** After a restart of its node, a member does not run until its next call. */
+    private synchronized CompletionStage<?> sealAgain(MemberId id) {
+        if (members.startedAs(id).isPresent()) {
+            return renew(id);
+        }
+        return directory
+                .lastRead(id)
+                .filter(idle -> isOwn(idle) && !deleting.contains(id))
+                .map(directory::put)
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
     private void removeUnused(MemberId id) {

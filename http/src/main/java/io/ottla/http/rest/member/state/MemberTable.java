@@ -54,6 +54,15 @@ public final class MemberTable {
         return old;
     }
 
+    /** The members that this node owns. */
+    public List<MemberId> ownedBy(int node) {
+        return members.values().stream()
+                .map(Entry::descriptor)
+                .filter(member -> member.owner() == node)
+                .map(MemberDescriptor::id)
+                .toList();
+    }
+
     /** How many there are. */
     public int size() {
         return members.size();
