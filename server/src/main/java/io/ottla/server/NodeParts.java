@@ -46,6 +46,7 @@ final class NodeParts {
     private final List<MultiCollector> exported = new CopyOnWriteArrayList<>();
     private final EndpointTimings timings = new EndpointTimings();
     private final Map<String, ClusterClients> clientsByPart = new ConcurrentHashMap<>();
+    private final Map<String, AuthoritiesFile> authorities = new ConcurrentHashMap<>();
     private final Map<Class<?>, AutoCloseable> services = new HashMap<>();
 
     NodeParts(
@@ -113,6 +114,17 @@ final class NodeParts {
                 .toArray(MultiCollector[]::new);
     }
 
+    private Path authoritiesOf(String listener) {
+        return authorities
+                .computeIfAbsent(
+                        listener,
+                        name -> new AuthoritiesFile(
+                                        dataDirectory.resolve("authorities-" + name + ".pem"),
+                                        () -> broker.settings().get().forListener(name))
+                                .follow(system))
+                .path();
+    }
+
     private final class Context implements PartContext {
         private final String part;
         private final ClusterClients clients;
@@ -142,7 +154,7 @@ final class NodeParts {
         @Override
         public Map<String, Object> userConnection(boolean withPassword) {
             return (clients.actsForUsers() || UserConnection.isSecured(settings))
-                    ? UserConnection.of(settings, advertised, withPassword)
+                    ? UserConnection.of(settings, advertised, withPassword, NodeParts.this::authoritiesOf)
                     : clients.connection();
         }
 

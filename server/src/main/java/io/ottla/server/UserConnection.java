@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -38,7 +39,16 @@ final class UserConnection {
         }
     }
 
-    static Map<String, Object> of(BrokerSettings broker, AdvertisedAddresses advertised, boolean withPassword) {
+    /**
+     * The settings for the most suitable listener.
+     *
+     * @param authorities gives a file with the inline trust store of a listener
+     */
+    static Map<String, Object> of(
+            BrokerSettings broker,
+            AdvertisedAddresses advertised,
+            boolean withPassword,
+            Function<String, Path> authorities) {
         List<Listener> listeners = broker.listeners().stream()
                 .filter(listener -> advertised.byListener().containsKey(listener.name()))
                 .toList();
@@ -59,7 +69,10 @@ final class UserConnection {
         if (chosen.protocol().name().endsWith("SSL")) {
             connection.put("ssl.engine.factory.class", ReloadingEngines.class.getName());
         }
-        Optional<Path> authority = NodeCertificate.authorityOf(settings);
+        Optional<Path> authority = NodeCertificate.authorityOf(settings)
+                .or(() -> settings.hasSecret(AuthoritiesFile.SETTING)
+                        ? Optional.of(authorities.apply(chosen.name()))
+                        : Optional.empty());
         if (authority.isPresent()) {
             connection.put("ssl.truststore.type", "PEM");
             connection.put("ssl.truststore.location", authority.get().toString());
@@ -68,12 +81,10 @@ final class UserConnection {
         for (String name : List.of("ssl.truststore.type", "ssl.truststore.location")) {
             settings.findString(name).ifPresent(value -> connection.put(name, value));
         }
-        for (String name : List.of("ssl.truststore.password", "ssl.truststore.certificates")) {
-            settings.findSecret(name).ifPresent(value -> connection.put(name, value));
-        }
+        settings.findSecret("ssl.truststore.password")
+                .ifPresent(value -> connection.put("ssl.truststore.password", value));
         // A listener recognizes PEM by itself, but a Kafka client must be told.
-        if (connection.containsKey("ssl.truststore.certificates")
-                || settings.findString("ssl.truststore.location").orElse("").matches(".*\\.(pem|crt)")) {
+        if (settings.findString("ssl.truststore.location").orElse("").matches(".*\\.(pem|crt)")) {
             connection.put("ssl.truststore.type", "PEM");
         }
         return connection;

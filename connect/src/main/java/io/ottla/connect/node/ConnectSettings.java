@@ -72,6 +72,10 @@ public final class ConnectSettings {
             // Kafka's defaults must not override those of ottla.connect.user.
             chosen.remove("security.protocol", "PLAINTEXT");
             chosen.remove("sasl.mechanism", "GSSAPI");
+            if (worker.containsKey("ssl.truststore.certificates")) {
+                // A client refuses two trust stores.
+                chosen.keySet().removeAll(List.of("ssl.truststore.location", "ssl.truststore.password"));
+            }
             chosen.forEach((name, value) -> worker.putIfAbsent(name, text(value)));
             shareTransport();
         }
