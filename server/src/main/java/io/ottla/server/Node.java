@@ -7,6 +7,7 @@ import io.ottla.actors.node.NodeRefusedException;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.server.address.HostAndPort;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -101,6 +102,11 @@ public final class Node implements AutoCloseable {
     /** The settings that it was started with. */
     BrokerSettings settings() {
         return run.settings();
+    }
+
+    /** Why it cannot authenticate its users, if it cannot. */
+    Optional<String> loginObstacle() {
+        return run.loginObstacle();
     }
 
     /** Completes when the node has ended by {@link #close} or {@link #kill}; fails when it ended by itself for good. */

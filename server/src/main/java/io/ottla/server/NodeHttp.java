@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Starts the node's parts and serves them, with health and metrics, on the HTTP port. */
 final class NodeHttp {
@@ -48,7 +49,7 @@ final class NodeHttp {
      *
      * @param front where the node's own HTTP port listens, when all of them do
      */
-    record Started(CompletionStage<HostAndPort> front, SecurityWarnings warnings) {}
+    record Started(CompletionStage<HostAndPort> front, SecurityWarnings warnings, List<HealthCheck> logins) {}
 
     /**
      * Starts it on every address it has.
@@ -94,8 +95,10 @@ final class NodeHttp {
         Exposure exposure = Exposure.of(options, settings.broker());
         exposure.health().ifPresent(checks::add);
         parts.export(exposure.metric());
-        access.gate().health().ifPresent(checks::add);
-        checks.add(new LoginsCheck(security));
+        List<HealthCheck> loginChecks = Stream.concat(
+                        access.gate().health().stream(), Stream.of(new LoginsCheck(security)))
+                .toList();
+        checks.addAll(loginChecks);
         boolean guarded =
                 HttpAccess.authenticates(settings.broker()) || InternalListener.checksRights(settings.broker());
         checks.add(new WarningsCheck(Warnings.of(system), guarded));
@@ -119,7 +122,8 @@ final class NodeHttp {
                 .map(fronts::start)
                 .map(CompletionStage::toCompletableFuture)
                 .toArray(CompletableFuture[]::new);
-        return new Started(front.thenCombine(CompletableFuture.allOf(others), (bound, ignored) -> bound), warnings);
+        return new Started(
+                front.thenCombine(CompletableFuture.allOf(others), (bound, ignored) -> bound), warnings, loginChecks);
     }
 
     /**

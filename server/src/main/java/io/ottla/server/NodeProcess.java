@@ -23,6 +23,8 @@ public final class NodeProcess {
     /** Set for a node that shall end when its standard input does: with the process that started it. */
     public static final String ENDS_WITH_INPUT = "ottla.ends.with.input";
 
+    private static final long LOGIN_CHECK_INTERVAL_MS = 50;
+
     private final NodeOptions options;
     private final PrintStream out;
     private final String launcher;
@@ -79,11 +81,31 @@ public final class NodeProcess {
             exitCode = 1;
             throw e;
         }
-        announce(node);
+        if (awaitLogins(node)) {
+            announce(node);
+        }
         if (options.mode() == NodeOptions.Mode.START) {
             Codecs.tryAll();
         }
         return untilTerminated(node);
+    }
+
+    /** A rolling restart must stop at a node that admits nobody. Returns false if the node ends first. */
+    private boolean awaitLogins(Node node) {
+        CompletableFuture<?> ended = node.whenTerminated().toCompletableFuture();
+        Optional<String> logged = Optional.empty();
+        while (!ending && !ended.isDone()) {
+            Optional<String> obstacle = node.loginObstacle();
+            if (obstacle.isEmpty()) {
+                return true;
+            }
+            if (!obstacle.equals(logged)) {
+                log().info("the node is not ready yet: {}", obstacle.get());
+                logged = obstacle;
+            }
+            Awaits.pause(LOGIN_CHECK_INTERVAL_MS);
+        }
+        return false;
     }
 
     /** A supervisor must not take a node for ready that a signal is already stopping. */

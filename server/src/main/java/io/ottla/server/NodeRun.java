@@ -1,6 +1,10 @@
 package io.ottla.server;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.web.health.Health;
+import io.ottla.web.health.HealthCheck;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +21,7 @@ final class NodeRun implements AutoCloseable {
     private final NodeOptions options;
     private final BrokerSettings settings;
     private final CompletionStage<?> terminated;
+    private final List<HealthCheck> logins;
     private final NodeResources stop;
     private final NodeResources crash;
     private boolean ended;
@@ -24,6 +29,7 @@ final class NodeRun implements AutoCloseable {
     /**
      * A node that serves.
      *
+     * @param logins are ready when it can authenticate its users
      * @param stop ends it in order
      * @param crash ends it when there is no time or nobody to take leave of
      */
@@ -31,11 +37,13 @@ final class NodeRun implements AutoCloseable {
             NodeOptions options,
             BrokerSettings settings,
             CompletionStage<?> terminated,
+            List<HealthCheck> logins,
             NodeResources stop,
             NodeResources crash) {
         this.options = options;
         this.settings = settings;
         this.terminated = terminated;
+        this.logins = logins;
         this.stop = stop;
         this.crash = crash;
     }
@@ -62,6 +70,15 @@ final class NodeRun implements AutoCloseable {
 
     BrokerSettings settings() {
         return settings;
+    }
+
+    /** Why it cannot authenticate its users, if it cannot. */
+    Optional<String> loginObstacle() {
+        return logins.stream()
+                .map(HealthCheck::check)
+                .filter(Health.NotReady.class::isInstance)
+                .map(found -> ((Health.NotReady) found).reason())
+                .findFirst();
     }
 
     /** Completes when its actor system has ended, by {@link #close} or by itself. */

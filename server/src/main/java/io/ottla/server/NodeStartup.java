@@ -148,7 +148,12 @@ final class NodeStartup {
         health.serving();
         resources.add(health::drain);
         return new NodeRun(
-                bound(node, httpPort), settings.broker(), system.getWhenTerminated(), resources, crash(node, http));
+                bound(node, httpPort),
+                settings.broker(),
+                system.getWhenTerminated(),
+                started.logins(),
+                resources,
+                crash(node, http));
     }
 
     private BrokerNode startBroker(Admitted node, NodeIdentity identity) {
