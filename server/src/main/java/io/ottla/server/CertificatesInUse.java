@@ -24,13 +24,17 @@ import java.util.function.Supplier;
 /**
  * The certificates that a node presents or trusts at this moment, as a metric and as warnings.
  *
- * @param byUse by what uses them: {@code cluster}, {@code http} or {@code listener NAME}
+ * @param byUse by what uses them: {@code cluster}, {@code http}, {@code listener NAME} or {@code link NAME}
  * @param isOutdated whether one of these could not apply a changed file or setting
  */
 record CertificatesInUse(Supplier<Map<String, UsedCertificates>> byUse, BooleanSupplier isOutdated)
         implements MultiCollector {
     static CertificatesInUse of(
-            BrokerSettings settings, PortSecurity listeners, Optional<ClusterTls> cluster, Optional<Tls> http) {
+            BrokerSettings settings,
+            PortSecurity listeners,
+            Optional<ClusterTls> cluster,
+            Optional<Tls> http,
+            LinkCertificates links) {
         Supplier<Map<String, UsedCertificates>> byUse = () -> {
             Map<String, UsedCertificates> all = new LinkedHashMap<>();
             cluster.ifPresent(tls -> all.put("cluster", tls.certificates()));
@@ -40,6 +44,7 @@ record CertificatesInUse(Supplier<Map<String, UsedCertificates>> byUse, BooleanS
                         .ifPresent(tls -> all.put("listener " + listener.name(), tls.certificates()));
             }
             http.ifPresent(tls -> all.put("http", tls.certificates().get()));
+            links.current().forEach((link, used) -> all.put("link " + link, used));
             return all;
         };
         return new CertificatesInUse(

@@ -87,8 +87,12 @@ final class NodeHttp {
         }
         SecretSteps secret = new SecretSteps(broker.broker());
         secret.start(system, peers::signAgain);
-        CertificatesInUse certificates =
-                CertificatesInUse.of(settings.broker(), security, ClusterTls.of(system), access.tls());
+        CertificatesInUse certificates = CertificatesInUse.of(
+                settings.broker(),
+                security,
+                ClusterTls.of(system),
+                access.tls(),
+                LinkCertificates.start(system, broker.broker()));
         parts.export(certificates);
         SecurityWarnings warnings = new SecurityWarnings(broker.broker(), clients, certificates, secret);
         checks.add(warnings);

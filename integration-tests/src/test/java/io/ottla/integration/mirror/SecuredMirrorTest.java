@@ -75,6 +75,8 @@ class SecuredMirrorTest {
         json(west.tryLink("orders", east, "", asAdmin("${file:" + secrets + ":east}")));
         west.awaitRecords("orders", "0:a");
         west.awaitCommitted("orders", 1);
+        soon(() -> assertThat(west.send("GET", "/metrics", "").body())
+                .containsPattern("ottla_certificate_expiry_timestamp_seconds.role=\"trusted\".*use=\"link orders\""));
         soon(() -> assertThat(copiedAcls()).contains(read, write).doesNotContain(unrelated));
         result(east.admin.deleteAcls(List.of(write.toFilter())).all());
         soon(() -> assertThat(copiedAcls()).contains(read).doesNotContain(write));

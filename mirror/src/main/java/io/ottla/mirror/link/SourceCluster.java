@@ -3,6 +3,7 @@ package io.ottla.mirror.link;
 import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.clients.ClusterClients;
+import io.ottla.keys.ReloadingEngines;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class SourceCluster implements AutoCloseable {
 
         String address = connection.getOrDefault(LinkSettings.BOOTSTRAP, "");
         Map<String, Object> settings = new HashMap<>(connection);
+        settings.put("ssl.engine.factory.class", ReloadingEngines.class);
         if (connection.getOrDefault("sasl.mechanism", "GSSAPI").strip().equals("GSSAPI")) {
             settings.put("sasl.login.class", LateKerberosLogin.class);
         }

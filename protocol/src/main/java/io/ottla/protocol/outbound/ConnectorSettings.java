@@ -1,10 +1,13 @@
 package io.ottla.protocol.outbound;
 
+import io.ottla.keys.UsedCertificates;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
@@ -31,17 +34,35 @@ final class ConnectorSettings {
     private ConnectorSettings() {}
 
     static KafkaConnector read(Map<String, ?> settings) {
+        return parse(
+                settings,
+                values -> new KafkaConnector(
+                        engines(values).orElse(null),
+                        protocol(values).startsWith("SASL") ? mechanism(values) : null,
+                        duration(values, CONNECT_MS),
+                        duration(values, LOGIN_MS)));
+    }
+
+    static Optional<BiFunction<String, Integer, SSLEngine>> tls(Map<String, ?> settings) {
+        return parse(settings, ConnectorSettings::engines);
+    }
+
+    static UsedCertificates certificates(Map<String, ?> settings) {
+        return parse(settings, ConnectorSettings::stores)
+                .map(stores -> UsedCertificates.of(stores.keystore(), stores.truststore()))
+                .orElse(UsedCertificates.NONE);
+    }
+
+    private static <T> T parse(Map<String, ?> settings, Function<Map<String, Object>, T> build) {
         try {
-            Map<String, Object> values = DEFINITION.parse(settings);
-            String protocol = String.valueOf(values.get(PROTOCOL)).toUpperCase(Locale.ROOT);
-            return new KafkaConnector(
-                    protocol.endsWith("SSL") ? engines(values) : null,
-                    protocol.startsWith("SASL") ? mechanism(values) : null,
-                    duration(values, CONNECT_MS),
-                    duration(values, LOGIN_MS));
+            return build.apply(DEFINITION.parse(settings));
         } catch (KafkaException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    private static String protocol(Map<String, Object> values) {
+        return String.valueOf(values.get(PROTOCOL)).toUpperCase(Locale.ROOT);
     }
 
     private static SaslMechanism mechanism(Map<String, Object> values) {
@@ -54,13 +75,21 @@ final class ConnectorSettings {
         return Duration.ofMillis((Long) Objects.requireNonNull(values.get(name)));
     }
 
-    private static BiFunction<String, Integer, SSLEngine> engines(Map<String, Object> values) {
+    private static Optional<BiFunction<String, Integer, SSLEngine>> engines(Map<String, Object> values) {
+        String hostCheck = (String) values.get("ssl.endpoint.identification.algorithm");
+        return stores(values).map(factory -> (host, port) -> factory.createClientSslEngine(host, port, hostCheck));
+    }
+
+    /** Empty without TLS. */
+    private static Optional<DefaultSslEngineFactory> stores(Map<String, Object> values) {
+        if (!protocol(values).endsWith("SSL")) {
+            return Optional.empty();
+        }
         if (values.get("ssl.engine.factory.class") != null) {
             throw new IllegalArgumentException("ssl.engine.factory.class is not supported: use key stores or PEM");
         }
         DefaultSslEngineFactory factory = new DefaultSslEngineFactory();
         factory.configure(values);
-        String hostCheck = (String) values.get("ssl.endpoint.identification.algorithm");
-        return (host, port) -> factory.createClientSslEngine(host, port, hostCheck);
+        return Optional.of(factory);
     }
 }

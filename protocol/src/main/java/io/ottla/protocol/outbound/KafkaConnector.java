@@ -10,6 +10,7 @@ import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
+import io.ottla.keys.UsedCertificates;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +53,16 @@ public final class KafkaConnector implements AutoCloseable {
      */
     public static KafkaConnector of(Map<String, ?> settings) {
         return ConnectorSettings.read(settings);
+    }
+
+    /** The certificates that connections with these settings present and trust. Blocks, and throws as {@link #of} does. */
+    public static UsedCertificates certificates(Map<String, ?> settings) {
+        return ConnectorSettings.certificates(settings);
+    }
+
+    /** The same login with the key stores read again; close only one of the two. Blocks, and throws as {@link #of} does. */
+    KafkaConnector withTlsOf(Map<String, ?> settings) {
+        return new KafkaConnector(ConnectorSettings.tls(settings).orElse(null), sasl, connectTimeout, loginTimeout);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.ottla.actors.node.OutboundContext;
 import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.mirror.SourceNetwork;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class TcpSourceNetwork implements SourceNetwork {
     private static final long MAX_MEMORY_BYTES = 128L * 1024 * 1024;
 
-    /** When no connection is left, secrets and key stores that are older than this are read again. */
+    /** A new connection reads key stores again that are older than this. If no other is open, it reads the login's secrets too. */
     private static final long RELOAD_AFTER_MS = 30_000;
 
     private final OutboundContext context;
@@ -30,6 +31,7 @@ final class TcpSourceNetwork implements SourceNetwork {
     private final AtomicInteger open = new AtomicInteger();
     private @Nullable KafkaConnector connector;
     private long loadedAtMs;
+    private long storesReadAtMs;
 
     TcpSourceNetwork(OutboundContext context, String link) {
         this.context = context;
@@ -58,11 +60,20 @@ final class TcpSourceNetwork implements SourceNetwork {
             close();
         }
         if (connector == null) {
-            connector = KafkaConnector.of(LinkSecrets.reveal(
-                    context.metadata().image(), link, context.settings().get()));
+            connector = KafkaConnector.of(settings());
             loadedAtMs = nowMs;
+            storesReadAtMs = nowMs;
+        } else if (nowMs - storesReadAtMs > RELOAD_AFTER_MS) {
+            // A connection that stays open must not keep an expired certificate in use for the others.
+            connector = connector.withTlsOf(settings());
+            storesReadAtMs = nowMs;
         }
         return connector;
+    }
+
+    private Map<String, String> settings() {
+        return LinkSecrets.reveal(
+                context.metadata().image(), link, context.settings().get());
     }
 
     @Override
