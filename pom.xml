@@ -57,7 +57,13 @@
     <!-- Which tests each target of the Makefile runs. CONTRIBUTING.md explains the layers, and TestLayersTest checks these lists. -->
     <tests.all>*Test, *Properties, *Simulation</tests.all>
     <!-- `make test` runs these with a tenth of their seeds, `make test-system` with all. -->
-    <tests.seeded>*Simulation, CompactionProperties, SequencesProperties, OracleTest</tests.seeded>
+    <tests.seeded>*Simulation, CompactionProperties, SequencesProperties, PartitionHistoryProperties, OracleTest</tests.seeded>
+    <!-- These work at large sizes, or start several nodes for each case. Only `make test-system` runs them. -->
+    <tests.large>
+      storage/LargestSegmentTest, storage/RecoveryProperties, api/ManyGroupsTest, api/ForgottenTest, broker/HttpRightsTest,
+      broker/MisroutedClientTest, mirror/SecuredMirrorTest, rest/GroupMemberTest, rest/MemberDeliveryTest,
+      streamsnode/HostedApplicationTest
+    </tests.large>
     <!-- These break nodes of a cluster inside the JVM. `make test-system` runs them one at a time. -->
     <tests.faults>
       broker/ChangedAddressesTest, broker/LostFoldersTest, broker/VotersTest, broker/LoginReadinessTest,
@@ -601,6 +607,10 @@
           <reuseForks>true</reuseForks>
           <!-- The common pool is that of a machine of two cores everywhere. -->
           <argLine>@{test.agent} ${test.jit} ${test.verification} -Xmx1g -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=1 --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</argLine>
+          <!-- The log level of modules that set none. -->
+          <additionalClasspathElements>
+            <additionalClasspathElement>${maven.multiModuleProjectDirectory}/.mvn/test-resources</additionalClasspathElement>
+          </additionalClasspathElements>
           <includes>
             <include>${tests.included}</include>
           </includes>
@@ -640,7 +650,7 @@
     <profile>
       <id>fast</id>
       <properties>
-        <tests.excluded>${tests.nested}, ${tests.faults}</tests.excluded>
+        <tests.excluded>${tests.nested}, ${tests.large}, ${tests.faults}</tests.excluded>
         <excludedGroups>long,system</excludedGroups>
         <forkCount>${test.forks}</forkCount>
         <test.jit.simulations>-XX:TieredStopAtLevel=1</test.jit.simulations>
@@ -654,7 +664,7 @@
     <profile>
       <id>system</id>
       <properties>
-        <tests.included>${tests.seeded}</tests.included>
+        <tests.included>${tests.seeded}, ${tests.large}</tests.included>
         <test.timeout>15m</test.timeout>
         <test.jvm.timeout.s>5400</test.jvm.timeout.s>
       </properties>

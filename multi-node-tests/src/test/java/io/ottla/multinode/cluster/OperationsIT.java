@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class OperationsIT {
     }
 
     @Test
+    @Tag("long")
     void oneSurvivorOfThreeVotersRebuildsTheCluster() {
         try (ClusterOfProcesses cluster = ClusterOfProcesses.start(3, NodeSettings.named("recovery"))) {
             JavaClients.createTopic(

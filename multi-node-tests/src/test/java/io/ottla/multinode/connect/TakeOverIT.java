@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An exactly-once source moves from Kafka's worker to Ottla and back. */
+@Tag("long")
 class TakeOverIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

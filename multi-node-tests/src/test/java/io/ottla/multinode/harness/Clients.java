@@ -102,7 +102,15 @@ public final class Clients {
         Path jars = requirePeer(peer);
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         // Short runs: what a program saves by optimised code it would spend on optimising.
-        return List.of(java.toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp", jars + "/*");
+        return List.of(
+                java.toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
+                "-XX:+UseSerialGC",
+                "-Xmx256m",
+                "-cp",
+                jars + "/*");
     }
 
     /** The folder of a peer's files. Skips the test if the build could not fetch them. */

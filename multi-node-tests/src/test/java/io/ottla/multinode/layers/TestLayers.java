@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param sources the text of each test source, by its path from the root
  */
 record TestLayers(String pom, String makefile, Map<String, String> sources) {
-    private static final List<String> LISTS = List.of("seeded", "faults", "smoke", "sideBySide");
+    private static final List<String> LISTS = List.of("seeded", "large", "faults", "smoke", "sideBySide");
     private static final String TEST = "@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|ArchTest)\\b";
     private static final Pattern SWITCH = Pattern.compile("(?m)^ *@EnabledIfSystemProperty\\(\\s*named = \"([^\"]+)\"");
 

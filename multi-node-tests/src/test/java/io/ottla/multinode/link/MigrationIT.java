@@ -24,10 +24,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows docs/migrate-from-kafka.md from a real Apache Kafka with a Connect worker to Ottla, and back. */
+@Tag("long")
 class MigrationIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final String GROUP = "billing";

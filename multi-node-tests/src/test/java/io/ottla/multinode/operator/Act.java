@@ -10,13 +10,13 @@ import java.util.function.Consumer;
  * Where the cluster cannot go on by itself, the act asserts what the cluster says, and does that.
  */
 enum Act {
-    KILL(Pace.QUICK, ProcessActs::kill),
+    KILL(Pace.SLOW, ProcessActs::kill),
     PAUSE(Pace.QUICK, ProcessActs::pause),
     PAUSE_CONTROLLER(Pace.SLOW, ProcessActs::pauseController),
     STARVE(Pace.SLOW, ProcessActs::starve),
     REMOVE_FOLDER(Pace.QUICK, DiskActs::removeFolder),
     REMOVE_FOLDER_OF_LAST_LEADER(Pace.SLOW, DiskActs::removeFolderOfLastLeader),
-    MOUNT_LATE(Pace.QUICK, VolumeActs::mountLate),
+    MOUNT_LATE(Pace.SLOW, VolumeActs::mountLate),
     REPLACE_VOLUME(Pace.SLOW, VolumeActs::replace),
     REPLACE_DISK(Pace.SLOW, DiskActs::replaceDisk),
     REPLACE_MACHINE(Pace.QUICK, DiskActs::replaceMachine),
@@ -24,8 +24,8 @@ enum Act {
     MOVE_ONE(Pace.QUICK, AddressActs::moveOne),
     MOVE_ALL(Pace.SLOW, AddressActs::moveAll),
     SWAP_TWO(Pace.SLOW, AddressActs::swapTwo),
-    START_STRANGER(Pace.QUICK, AddressActs::startStranger),
-    DECOMMISSION_AND_UNDO(Pace.QUICK, SizeActs::decommissionAndUndo),
+    START_STRANGER(Pace.SLOW, AddressActs::startStranger),
+    DECOMMISSION_AND_UNDO(Pace.SLOW, SizeActs::decommissionAndUndo),
     SHRINK_AND_GROW(Pace.SLOW, SizeActs::shrinkAndGrow),
     GROW_AND_SHRINK(Pace.SLOW, SizeActs::growAndShrink);
 

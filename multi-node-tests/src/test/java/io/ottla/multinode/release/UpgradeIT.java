@@ -32,6 +32,7 @@ class UpgradeIT {
     private static final String LEVEL = "ottla.version";
     private static final String TOPIC = "upgrade";
     private static final long RECORDS = 300;
+    private static final int RECORDS_PER_SECOND = Form.of(400, 2_000);
 
     /**
      * The second release learns the level only from the cluster. By then it has written its own log, taken the mark of the clean
@@ -44,9 +45,9 @@ class UpgradeIT {
     void fromTheFirstRelease() {
         try (ClusterOfProcesses cluster = ClusterOfProcesses.start(3, settings(Version.FIRST_RELEASE))) {
             ReleaseData data = ReleaseData.write(cluster.node(1), 3);
-            try (Workload workload = Workload.replicated(cluster, TOPIC, 3)) {
+            try (Workload workload = load(cluster)) {
                 Upgrade upgrade = new Upgrade(cluster, workload, Version.FIRST_RELEASE, 1);
-                upgrade.rollForthBackAndForth(Form.of(List.of(1), List.of(1, 2, 3)));
+                upgrade.rollForthBackAndForth();
                 upgrade.raiseTo(2);
                 upgrade.raiseTo(3);
                 workload.finish();
@@ -64,9 +65,9 @@ class UpgradeIT {
             ReleaseData data = ReleaseData.write(cluster.node(1), 3);
             SecurityData.write(cluster.node(1));
             LinkData link = LinkData.write(cluster.node(1), source.bootstrap());
-            try (Workload workload = Workload.replicated(cluster, TOPIC, 3)) {
+            try (Workload workload = load(cluster)) {
                 Upgrade upgrade = new Upgrade(cluster, workload, Version.SECOND_RELEASE, 2);
-                upgrade.rollForthBackAndForth(List.of(1, 2, 3));
+                upgrade.rollForthBackAndForth();
                 upgrade.raiseTo(3);
                 upgrade.assertTheReleaseIsRefused(3);
                 workload.finish();
@@ -81,13 +82,18 @@ class UpgradeIT {
         }
     }
 
+    private static Workload load(ClusterOfProcesses cluster) {
+        return Workload.replicated(cluster, TOPIC, 3, new Workload.Traffic(cluster.bootstrap(), RECORDS_PER_SECOND));
+    }
+
     private static NodeSettings settings(Version release) {
         return ReleaseData.enable(NodeSettings.named("UpgradeIT").running(release));
     }
 
     /** The steps of an operator, on a cluster that {@code release} began at {@code firstLevel}. */
     private record Upgrade(ClusterOfProcesses cluster, Workload workload, Version release, int firstLevel) {
-        void rollForthBackAndForth(List<Integer> rolledBack) {
+        void rollForthBackAndForth() {
+            List<Integer> rolledBack = Form.of(List.of(1), List.of(1, 2, 3));
             workload.awaitProgress(RECORDS);
             roll(Version.TODAY, List.of(1, 2, 3));
             assertThat(level()).isEqualTo(firstLevel);

@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataEvent.PartitionsChanged;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.simulation.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ class PartitionHistoryProperties {
     private static final int SEEDS_TO_CATCH_A_BROKEN_RULE = 60;
 
     static LongStream seeds() {
-        return LongStream.range(0, 150);
+        return Seeds.of(150);
     }
 
     @ParameterizedTest(name = "seed {0}")
