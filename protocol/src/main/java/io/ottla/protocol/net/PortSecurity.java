@@ -4,6 +4,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ottla.actors.Broker;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.SettingsException;
+import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.protocol.listener.ListenerSecurity;
 import io.ottla.protocol.listener.ReloadingSecurity;
@@ -63,8 +64,8 @@ public final class PortSecurity implements AutoCloseable {
         List<String> problems = new ArrayList<>();
         for (var listener : ListenerSecurity.securedListeners(settings)) {
             try {
-                ReloadingSecurity loaded =
-                        new ReloadingSecurity(listener, settings, new Credentials(security::image, settings));
+                ReloadingSecurity loaded = new ReloadingSecurity(
+                        listener, settings, new Credentials(security::image, security::clusterSecret, settings));
                 if (loaded.get().bearer().isPresent()) {
                     IssuerTls.ofListener(listener.name(), settings);
                 }
@@ -204,6 +205,11 @@ public final class PortSecurity implements AutoCloseable {
         return running == null
                 ? SecurityImage.EMPTY
                 : running.metadata().image().security();
+    }
+
+    private Optional<byte[]> clusterSecret() {
+        return Optional.ofNullable(broker)
+                .flatMap(running -> NodeSecret.of(running.metadata().image()));
     }
 
     private Stream<BearerTokens> bearers() {

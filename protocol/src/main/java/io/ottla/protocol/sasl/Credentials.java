@@ -2,6 +2,7 @@ package io.ottla.protocol.sasl;
 
 import io.ottla.actors.Broker;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.security.ScramKeys;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.Token;
@@ -17,22 +18,37 @@ public final class Credentials {
     private static final String USER = KafkaPrincipal.USER_TYPE + ":";
 
     private final Supplier<SecurityImage> image;
+    private final Supplier<Optional<byte[]>> clusterSecret;
     private final Optional<String> tokenKey;
 
     /** Tokens count only if the settings have {@code delegation.token.secret.key}. */
     public Credentials(Supplier<SecurityImage> image, BrokerSettings settings) {
+        this(image, Optional::empty, settings);
+    }
+
+    /** The same in a cluster, whose secret hides which users exist. */
+    public Credentials(
+            Supplier<SecurityImage> image, Supplier<Optional<byte[]>> clusterSecret, BrokerSettings settings) {
         this.image = image;
+        this.clusterSecret = clusterSecret;
         this.tokenKey = settings.findSecret("delegation.token.secret.key");
     }
 
     /** The credentials in a broker's metadata. */
     public static Credentials of(Broker broker) {
         return new Credentials(
-                () -> broker.metadata().image().security(), broker.settings().get());
+                () -> broker.metadata().image().security(),
+                () -> NodeSecret.of(broker.metadata().image()),
+                broker.settings().get());
     }
 
     Optional<ScramCredential> user(String name, ScramMechanism mechanism) {
         return image.get().credential(name, mechanism).map(ScramKeys::credential);
+    }
+
+    /** Stands in for the credential of a user who does not exist. */
+    ScramCredential decoy(String name, ScramMechanism mechanism) {
+        return ScramDerivation.decoy(mechanism, name, clusterSecret.get());
     }
 
     /** The login that an unexpired delegation token grants. */

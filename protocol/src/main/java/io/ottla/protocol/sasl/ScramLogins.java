@@ -112,7 +112,7 @@ final class ScramLogins implements Mechanism {
         }
 
         private ScramCredential userKeys(String name) {
-            ScramCredential decoy = ScramDerivation.decoy(mechanism, name);
+            ScramCredential decoy = credentials.decoy(name, mechanism);
             Optional<ScramCredential> stored = credentials.user(name, mechanism);
             claimed = stored.map(unused -> Login.ofUser(name, Login.NEVER));
             failure = LoginFailure.ofUser(name, stored.isPresent());
@@ -120,7 +120,7 @@ final class ScramLogins implements Mechanism {
         }
 
         private ScramCredential tokenKeys(String id) {
-            ScramCredential decoy = ScramDerivation.decoy(mechanism, "token " + id);
+            ScramCredential decoy = credentials.decoy("token " + id, mechanism);
             claimed = credentials.token(id);
             failure = new LoginFailure(
                     (claimed.isPresent() ? "wrong HMAC for" : "unknown or expired") + " delegation token " + id);

@@ -45,8 +45,7 @@ public record ScramPasswords(Credentials credentials) implements PasswordLogin {
         Map<ScramMechanism, ScramCredential> stored = new EnumMap<>(ScramMechanism.class);
         for (ScramMechanism mechanism : ScramMechanism.values()) {
             stored.put(
-                    mechanism,
-                    credentials.user(user, mechanism).orElseGet(() -> ScramDerivation.decoy(mechanism, user)));
+                    mechanism, credentials.user(user, mechanism).orElseGet(() -> credentials.decoy(user, mechanism)));
         }
         return stored;
     }

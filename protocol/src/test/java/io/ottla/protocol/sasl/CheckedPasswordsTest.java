@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.protocol.Sizes;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
@@ -34,6 +35,6 @@ class CheckedPasswordsTest {
     }
 
     private static List<ScramCredential> credentials(String name) {
-        return List.of(ScramDerivation.decoy(ScramMechanism.SCRAM_SHA_256, name));
+        return List.of(ScramDerivation.decoy(ScramMechanism.SCRAM_SHA_256, name, Optional.empty()));
     }
 }

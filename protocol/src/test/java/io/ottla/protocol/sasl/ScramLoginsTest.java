@@ -10,6 +10,7 @@ import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.SecurityReplay;
 import io.ottla.protocol.Sizes;
+import java.math.BigInteger;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
@@ -46,6 +47,20 @@ class ScramLoginsTest {
 
         assertThatThrownBy(() -> server.respond(proof)).hasMessageContaining("changed or removed");
         assertThat(server.login()).isEmpty();
+    }
+
+    @Test
+    void theSaltOfAnUnknownUserDependsOnTheClusterAndNotOnTheProcess() throws Exception {
+        byte[] secret = "the secret of a cluster".getBytes(UTF_8);
+        byte[] hash = new ScramFormatter(MECHANISM).hmac(secret, "salt of an unknown user nobody".getBytes(UTF_8));
+        Conversation node = new ScramLogins(
+                        MECHANISM, new Credentials(() -> image, () -> Optional.of(secret), BrokerSettings.defaults()))
+                .start(Optional.empty());
+
+        byte[] salt = new ServerFirstMessage(node.respond("n,,n=nobody,r=nonce".getBytes(UTF_8))).salt();
+
+        assertThat(new BigInteger(new String(salt, UTF_8), 36))
+                .isEqualTo(new BigInteger(1, hash).shiftRight(256 - 130));
     }
 
     @Test
