@@ -1,6 +1,10 @@
 package io.ottla.protocol.sasl;
 
 import io.ottla.actors.config.BrokerSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,11 +48,33 @@ record ListenerJaas(String source, List<AppConfigurationEntry> modules) {
     /** The entries of one login module. Throws an {@link IllegalArgumentException} with an example if none could be read. */
     List<AppConfigurationEntry> entriesOf(String module, String exampleOptions) {
         if (modules.isEmpty()) {
-            throw new IllegalArgumentException(
-                    source + " is unreadable or malformed; write " + module + " required " + exampleOptions + ";");
+            throw new IllegalArgumentException(source + " is unreadable or malformed"
+                    + fileFault().map(fault -> " (" + fault + ")").orElse("") + "; write " + module + " required "
+                    + exampleOptions + ";");
         }
         return modules.stream()
                 .filter(entry -> entry.getLoginModuleName().equals(module))
                 .toList();
+    }
+
+    private Optional<String> fileFault() {
+        return source.equals(SETTING)
+                ? Optional.empty()
+                : faultOf(Path.of(System.getProperty(FILE_PROPERTY, "").replaceFirst("^=?(file:)?", "")));
+    }
+
+    /** What is wrong with a JAAS file as a whole. The JDK reads it, and only as UTF-8 without a mark. */
+    static Optional<String> faultOf(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            int first = in.read();
+            if (first < 0) {
+                return Optional.of("the file is empty");
+            }
+            return first == 0 || first > Byte.MAX_VALUE
+                    ? Optional.of("save the file as UTF-8 without a byte order mark")
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("the file is missing or cannot be read");
+        }
     }
 }

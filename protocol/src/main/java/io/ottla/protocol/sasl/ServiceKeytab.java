@@ -2,8 +2,10 @@ package io.ottla.protocol.sasl;
 
 import com.sun.security.auth.module.Krb5LoginModule;
 import io.ottla.actors.config.BrokerSettings;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,6 +34,7 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
     private static final String EXAMPLE = "useKeyTab=true storeKey=true keyTab=\"FILE\" principal=\"kafka/HOST@REALM\"";
     private static final String SERVICE_NAME = "sasl.kerberos.service.name";
     private static final int KEYTAB_MAGIC = 5;
+    private static final int BIG_ENDIAN_VERSION = 2;
     private static final long KDC_TIMEOUT_MS = 3_000;
     /** The JDK does not export its Kerberos exception. Its messages end with the codes of RFC 4120, 7.5.9. */
     private static final Pattern KEY_REFUSED = Pattern.compile("\\((6|24|31)\\)|Checksum failed");
@@ -112,11 +115,14 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
     }
 
     private void requireKeys() {
-        try (InputStream bytes = Files.newInputStream(file)) {
+        try (DataInputStream bytes = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             if (bytes.read() != KEYTAB_MAGIC) {
                 throw new IllegalArgumentException(
                         file + " is not a Kerberos keytab; export one with kadmin or ktpass");
             }
+            skipEntries(bytes);
+        } catch (EOFException e) {
+            throw new IllegalArgumentException("the Kerberos keytab " + file + " is cut short; copy it again", e);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "the Kerberos keytab " + file + " is not a readable file; check the path and its permissions", e);
@@ -124,6 +130,21 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
         if (KeyTab.getInstance(principal, file.toFile()).getKeys(principal).length == 0) {
             throw new IllegalArgumentException("the Kerberos keytab " + file + " has no usable key for " + principal
                     + "; list its principals and encryption types with klist -ke");
+        }
+    }
+
+    /** The JDK takes what is left of a cut entry for a key. Each entry follows its length, which is negative for a hole. */
+    private static void skipEntries(DataInputStream bytes) throws IOException {
+        if (bytes.readByte() != BIG_ENDIAN_VERSION) {
+            return;
+        }
+        while (bytes.available() > 0) {
+            long length = Math.abs((long) bytes.readInt());
+            if (length == 0) {
+                return;
+            }
+            bytes.skipNBytes(length - 1);
+            bytes.readByte();
         }
     }
 

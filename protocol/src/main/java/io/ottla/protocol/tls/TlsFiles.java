@@ -67,7 +67,8 @@ public final class TlsFiles {
         Optional<String> file = location(KEYS);
         if (key.isPresent() == file.isPresent()) {
             throw new IllegalArgumentException(
-                    "set either ssl.keystore.location, or ssl.keystore.key with ssl.keystore.certificate.chain");
+                    "set either ssl.keystore.location, or ssl.keystore.key with ssl.keystore.certificate.chain"
+                            + (key.isEmpty() ? "; a reference to an empty file counts as not set" : ""));
         }
         if (key.isPresent()) {
             return load("ssl.keystore.key with ssl.keystore.certificate.chain", () -> pemKeys(key.get()));
@@ -216,7 +217,11 @@ public final class TlsFiles {
         if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > MAX_FILE_BYTES) {
             throw new IOException("it is not a readable file of at most 16 MiB; check the path and its permissions");
         }
-        return Files.readAllBytes(file);
+        byte[] bytes = Files.readAllBytes(file);
+        if (bytes.length == 0) {
+            throw new IOException("it is empty");
+        }
+        return bytes;
     }
 
     /** PEM is ASCII. Dropping all other bytes reads UTF-16 too, and files that were joined from several encodings. */

@@ -122,7 +122,7 @@ class KerberosLoginsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 40})
+    @ValueSource(ints = {0, 1, 2, 4, 40, 61})
     void clientsRetryAndTheNodeIsNotReadyWhileTheKeytabIsCut(int bytes) throws IOException {
         KerberosLogins logins = load(Map.of());
         Path keytab = folder.resolve("keytab");

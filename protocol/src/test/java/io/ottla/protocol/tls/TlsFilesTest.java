@@ -158,6 +158,14 @@ class TlsFilesTest {
     }
 
     @Test
+    void saysThatAStoreIsEmpty(@TempDir Path secret) throws Exception {
+        Path file = Files.createFile(secret.resolve("keystore.p12"));
+
+        assertThatThrownBy(() -> keys(Map.of("ssl.keystore.location", file.toString())))
+                .hasMessageEndingWith("keystore.p12: it is empty");
+    }
+
+    @Test
     void asksToConvertAnSshKey() {
         assertThatThrownBy(() -> Pem.privateKey("-----BEGIN OPENSSH PRIVATE KEY-----", Optional.empty()))
                 .hasMessageContaining("convert it");
