@@ -3,6 +3,7 @@ package io.ottla.protocol.outbound;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -74,7 +75,9 @@ final class KerberosMechanism implements SaslMechanism {
                     subject,
                     () -> Sasl.createSaslClient(new String[] {NAME}, null, login.serviceName(), name, Map.of(), null));
         } catch (LoginException | UnknownHostException e) {
-            throw new SaslAuthenticationException("cannot get a Kerberos ticket: " + e.getMessage(), e);
+            // The JDK gives no message when the KDC's port is closed.
+            String reason = Objects.requireNonNullElse(e.getMessage(), "check that the KDC answers");
+            throw new SaslAuthenticationException("cannot get a Kerberos ticket: " + reason, e);
         }
     }
 
