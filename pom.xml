@@ -22,6 +22,7 @@
 
   <modules>
     <module>platform/text</module>
+    <module>platform/limits</module>
     <module>platform/keys</module>
     <module>storage</module>
     <module>actors</module>
@@ -157,6 +158,11 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>text</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>limits</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

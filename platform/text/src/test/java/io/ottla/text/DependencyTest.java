@@ -7,9 +7,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-@AnalyzeClasses(
-        packages = {"io.ottla.text", "io.ottla.limits"},
-        importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.ottla.text", importOptions = ImportOption.DoNotIncludeTests.class)
 class DependencyTest {
     @ArchTest
     static final ArchRule packagesFormNoCycle =
