@@ -107,6 +107,7 @@ public final class RestPart implements Part {
                 Optional.of(new RegistryFormats(
                         RegistryPart.registry(node), node.settings(SETTINGS).getBoolean(RegistryFormats.ALLOW_NULL))));
         proxy.describeAlso(node.shared(ApiDescriptions.class, ApiDescriptions::new));
+        node.peers().onNewKey(() -> proxy.members().sealAgain());
         return new Running(proxy, proxy.health(), proxy);
     }
 

@@ -29,7 +29,6 @@ import io.ottla.web.health.TriedHealth;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,7 +55,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
      * A proxy for one cluster.
      *
      * @param system runs its streams
-     * @param settings asked once, by the first request
+     * @param settings asked at first use
      * @param observer told of every call
      * @param schemas the formats that need a schema, if a registry is at hand
      */
@@ -85,7 +84,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
     public Route route() {
         List<Endpoint> described = endpoints();
         List<Endpoint> all = new ArrayList<>(described);
-        all.add(Objects.requireNonNull(members).peerEndpoint().needs(Right.NONE));
+        all.add(members().peerEndpoint().needs(Right.NONE));
         all.add(Endpoint.get(
                         "/openapi.json",
                         "The description of the REST proxy as OpenAPI 3.1",
@@ -106,8 +105,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
         RecordSender sender = new RecordSender(kafka, new TopicDirectory(kafka, Clock.systemUTC()), system);
         ReaderPool pool = new ReaderPool(kafka.settings());
         readers = pool;
-        MemberService service = new MemberService(kafka.settings(), system);
-        members = service;
+        MemberService service = members();
         ProduceThrottle throttle = new ProduceThrottle(kafka.settings().produceLimits(), System::nanoTime);
         BiFunction<KafkaClients, Rights, List<Endpoint>> table = (acting, rights) -> {
             RecordSender sending = new RecordSender(sender, acting, rights.principal());
@@ -123,6 +121,14 @@ public final class RestProxy implements RouteSource, AutoCloseable {
         }
         callers = new CallerEndpoints(system, kafka, table);
         return callers.all();
+    }
+
+    /** The group members. Those of an earlier run exist before the first request. */
+    synchronized MemberService members() {
+        if (members == null) {
+            members = new MemberService(settings.get(), system);
+        }
+        return members;
     }
 
     /** Whether it can serve: it is not ready while its cluster does not answer. */

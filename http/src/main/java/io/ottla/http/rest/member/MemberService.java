@@ -57,6 +57,11 @@ public final class MemberService implements AutoCloseable {
         this.receipts = new Receipts(settings.peers(), client);
     }
 
+    /** Stores this node's members under the cluster's current key. Blocks. */
+    public void sealAgain() {
+        ownership.sealAgain();
+    }
+
     /** Creates a member that reads as the caller; fails with 409 if its group has one of this name. */
     public CompletionStage<MemberDescriptor> create(
             Call call, MemberId id, MemberSettings settings, Interest interest) {

@@ -44,7 +44,6 @@ final class Ownership implements AutoCloseable {
         this.system = system;
         this.directory = new MemberDirectory(settings, system.executionContext(), this::changed);
         this.members = new Members(settings, system, this::removeUnused);
-        settings.peers().onNewKey(this::sealAgain);
     }
 
     Members members() {
@@ -148,7 +147,7 @@ final class Ownership implements AutoCloseable {
     }
 
     /** Stores the descriptor of every member of this node under the current key. Blocks. */
-    private void sealAgain() {
+    void sealAgain() {
         CompletableFuture.allOf(directory.ownedBy(ownId).stream()
                         .map(id -> sealAgain(id).toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
