@@ -4,32 +4,31 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
-import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.journal.DurableFile;
 import io.ottla.keys.Reloader;
-import io.ottla.protocol.tls.TlsFiles;
+import io.ottla.protocol.tls.Pem;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 
-/** A listener's {@code ssl.truststore.certificates} as a PEM file, because a worker's clients can follow a file but not a setting. */
+/** The authorities that a listener trusts as a PEM file, because a worker's clients can follow a file but not a setting. */
 final class AuthoritiesFile {
-    static final String SETTING = "ssl.truststore.certificates";
-
     private static final Duration RELOAD_INTERVAL = Duration.ofMillis(500);
 
     private final Path file;
-    private final Supplier<BrokerSettings> listener;
+    private final Supplier<List<X509Certificate>> trusted;
     private final Reloader reloader;
 
     /** Writes the file. Blocks. */
-    AuthoritiesFile(Path file, Supplier<BrokerSettings> listener) {
+    AuthoritiesFile(Path file, Supplier<List<X509Certificate>> trusted) {
         this.file = file;
-        this.listener = listener;
-        this.reloader = new Reloader("Connect", "trust store", TlsFiles.trustVersion(listener.get()));
+        this.trusted = trusted;
+        this.reloader = new Reloader("Connect", "trust store", trusted.get());
         write();
     }
 
@@ -48,19 +47,23 @@ final class AuthoritiesFile {
         return this;
     }
 
-    /** Writes the file again if the setting, or what it refers to, has changed. Blocks. */
+    /** Writes the file again if the authorities have changed. It keeps the last ones while the listener has none. Blocks. */
     synchronized void refresh() {
-        reloader.refresh(TlsFiles.trustVersion(listener.get()), this::write);
+        List<X509Certificate> now = trusted.get();
+        if (!now.isEmpty()) {
+            reloader.refresh(now, this::write);
+        }
     }
 
     private void write() {
-        String text = listener.get()
-                .findSecret(SETTING)
-                .orElseThrow(() -> new IllegalStateException(SETTING + " is no longer set; restart the node"));
         try {
-            DurableFile.replace(file, ByteBuffer.wrap(text.getBytes(UTF_8)));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
+            StringBuilder text = new StringBuilder();
+            for (X509Certificate authority : trusted.get()) {
+                text.append(Pem.block("CERTIFICATE", authority.getEncoded()));
+            }
+            DurableFile.replace(file, ByteBuffer.wrap(text.toString().getBytes(UTF_8)));
+        } catch (IOException | CertificateEncodingException e) {
+            throw new IllegalStateException("cannot write " + file + ": " + e.getMessage(), e);
         }
     }
 }

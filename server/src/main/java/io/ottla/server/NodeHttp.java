@@ -76,6 +76,7 @@ final class NodeHttp {
                 new NodeFacts(system, broker.broker(), stats),
                 peers,
                 access.tls(),
+                security,
                 resources,
                 options.dataDir());
         List<HealthCheck> checks = new ArrayList<>(nodeChecks);

@@ -14,6 +14,7 @@ import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
 import io.ottla.parts.worker.Worker;
 import io.ottla.parts.worker.WorkerProcess;
+import io.ottla.protocol.net.PortSecurity;
 import io.ottla.web.access.Tls;
 import io.ottla.web.endpoint.CallObserver;
 import io.ottla.web.endpoint.EndpointTimings;
@@ -23,6 +24,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,7 @@ final class NodeParts {
     private final PeerNodes peers;
     private final ClusterFacts facts;
     private final Optional<Tls> tls;
+    private final PortSecurity security;
     private final NodeResources resources;
     private final Path dataDirectory;
     private final List<MultiCollector> exported = new CopyOnWriteArrayList<>();
@@ -55,6 +58,7 @@ final class NodeParts {
             ClusterFacts facts,
             PeerNodes peers,
             Optional<Tls> tls,
+            PortSecurity security,
             NodeResources resources,
             Path dataDirectory) {
         this.dataDirectory = dataDirectory;
@@ -64,6 +68,7 @@ final class NodeParts {
         this.peers = peers;
         this.facts = facts;
         this.tls = tls;
+        this.security = security;
         this.resources = resources;
     }
 
@@ -114,15 +119,17 @@ final class NodeParts {
                 .toArray(MultiCollector[]::new);
     }
 
-    private Path authoritiesOf(String listener) {
-        return authorities
-                .computeIfAbsent(
-                        listener,
-                        name -> new AuthoritiesFile(
-                                        dataDirectory.resolve("authorities-" + name + ".pem"),
-                                        () -> broker.settings().get().forListener(name))
-                                .follow(system))
-                .path();
+    private Optional<Path> authoritiesOf(String listener) {
+        Supplier<List<X509Certificate>> trusted = () -> security.tls(listener)
+                .map(running -> running.certificates().trusted())
+                .orElse(List.of());
+        if (trusted.get().isEmpty()) {
+            return Optional.empty();
+        }
+        Path file = dataDirectory.resolve("authorities-" + listener + ".pem");
+        return Optional.of(authorities
+                .computeIfAbsent(listener, name -> new AuthoritiesFile(file, trusted).follow(system))
+                .path());
     }
 
     private final class Context implements PartContext {

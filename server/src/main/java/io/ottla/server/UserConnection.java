@@ -42,13 +42,13 @@ final class UserConnection {
     /**
      * The settings for the most suitable listener.
      *
-     * @param authorities gives a file with the inline trust store of a listener
+     * @param authorities gives a file with the authorities of a listener, if it has TLS and a trust store
      */
     static Map<String, Object> of(
             BrokerSettings broker,
             AdvertisedAddresses advertised,
             boolean withPassword,
-            Function<String, Path> authorities) {
+            Function<String, Optional<Path>> authorities) {
         List<Listener> listeners = broker.listeners().stream()
                 .filter(listener -> advertised.byListener().containsKey(listener.name()))
                 .toList();
@@ -70,8 +70,8 @@ final class UserConnection {
             connection.put("ssl.engine.factory.class", ReloadingEngines.class.getName());
         }
         Optional<Path> authority = NodeCertificate.authorityOf(settings)
-                .or(() -> settings.hasSecret(AuthoritiesFile.SETTING)
-                        ? Optional.of(authorities.apply(chosen.name()))
+                .or(() -> settings.hasSecret("ssl.truststore.certificates")
+                        ? authorities.apply(chosen.name())
                         : Optional.empty());
         if (authority.isPresent()) {
             connection.put("ssl.truststore.type", "PEM");
@@ -81,10 +81,12 @@ final class UserConnection {
         for (String name : List.of("ssl.truststore.type", "ssl.truststore.location")) {
             settings.findString(name).ifPresent(value -> connection.put(name, value));
         }
-        settings.findSecret("ssl.truststore.password")
-                .ifPresent(value -> connection.put("ssl.truststore.password", value));
+        for (String name : List.of("ssl.truststore.password", "ssl.truststore.certificates")) {
+            settings.findSecret(name).ifPresent(value -> connection.put(name, value));
+        }
         // A listener recognizes PEM by itself, but a Kafka client must be told.
-        if (settings.findString("ssl.truststore.location").orElse("").matches(".*\\.(pem|crt)")) {
+        if (connection.containsKey("ssl.truststore.certificates")
+                || settings.findString("ssl.truststore.location").orElse("").matches(".*\\.(pem|crt)")) {
             connection.put("ssl.truststore.type", "PEM");
         }
         return connection;

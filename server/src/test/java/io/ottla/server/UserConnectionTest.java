@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.actors.config.BrokerSettings;
-import java.io.IOException;
+import io.ottla.keys.ReloadingEngines;
+import io.ottla.keys.UsedCertificates;
+import io.ottla.protocol.tls.Pem;
+import io.ottla.server.certificates.CertificateAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.config.provider.DirectoryConfigProvider;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,39 +30,62 @@ class UserConnectionTest {
         AdvertisedAddresses advertised = AdvertisedAddresses.of(settings, Optional.empty(), List.of());
 
         assertThat(UserConnection.isSecured(settings)).isTrue();
-        assertThat(UserConnection.of(settings, advertised, false, Path::of))
+        assertThat(UserConnection.of(settings, advertised, false, listener -> Optional.empty()))
                 .containsEntry("bootstrap.servers", "node:1");
-        assertThat(UserConnection.of(settings, advertised, true, Path::of))
+        assertThat(UserConnection.of(settings, advertised, true, listener -> Optional.empty()))
                 .containsEntry("bootstrap.servers", "node:2")
                 .containsEntry("sasl.mechanism", "SCRAM-SHA-512")
                 .containsEntry("ssl.truststore.location", "/certificates/ca.pem");
     }
 
     @Test
-    void anInlineTrustStoreBecomesAFileThatFollowsItsReference(@TempDir Path folder) throws IOException {
-        Path secret = Files.writeString(
-                Files.createDirectory(folder.resolve("secret")).resolve("ca.crt"), "the old CA");
-        BrokerSettings settings = BrokerSettings.of(NodeSettings.prepare(Map.of(
-                "listeners",
-                "SSL://node:1",
-                "config.providers",
-                "dir",
-                "config.providers.dir.class",
-                DirectoryConfigProvider.class.getName(),
-                "ssl.truststore.certificates",
-                "${dir:" + secret.getParent() + ":ca.crt}")));
-        AuthoritiesFile file = new AuthoritiesFile(folder.resolve("ca.pem"), () -> settings.forListener("SSL"));
+    void anInlineTrustStoreBecomesAFileThatFollowsTheListener(@TempDir Path folder) throws Exception {
+        BrokerSettings settings =
+                BrokerSettings.of(Map.of("listeners", "SSL://node:1", "ssl.truststore.certificates", "inline"));
         AdvertisedAddresses advertised = AdvertisedAddresses.of(settings, Optional.empty(), List.of());
+        List<X509Certificate> old =
+                read(CertificateAuthority.openOrCreate(folder.resolve("old")).certificateFile());
+        List<X509Certificate> next =
+                read(CertificateAuthority.openOrCreate(folder.resolve("next")).certificateFile());
+        AtomicReference<List<X509Certificate>> trusted = new AtomicReference<>(old);
+        AuthoritiesFile file = new AuthoritiesFile(folder.resolve("ca.pem"), trusted::get);
 
-        assertThat(UserConnection.of(settings, advertised, false, listener -> file.path()))
+        assertThat(UserConnection.of(settings, advertised, false, listener -> Optional.of(file.path())))
                 .containsEntry("ssl.truststore.location", file.path().toString())
                 .containsEntry("ssl.truststore.type", "PEM")
                 .doesNotContainKey("ssl.truststore.certificates");
-        assertThat(file.path()).hasContent("the old CA");
+        assertThat(UserConnection.of(settings, advertised, false, listener -> Optional.empty()))
+                .containsEntry("ssl.truststore.certificates", "inline");
 
-        Files.writeString(secret, "the new CA");
+        trusted.set(List.of());
         file.refresh();
-        assertThat(file.path()).hasContent("the new CA");
+        assertThat(read(file.path())).isEqualTo(old);
+        List<X509Certificate> both = List.of(old.get(0), next.get(0));
+        trusted.set(both);
+        file.refresh();
+        assertThat(read(file.path())).isEqualTo(both);
+    }
+
+    @Test
+    void aConnectorsInlineAuthoritiesReplaceTheInheritedFile(@TempDir Path folder) throws Exception {
+        Path own = CertificateAuthority.openOrCreate(folder.resolve("own")).certificateFile();
+        Path inherited =
+                CertificateAuthority.openOrCreate(folder.resolve("node")).certificateFile();
+
+        try (ReloadingEngines engines = new ReloadingEngines()) {
+            engines.configure(new ConfigDef()
+                    .withClientSslSupport()
+                    .parse(Map.of(
+                            "ssl.truststore.type",
+                            "PEM",
+                            "ssl.truststore.location",
+                            inherited.toString(),
+                            "ssl.truststore.certificates",
+                            Files.readString(own))));
+
+            assertThat(UsedCertificates.of(null, engines.truststore()).trusted())
+                    .isEqualTo(read(own));
+        }
     }
 
     @Test
@@ -65,5 +93,9 @@ class UserConnectionTest {
         BrokerSettings settings = BrokerSettings.of(Map.of("listeners", "SSL://node:1", "ottla.connect.user", "etl"));
 
         assertThatThrownBy(() -> NodeParts.checkClients(settings)).hasMessageContaining("needs a SASL listener");
+    }
+
+    private static List<X509Certificate> read(Path file) throws Exception {
+        return Pem.certificates(Files.readString(file));
     }
 }

@@ -94,12 +94,17 @@ public final class Converters {
                 Component.converter(own ? connector.config() : scope.worker().values(), key);
         // The owner's credentials, or else the worker's, go only to the worker's registry.
         if (!component.settings().containsKey("schema.registry.url")) {
+            boolean hasAuthorities = component.settings().containsKey("schema.registry.ssl.truststore.certificates");
             connector.owner().registry().forEach(component.settings()::putIfAbsent);
             scope.worker().values().forEach((name, value) -> {
                 if (name.startsWith("schema.registry.") || name.startsWith("basic.auth.")) {
                     component.settings().putIfAbsent(name, value);
                 }
             });
+            if (hasAuthorities) {
+                // A client refuses two trust stores.
+                component.settings().remove("schema.registry.ssl.truststore.location");
+            }
         }
         return Step.open(
                 scope,

@@ -28,6 +28,10 @@ public class ReloadingEngines implements SslEngineFactory {
     @Override
     public final synchronized void configure(Map<String, ?> given) {
         settings = new HashMap<>(given);
+        if (given.get(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG) != null) {
+            // A connector's own authorities replace the file that it inherits. Kafka refuses to have both.
+            settings.remove(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG);
+        }
         reloader = new Reloader("A Kafka client of the node", "certificates", version());
         engines.configure(settings);
     }
