@@ -4,6 +4,7 @@ import io.ottla.limits.HeapBudget;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
@@ -21,6 +22,9 @@ final class RequestReader extends ByteBufferAccessor {
 
     /** The same for an element that is a plain number. At the default heap, {@link #MAX_FIELDS} of them fit. */
     static final int SMALL_ELEMENT_BYTES = 100;
+
+    /** Among small elements, one with a name or an id is a group or a topic, and takes this much more. */
+    private static final int NAMED_ELEMENT_BYTES = 1_024;
 
     /** Smaller amounts are charged together, so that an ordinary request touches the shared counter once. */
     private static final int CHARGE_STEP_BYTES = 64 << 10;
@@ -60,10 +64,23 @@ final class RequestReader extends ByteBufferAccessor {
     /** A response may repeat a string, and keeps its encoded form as well. {@link #readArray} charges the third copy. */
     @Override
     public String readString(int length) {
+        countName();
         if (length > 0 && length <= super.remaining()) {
             estimate(2L * length);
         }
         return super.readString(length);
+    }
+
+    @Override
+    public Uuid readUuid() {
+        countName();
+        return super.readUuid();
+    }
+
+    private void countName() {
+        if (elementBytes == SMALL_ELEMENT_BYTES) {
+            estimate(NAMED_ELEMENT_BYTES);
+        }
     }
 
     @Override
