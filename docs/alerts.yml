@@ -81,10 +81,16 @@ groups:
         labels: {severity: warning}
         annotations: {summary: '{{ $labels.subject }} ({{ $labels.use }}) on {{ $labels.instance }} expires within 14 days'}
       - alert: OttlaAuthorityExpires
-        expr: max by (job, instance, use, subject) (ottla_certificate_expiry_timestamp_seconds{role="trusted"}) - time() < 30 * 86400
+        expr: max by (job, instance, use, subject) (ottla_certificate_expiry_timestamp_seconds{role="trusted",use!~"link .*"}) - time() < 30 * 86400
         for: 15m
         labels: {severity: warning}
         annotations: {summary: 'The trusted {{ $labels.subject }} ({{ $labels.use }}) on {{ $labels.instance }} expires within 30 days'}
+      # A link may trust a bundle of public authorities, of which some have always expired.
+      - alert: OttlaLinkAuthorityExpires
+        expr: max by (job, instance, use) (ottla_certificate_expiry_timestamp_seconds{role="trusted",use=~"link .*"}) - time() < 30 * 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: 'The last authority of {{ $labels.use }} on {{ $labels.instance }} expires within 30 days'}
       - alert: OttlaOpenFiles
         expr: process_open_fds{job="ottla"} / process_max_fds > 0.8
         for: 5m

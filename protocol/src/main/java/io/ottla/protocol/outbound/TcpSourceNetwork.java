@@ -10,6 +10,8 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The connections of one link to its source. Each link has its own memory, so a slow source delays neither other links
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * from adapting the window to the round trip.
  */
 final class TcpSourceNetwork implements SourceNetwork {
+    private static final Logger LOG = LoggerFactory.getLogger(TcpSourceNetwork.class);
     private static final long MAX_MEMORY_BYTES = 128L * 1024 * 1024;
 
     /** A new connection reads key stores again that are older than this. If no other is open, it reads the login's secrets too. */
@@ -65,10 +68,20 @@ final class TcpSourceNetwork implements SourceNetwork {
             storesReadAtMs = nowMs;
         } else if (nowMs - storesReadAtMs > RELOAD_AFTER_MS) {
             // A connection that stays open must not keep an expired certificate in use for the others.
-            connector = connector.withTlsOf(settings());
+            connector = withCurrentStores(connector);
             storesReadAtMs = nowMs;
         }
         return connector;
+    }
+
+    private KafkaConnector withCurrentStores(KafkaConnector loaded) {
+        try {
+            return loaded.withTlsOf(settings());
+        } catch (RuntimeException unusable) {
+            // A config provider's message may quote a secret.
+            LOG.warn("Link {} cannot read its key store or trust store again, and keeps the loaded ones", link);
+            return loaded;
+        }
     }
 
     private Map<String, String> settings() {
