@@ -1,8 +1,8 @@
 package io.ottla.integration.broker;
 
-import static io.ottla.integration.broker.HttpRightsTest.basic;
-import static io.ottla.integration.broker.HttpRightsTest.client;
-import static io.ottla.integration.broker.HttpRightsTest.status;
+import static io.ottla.integration.broker.SecuredHttpNodes.basic;
+import static io.ottla.integration.broker.SecuredHttpNodes.client;
+import static io.ottla.integration.broker.SecuredHttpNodes.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -133,7 +133,7 @@ class OwnedConnectorsTest {
     private static String call(String user, String methodAndPath, String body, String expected) {
         String[] line = methodAndPath.split(" ", 2);
         HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.httpUrl() + line[1]))
-                .headers("Authorization", HttpRightsTest.basic(user + ":secret"), "Content-Type", "application/json")
+                .headers("Authorization", SecuredHttpNodes.basic(user + ":secret"), "Content-Type", "application/json")
                 .method(line[0], HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
                 .build();
         AtomicReference<String> result = new AtomicReference<>("");
