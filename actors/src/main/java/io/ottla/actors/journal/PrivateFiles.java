@@ -3,14 +3,17 @@ package io.ottla.actors.journal;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,11 +45,23 @@ public final class PrivateFiles {
         if (!hasPermissions(folder)) {
             return;
         }
-        try (Stream<Path> files = Files.walk(folder.toRealPath())) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                restrict(file);
+        Files.walkFileTree(folder.toRealPath(), new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                if (Files.isRegularFile(file)) {
+                    restrict(file);
+                }
+                return FileVisitResult.CONTINUE;
             }
-        }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                // The membership renames its files in this folder meanwhile.
+                return failure instanceof NoSuchFileException
+                        ? FileVisitResult.CONTINUE
+                        : super.visitFileFailed(file, failure);
+            }
+        });
     }
 
     /** A volume may belong to another user, or have fixed permissions. */
@@ -55,6 +70,8 @@ public final class PrivateFiles {
             if (!FILE.containsAll(Files.getPosixFilePermissions(file))) {
                 Files.setPosixFilePermissions(file, FILE);
             }
+        } catch (NoSuchFileException renamed) {
+            LOG.debug("{} is gone", file);
         } catch (FileSystemException refused) {
             LOG.warn("cannot close {} to other users ({}): restrict its folder", file, refused.getReason());
         }
