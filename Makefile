@@ -24,7 +24,7 @@ test: compile    ## modules, clusters in the JVM and the built jar; needs only a
 lint:            ## format, compiler warnings, Error Prone and NullAway; compiles everything anew
 	rm -rf $(TARGETS:=/classes) $(TARGETS:=/test-classes) && mvn -B -q -T2 test-compile
 
-test-system: compile peers ## all seeds, faults, other clients, earlier releases, the distribution and the browser
+test-system: compile peers ## more seeds, large tests, faults, other clients, earlier releases, the distribution and the browser
 	$(VERIFY) -Psystem
 
 long: compile peers ## every test in its long form, and those tagged "long"

@@ -57,7 +57,7 @@
 
     <!-- Which tests each target of the Makefile runs. CONTRIBUTING.md explains the layers, and TestLayersTest checks these lists. -->
     <tests.all>*Test, *Properties, *Simulation</tests.all>
-    <!-- `make test` runs these with a tenth of their seeds, `make test-system` with all. -->
+    <!-- `make test` runs these with a tenth of their seeds, `make test-system` with 30 %, `make long` with all. -->
     <tests.seeded>*Simulation, CompactionProperties, SequencesProperties, PartitionHistoryProperties, OracleTest</tests.seeded>
     <!-- These work at large sizes, or start several nodes for each case. Only `make test-system` runs them. -->
     <tests.large>
@@ -671,6 +671,7 @@
       <id>system</id>
       <properties>
         <tests.included>${tests.seeded}, ${tests.large}</tests.included>
+        <ottla.seeds.percent>30</ottla.seeds.percent>
         <test.timeout>15m</test.timeout>
         <test.jvm.timeout.s>5400</test.jvm.timeout.s>
       </properties>

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three nodes of an earlier release are upgraded one by one under load, rolled back, and upgraded for good. */
@@ -42,6 +43,7 @@ class UpgradeIT {
             "logs/.*|data/broker-epoch|quorum/(members\\.json|journal\\.log|promise|known-voters|snapshot-.*)");
 
     @Test
+    @Tag("long")
     void fromTheFirstRelease() {
         try (ClusterOfProcesses cluster = ClusterOfProcesses.start(3, settings(Version.FIRST_RELEASE))) {
             ReleaseData data = ReleaseData.write(cluster.node(1), 3);
