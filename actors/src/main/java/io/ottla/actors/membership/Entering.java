@@ -28,6 +28,7 @@ final class Entering extends MembershipBehavior {
     private long triedAtMs;
     private long upSeenAtMs;
     private int tries;
+    private boolean ending;
 
     Entering(MembershipCore core, Checks checks) {
         super(core, checks);
@@ -46,6 +47,7 @@ final class Entering extends MembershipBehavior {
                 .onMessage(MembershipProtocol.Granted.class, this::onGranted)
                 .onMessage(MembershipProtocol.BecameUp.class, up -> onUp())
                 .onMessage(MembershipProtocol.Refused.class, this::onRefused)
+                .onMessage(MembershipProtocol.Quarantined.class, this::onQuarantined)
                 .onAnyMessage(notYet -> this)
                 .build();
     }
@@ -93,7 +95,7 @@ final class Entering extends MembershipBehavior {
         if (suspendDetector.isOver(now, System.currentTimeMillis())) {
             joining.forget();
         }
-        if (core.journal().isEmpty() || core.outcome().entered().isCompletedExceptionally()) {
+        if (ending || core.journal().isEmpty() || core.outcome().entered().isCompletedExceptionally()) {
             return this;
         }
         if (foreigners.blockStart(core.remembered(), votesAlone())) {
@@ -182,11 +184,24 @@ final class Entering extends MembershipBehavior {
             return false;
         }
         if (upSeenAtMs != 0 && now - upSeenAtMs > STRANDED_MS) {
-            core.context().getLog().warn("all members that this node was joining are gone; restarting");
+            restart("all members that this node was joining are gone");
+        }
+        return true;
+    }
+
+    /** The members downed this incarnation before it was up, and never hear it again. It has served nobody, so no majority is asked. */
+    private Behavior<Command> onQuarantined(MembershipProtocol.Quarantined quarantined) {
+        restart("the node at " + quarantined.by().address() + " removed this one while it was joining");
+        return this;
+    }
+
+    private void restart(String reason) {
+        if (!ending) {
+            ending = true;
+            core.context().getLog().warn("{}; restarting", reason);
             core.standing(Standing.ENDING);
             core.context().getSystem().terminate();
         }
-        return true;
     }
 
     private Behavior<Command> onUp() {

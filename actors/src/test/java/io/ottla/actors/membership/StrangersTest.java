@@ -2,9 +2,11 @@ package io.ottla.actors.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.remote.RemoteActorRefProvider;
 import com.typesafe.config.ConfigFactory;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.VoterAt;
@@ -34,6 +36,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import scala.Option;
 
 /**
  * A full member, and a node that it knows of but that is no member of its cluster: it may be in a second membership of the same
@@ -81,6 +84,26 @@ class StrangersTest {
         new Wire(stranger.classicSystem()).send(told.address(), new MembershipProtocol.Told(withoutIt));
 
         get(member.getWhenTerminated());
+    }
+
+    @Test
+    void aNodeThatIsRemovedBeforeItIsUpEndsToBeginAnew() throws IOException {
+        NodeAddress address = freeAddress();
+        ActorSystem<Void> member = stranger(address);
+        ActorSystem<Void> joiner = system(0, root);
+        var belonging = new MembershipSettings.Belonging("cluster", 1);
+        Membership.start(
+                joiner, new MembershipSettings(root, List.of(address), 0, Optional.of(1), Optional.of(belonging)));
+        NodeStatus told = greeting();
+
+        var remote = (RemoteActorRefProvider) ((ExtendedActorSystem) member.classicSystem()).provider();
+        remote.transport()
+                .quarantine(
+                        new Wire(member.classicSystem()).addressOf(told.address()),
+                        Option.apply(told.uid()),
+                        "it is no member any more");
+
+        get(joiner.getWhenTerminated());
     }
 
     @Test
