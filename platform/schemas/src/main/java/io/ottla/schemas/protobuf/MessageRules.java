@@ -56,7 +56,7 @@ final class MessageRules {
     }
 
     private void compareField(FieldDescriptor read, FieldDescriptor written, String place) {
-        if (read.isMapField() != written.isMapField() || Encoding.of(read) != Encoding.of(written)) {
+        if (isMap(read) != isMap(written) || Encoding.of(read) != Encoding.of(written)) {
             report(
                     Encoding.isScalar(read) && Encoding.isScalar(written)
                             ? "FIELD_SCALAR_KIND_CHANGED"
@@ -80,7 +80,7 @@ final class MessageRules {
     private void compareMessageField(FieldDescriptor read, FieldDescriptor written, String place) {
         Descriptor readType = read.getMessageType();
         Descriptor writtenType = written.getMessageType();
-        if (read.isMapField()) {
+        if (isMap(read)) {
             compareField(part(readType, 1), part(writtenType, 1), place + "/key");
             compareField(part(readType, 2), part(writtenType, 2), place + "/value");
         } else if (!readType.getFullName().equals(writtenType.getFullName())) {
@@ -92,6 +92,13 @@ final class MessageRules {
         } else {
             compare(readType, writtenType, place);
         }
+    }
+
+    /** A description that was sent as bytes may mark any message as a map's entry. One of another shape counts as a message. */
+    private static boolean isMap(FieldDescriptor field) {
+        return field.isMapField()
+                && field.getMessageType().getFields().size() == 2
+                && field.getMessageType().getFields().stream().noneMatch(FieldDescriptor::isMapField);
     }
 
     private static FieldDescriptor part(Descriptor entry, int number) {
@@ -131,7 +138,7 @@ final class MessageRules {
     }
 
     private static String typeName(FieldDescriptor field) {
-        if (field.isMapField()) {
+        if (isMap(field)) {
             return "map";
         }
         return switch (field.getJavaType()) {
