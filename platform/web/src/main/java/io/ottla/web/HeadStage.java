@@ -57,6 +57,7 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
     private final class Logic extends GraphStageLogic {
         private final RequestFraming framing = new RequestFraming();
         private final Optional<InetSocketAddress> client;
+        private final String address;
         private Optional<Connection> connection = Optional.empty();
         private final AsyncCallback<HeadBudget.Holder> evictions = createAsyncCallback(this::evicted);
         private byte[] head = NOTHING;
@@ -84,6 +85,7 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
             client = attributes
                     .getAttribute(HttpAttributes.RemoteAddress.class)
                     .map(HttpAttributes.RemoteAddress::address);
+            address = client.map(InetSocketAddress::getHostString).orElse("an unknown address");
             setHandlers(in, out, new AbstractInOutHandler() {
                 @Override
                 public void onPush() {
@@ -226,6 +228,11 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
         private HeadBudget.Holder newHolder() {
             return new HeadBudget.Holder() {
                 @Override
+                public String address() {
+                    return address;
+                }
+
+                @Override
                 public void evict() {
                     evictions.invoke(this);
                 }
@@ -269,7 +276,7 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
         }
 
         private void count(String reason) {
-            budget.refused(client.map(InetSocketAddress::getHostString).orElse("an unknown address"), reason);
+            budget.refused(address, reason);
         }
 
         @Override
