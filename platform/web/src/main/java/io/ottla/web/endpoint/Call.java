@@ -2,6 +2,7 @@ package io.ottla.web.endpoint;
 
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.ContentTypes;
+import akka.http.javadsl.model.HttpEntity;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.MediaType;
@@ -17,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * One request at one endpoint.
@@ -126,9 +129,17 @@ public record Call(HttpRequest request, Map<String, String> parameters, ActorSys
      *     the front answers with 413, if it is longer than the front allows
      */
     public CompletionStage<ByteString> records() {
-        // The front's own limit, which the entity carries, is the one that counts.
-        return AkkaStages.inPlace(request.entity().toStrict(BODY_TIMEOUT.toMillis(), Long.MAX_VALUE, system))
-                .thenApply(strict -> strict.getData())
+        if (request.entity() instanceof HttpEntity.Strict whole) {
+            return CompletableFuture.completedFuture(whole.getData());
+        }
+        // The stream lives on while the rest of a refused body is discarded, so no stage of it may keep the pieces.
+        AtomicReference<ByteString> pieces = new AtomicReference<>(ByteString.emptyByteString());
+        return AkkaStages.inPlace(request.entity()
+                        .getDataBytes()
+                        .completionTimeout(BODY_TIMEOUT)
+                        .runForeach(piece -> pieces.updateAndGet(earlier -> earlier.concat(piece)), system))
+                .<ByteString>thenApply(done -> Objects.requireNonNull(pieces.get()))
+                .whenComplete((body, failure) -> pieces.set(ByteString.emptyByteString()))
                 .exceptionally(failure -> {
                     throw unreadable(failure);
                 });
