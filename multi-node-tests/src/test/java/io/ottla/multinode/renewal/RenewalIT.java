@@ -71,8 +71,11 @@ class RenewalIT {
 
     @AfterAll
     static void stop() {
-        TlsPorts.use(cluster, Map.of());
-        cluster.close();
+        // A missing peer skips the tests before the cluster starts.
+        if (cluster != null) {
+            TlsPorts.use(cluster, Map.of());
+            cluster.close();
+        }
     }
 
     @Test
