@@ -42,9 +42,7 @@ final class SourceCluster implements AutoCloseable {
         } catch (RuntimeException e) {
             if (isKerberos(e)) {
                 throw new KafkaException(
-                        "cannot get a Kerberos ticket for " + address + " (" + rootType(e)
-                                + "): check the link's principal and keytab, krb5.conf, and that the KDC answers",
-                        e);
+                        "cannot get a Kerberos ticket for " + address + ": " + TicketFailures.cause(connection), e);
             }
             throw new InvalidConfigurationException(
                     "cannot create a client for " + address + " (" + rootType(e)

@@ -2,11 +2,7 @@ package io.ottla.protocol.sasl;
 
 import com.sun.security.auth.module.Krb5LoginModule;
 import io.ottla.actors.config.BrokerSettings;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
-import java.io.EOFException;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.ottla.keys.KerberosFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,8 +29,7 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
     private static final String MODULE = "com.sun.security.auth.module.Krb5LoginModule";
     private static final String EXAMPLE = "useKeyTab=true storeKey=true keyTab=\"FILE\" principal=\"kafka/HOST@REALM\"";
     private static final String SERVICE_NAME = "sasl.kerberos.service.name";
-    private static final int KEYTAB_MAGIC = 5;
-    private static final int BIG_ENDIAN_VERSION = 2;
+
     private static final long KDC_TIMEOUT_MS = 3_000;
     /** The JDK does not export its Kerberos exception. Its messages end with the codes of RFC 4120, 7.5.9. */
     private static final Pattern KEY_REFUSED = Pattern.compile("\\((6|24|31)\\)|Checksum failed");
@@ -56,7 +51,7 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
             throw new IllegalArgumentException(
                     jaas.source() + " names no keyTab or no principal for Kerberos; write " + EXAMPLE);
         }
-        ServiceKeytab keytab = new ServiceKeytab(parse(name), Path.of(file.replaceFirst("(?i)^file:", "")));
+        ServiceKeytab keytab = new ServiceKeytab(parse(name), KerberosFiles.keytab(file));
         Optional.ofNullable(options.get("serviceName"))
                 .ifPresent(given -> keytab.requireService("serviceName", given.toString()));
         settings.findString(SERVICE_NAME)
@@ -65,7 +60,9 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
         if (inUse.equals(Optional.of(keytab))) {
             return keytab;
         }
-        keytab.requireKeys();
+        keytab.fault().ifPresent(fault -> {
+            throw new IllegalArgumentException(fault);
+        });
         if (!"false".equalsIgnoreCase(String.valueOf(options.get("isInitiator")))) {
             keytab.askKdc();
         }
@@ -79,12 +76,8 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
 
     /** Why the file cannot accept tickets now, if it cannot. Blocks. */
     Optional<String> fault() {
-        try {
-            requireKeys();
-            return Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
-        }
+        return KerberosFiles.keytabFault(file, principal, principal.getName())
+                .map(fault -> "the Kerberos keytab " + file + " " + fault);
     }
 
     /** The credentials for the JDK's GSS-API. */
@@ -101,8 +94,8 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
             return new KerberosPrincipal(name);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "the Kerberos principal " + name + " is unusable (" + e.getMessage()
-                            + "); write SERVICE/HOST@REALM, and check krb5.conf",
+                    "the Kerberos principal " + name + " is unusable (" + e.getMessage() + "); "
+                            + KerberosFiles.configFault().orElse("write SERVICE/HOST@REALM, and check krb5.conf"),
                     e);
         }
     }
@@ -111,40 +104,6 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
         if (!given.equals(service())) {
             throw new IllegalArgumentException(setting + " is " + given + ", but the Kerberos principal " + principal
                     + " is of the service " + service() + "; make them equal");
-        }
-    }
-
-    private void requireKeys() {
-        try (DataInputStream bytes = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-            if (bytes.read() != KEYTAB_MAGIC) {
-                throw new IllegalArgumentException(
-                        file + " is not a Kerberos keytab; export one with kadmin or ktpass");
-            }
-            skipEntries(bytes);
-        } catch (EOFException e) {
-            throw new IllegalArgumentException("the Kerberos keytab " + file + " is cut short; copy it again", e);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "the Kerberos keytab " + file + " is not a readable file; check the path and its permissions", e);
-        }
-        if (KeyTab.getInstance(principal, file.toFile()).getKeys(principal).length == 0) {
-            throw new IllegalArgumentException("the Kerberos keytab " + file + " has no usable key for " + principal
-                    + "; list its principals and encryption types with klist -ke");
-        }
-    }
-
-    /** The JDK takes what is left of a cut entry for a key. Each entry follows its length, which is negative for a hole. */
-    private static void skipEntries(DataInputStream bytes) throws IOException {
-        if (bytes.readByte() != BIG_ENDIAN_VERSION) {
-            return;
-        }
-        while (bytes.available() > 0) {
-            long length = Math.abs((long) bytes.readInt());
-            if (length == 0) {
-                return;
-            }
-            bytes.skipNBytes(length - 1);
-            bytes.readByte();
         }
     }
 
@@ -168,8 +127,10 @@ record ServiceKeytab(KerberosPrincipal principal, Path file) {
                     "the KDC refuses the key of " + principal + " in the Kerberos keytab " + file + " (" + failure.get()
                             + "); export it again, or set isInitiator=false if the principal cannot log in");
         }
-        failure.ifPresent(
-                reason -> LOG.warn("The KDC has not confirmed the keytab {} ({}); it is used as it is", file, reason));
+        failure.ifPresent(reason -> LOG.warn(
+                "The KDC has not confirmed the keytab {} ({}); it is used as it is",
+                file,
+                KerberosFiles.configFault().orElse(reason)));
     }
 
     private Optional<String> loginFailure() {
