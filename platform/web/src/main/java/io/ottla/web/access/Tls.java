@@ -6,6 +6,7 @@ import akka.http.javadsl.ConnectionContext;
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.keys.Reloader;
 import io.ottla.keys.UsedCertificates;
+import java.io.File;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,15 +49,15 @@ public record Tls(
      */
     public static Optional<Tls> of(Map<String, String> settings, UnaryOperator<Map<String, String>> prepare) {
         return settings.containsKey(KEYSTORE)
-                ? Optional.of(reloading(settings, () -> factory(prepare.apply(settings))))
+                ? Optional.of(reloading(settings, () -> {
+                    requireContent(settings);
+                    return factory(prepare.apply(settings));
+                }))
                 : Optional.empty();
     }
 
     private static Tls reloading(Map<String, String> settings, Supplier<DefaultSslEngineFactory> load) {
-        List<String> files = settings.entrySet().stream()
-                .filter(setting -> setting.getKey().endsWith(".location"))
-                .map(Map.Entry::getValue)
-                .toList();
+        List<String> files = files(settings);
         Supplier<List<String>> version =
                 () -> files.stream().map(Reloader::versionOf).toList();
         Reloader reloader = new Reloader("The HTTP port", "certificates", version.get());
@@ -76,6 +77,23 @@ public record Tls(
                     return UsedCertificates.of(current.keystore(), current.truststore());
                 },
                 reloader::isOutdated);
+    }
+
+    private static List<String> files(Map<String, String> settings) {
+        return settings.entrySet().stream()
+                .filter(setting -> setting.getKey().endsWith(".location"))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** An empty file has no type, so Kafka would ask for the password of a Java key store. */
+    private static void requireContent(Map<String, String> settings) {
+        for (String name : files(settings)) {
+            File file = new File(name);
+            if (file.isFile() && file.length() == 0) {
+                throw new IllegalArgumentException("TLS cannot be set up: " + name + " is empty");
+            }
+        }
     }
 
     private static DefaultSslEngineFactory factory(Map<String, String> settings) {

@@ -138,6 +138,14 @@ class TlsTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
+    @Test
+    void namesAnEmptyStore() throws IOException {
+        String empty = Files.createFile(folder.resolve("empty.pem")).toString();
+
+        assertThatThrownBy(() -> tls(Map.of("ssl.keystore.location", empty)))
+                .hasMessage("TLS cannot be set up: " + empty + " is empty");
+    }
+
     private static Optional<Tls> tls(Map<String, String> settings) {
         return Tls.of(settings, UnaryOperator.identity());
     }
