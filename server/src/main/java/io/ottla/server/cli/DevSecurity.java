@@ -3,6 +3,7 @@ package io.ottla.server.cli;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.SettingsException;
 import io.ottla.server.NodeOptions;
+import io.ottla.server.PartSettings;
 import io.ottla.server.PortClaims;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.CertificateAuthority;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The certificates and settings of {@code dev --secure}. Its files are in the data folder, under {@code security}. */
 final class DevSecurity {
@@ -96,12 +98,18 @@ final class DevSecurity {
                 certificates(node).toString(),
                 "authorizer.class.name",
                 AUTHORIZER));
-        if (OWN_CONNECT_LOGIN.stream().noneMatch(given::containsKey)) {
+        if (runsConnect(given) && OWN_CONNECT_LOGIN.stream().noneMatch(given::containsKey)) {
             settings.putAll(users.connectSettings());
         }
         settings.putAll(given);
         settings.merge("super.users", "User:" + DevUsers.ADMIN, (theirs, admin) -> theirs + ";" + admin);
         return settings;
+    }
+
+    /** A node refuses the settings of a part that it does not run. */
+    private static boolean runsConnect(Map<String, String> given) {
+        String roles = given.get(PartSettings.ROLES);
+        return roles == null || Stream.of(roles.split(",")).map(String::strip).anyMatch("connect"::equals);
     }
 
     private Path certificates(int node) {

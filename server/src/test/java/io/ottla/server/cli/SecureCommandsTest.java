@@ -46,6 +46,10 @@ class SecureCommandsTest {
                 .containsEntry("ottla.connect.password.file", password.toString());
         assertThat(security.settings(1, node.kafka(), Map.of("ottla.connect.config", "worker.properties")))
                 .doesNotContainKey("ottla.connect.password.file");
+        assertThat(security.settings(1, node.kafka(), Map.of("ottla.roles", "broker, http")))
+                .doesNotContainKeys("ottla.connect.user", "ottla.connect.password.file");
+        assertThat(security.settings(1, node.kafka(), Map.of("ottla.roles", "broker, connect")))
+                .containsKey("ottla.connect.user");
         run(0, "topic create from-connector" + login("connect", password));
         assertThat(run(1, "user list" + login("connect", password))).contains("access denied");
     }
