@@ -37,6 +37,9 @@ final class Burdens {
     /** The short form overfills each share. In the long form, most burdens alone would exhaust the heap of a node without bounds. */
     private static final int SCALE = Form.of(1, 5);
 
+    /** Their handshakes would exceed the heap. More only cost time, because that port's backlog takes 100 at once. */
+    private static final int NODE_PORT_STRANGERS = 1_000;
+
     private final CrowdedNode node;
     private final String http;
     private final String clusterId;
@@ -67,7 +70,7 @@ final class Burdens {
                 new Burden("silent connections to the HTTP port", () -> times(strangers, () -> crowd.connect(http))),
                 new Burden(
                         "silent connections to the node port",
-                        () -> times(strangers, () -> crowd.connect(node.nodes()))),
+                        () -> times(Math.min(strangers, NODE_PORT_STRANGERS), () -> crowd.connect(node.nodes()))),
                 new Burden("unfinished heads", this::unfinishedHeads),
                 new Burden("lists in headers", this::listsInHeaders),
                 new Burden("unfinished bodies", this::unfinishedBodies),
@@ -132,9 +135,10 @@ final class Burdens {
         return new String(socket.getInputStream().readNBytes(12), UTF_8);
     }
 
+    /** Most are refused. Together they exhaust the heap, in both forms, if the node keeps what it has refused. */
     private void unfinishedBodies() {
         byte[] body = new byte[about(8 << 20)];
-        times(SCALE * 3, () -> crowd.offer(crowd.connect(http, tls), createTopic(body.length + 1), body));
+        times(15, () -> crowd.offer(crowd.connect(http, tls), createTopic(body.length + 1), body));
     }
 
     /** The node reads ahead while each request waits for its failure delay. */
