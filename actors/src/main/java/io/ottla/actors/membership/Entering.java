@@ -7,8 +7,10 @@ import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.MembershipProtocol.Command;
 import io.ottla.actors.membership.state.Foreigners;
 import io.ottla.actors.membership.state.Heard;
+import io.ottla.actors.membership.state.JoinAttempts;
 import io.ottla.actors.membership.state.JoinStep;
 import io.ottla.actors.membership.state.Joining;
+import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.membership.state.Standing;
 import io.ottla.actors.membership.state.SuspendDetector;
 import io.ottla.actors.remote.NodeAddress;
@@ -16,24 +18,17 @@ import java.util.List;
 
 /** A node whose folders belong to a cluster, on its way into it (safety rule M1). */
 final class Entering extends MembershipBehavior {
-    /** So long Akka is left to try a member before the next one is asked. */
-    private static final long TRY_MS = 3_000;
-
-    /** A node that was let in, but has seen nobody that is up for so long, begins anew. */
-    private static final long STRANDED_MS = 5_000;
-
     private final Joining joining;
     private final SuspendDetector suspendDetector;
     private final Foreigners foreigners;
-    private long triedAtMs;
-    private long upSeenAtMs;
-    private int tries;
+    private final JoinAttempts attempts;
     private boolean ending;
 
     Entering(MembershipCore core, Checks checks) {
         super(core, checks);
         long sinceMs = core.nowMs();
         foreigners = new Foreigners(core.othersToJoin(), sinceMs);
+        attempts = new JoinAttempts(core.self());
         joining = new Joining(core.self().address(), sinceMs);
         suspendDetector = new SuspendDetector(sinceMs, System.currentTimeMillis());
     }
@@ -79,6 +74,7 @@ final class Entering extends MembershipBehavior {
         String theirs = from.clusterId().orElse("");
         if (theirs.equals(own)) {
             foreigners.heardOwn();
+            attempts.heard(new MemberAt(from.address(), from.uid()), from.members());
             joining.heard(from.address(), Heard.answer(from.standing(), from.voters(), core.nowMs()));
             return step();
         }
@@ -95,7 +91,9 @@ final class Entering extends MembershipBehavior {
         if (suspendDetector.isOver(now, System.currentTimeMillis())) {
             joining.forget();
         }
-        if (ending || core.journal().isEmpty() || core.outcome().entered().isCompletedExceptionally()) {
+        if (leavesStrangers()
+                || core.journal().isEmpty()
+                || core.outcome().entered().isCompletedExceptionally()) {
             return this;
         }
         if (foreigners.blockStart(core.remembered(), votesAlone())) {
@@ -107,7 +105,10 @@ final class Entering extends MembershipBehavior {
             joinThrough(through.members(), now);
             return this;
         }
-        if (isStranded(now)) {
+        if (!core.members().isEmpty()) {
+            if (attempts.isStranded(now)) {
+                restart("all members that this node was joining are gone");
+            }
             return this;
         }
         core.standing(Standing.OUTSIDE);
@@ -129,19 +130,16 @@ final class Entering extends MembershipBehavior {
 
     private void joinThrough(List<NodeAddress> members, long now) {
         core.standing(Standing.JOINING);
-        upSeenAtMs = now;
-        if (triedAtMs == 0 || now - triedAtMs > TRY_MS) {
-            triedAtMs = now;
-            NodeAddress through = members.get(tries++ % members.size());
+        attempts.ask(members, now).ifPresent(through -> {
             core.context().getLog().info("joining the cluster through {}", through);
             core.cluster().manager().tell(Join.create(core.wire().addressOf(through)));
-        }
+        });
     }
 
     private void begin() {
         if (!core.grants().isBoundToAnother(core.self().address(), core.nowMs())) {
             core.standing(Standing.JOINING);
-            upSeenAtMs = core.nowMs();
+            attempts.begin(core.nowMs());
             core.cluster()
                     .manager()
                     .tell(Join.create(core.wire().addressOf(core.self().address())));
@@ -175,23 +173,19 @@ final class Entering extends MembershipBehavior {
         return step();
     }
 
-    /**
-     * Akka has let this node into a membership whose full members are gone: their next incarnations begin without it, and it
-     * can join them only as a new incarnation itself. It never was a full member, so nothing is lost.
-     */
-    private boolean isStranded(long now) {
-        if (core.members().isEmpty()) {
-            return false;
+    /** A node that was never a full member loses nothing when it begins anew. */
+    private boolean leavesStrangers() {
+        if (attempts.isAmongStrangers(core.members())) {
+            restart("the members that let this node in are not known as nodes of its cluster");
         }
-        if (upSeenAtMs != 0 && now - upSeenAtMs > STRANDED_MS) {
-            restart("all members that this node was joining are gone");
-        }
-        return true;
+        return ending;
     }
 
     /** The members downed this incarnation before it was up, and never hear it again. It has served nobody, so no majority is asked. */
     private Behavior<Command> onQuarantined(MembershipProtocol.Quarantined quarantined) {
-        restart("the node at " + quarantined.by().address() + " removed this one while it was joining");
+        if (attempts.isRemovedBy(quarantined.by(), core.members())) {
+            restart("the node at " + quarantined.by().address() + " removed this one while it was joining");
+        }
         return this;
     }
 
@@ -205,6 +199,9 @@ final class Entering extends MembershipBehavior {
     }
 
     private Behavior<Command> onUp() {
+        if (leavesStrangers()) {
+            return this;
+        }
         core.standing(Standing.UP);
         core.timers().cancel(Membership.TICK);
         core.outcome().entered().complete(null);

@@ -6,6 +6,7 @@ import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.typed.Cluster;
 import akka.remote.RemoteActorRefProvider;
 import com.typesafe.config.ConfigFactory;
 import io.ottla.actors.journal.state.KnownVoters;
@@ -90,11 +91,20 @@ class StrangersTest {
     void aNodeThatIsRemovedBeforeItIsUpEndsToBeginAnew() throws IOException {
         NodeAddress address = freeAddress();
         ActorSystem<Void> member = stranger(address);
-        ActorSystem<Void> joiner = system(0, root);
-        var belonging = new MembershipSettings.Belonging("cluster", 1);
-        Membership.start(
-                joiner, new MembershipSettings(root, List.of(address), 0, Optional.of(1), Optional.of(belonging)));
-        NodeStatus told = greeting();
+        ActorSystem<Void> joiner = system(0, root.resolve("joiner"));
+        Membership membership = entering(joiner, address);
+        long uid = Cluster.get(member).selfMember().uniqueAddress().longUid();
+        NodeStatus told = Awaitility.await()
+                .atMost(PATIENCE)
+                .until(
+                        () -> {
+                            new Wire(member.classicSystem())
+                                    .send(
+                                            membership.address(),
+                                            new MembershipProtocol.Told(upAlone(address, uid, Optional.of("cluster"))));
+                            return greeting();
+                        },
+                        status -> status.standing() == Standing.JOINING);
 
         var remote = (RemoteActorRefProvider) ((ExtendedActorSystem) member.classicSystem()).provider();
         remote.transport()
@@ -104,6 +114,25 @@ class StrangersTest {
                         "it is no member any more");
 
         get(joiner.getWhenTerminated());
+    }
+
+    @Test
+    void aNodeThatAnotherClusterLetsInEndsToBeginAnew() {
+        ActorSystem<Void> foreign = member(List.of());
+        NodeAddress address =
+                Wire.member(Cluster.get(foreign).selfMember().uniqueAddress()).address();
+        ActorSystem<Void> joiner = system(0, root.resolve("joiner"));
+        Membership membership = entering(joiner, address);
+        // The last words of the node that had this address before.
+        var stale = new MembershipProtocol.Told(upWithoutAnybodyElse(address, Optional.of("cluster")));
+
+        Awaitility.await().atMost(PATIENCE).until(() -> {
+            new Wire(foreign.classicSystem()).send(membership.address(), stale);
+            return joiner.getWhenTerminated().toCompletableFuture().isDone()
+                    || membership.entered().toCompletableFuture().isDone();
+        });
+
+        assertThat(membership.entered()).isNotDone();
     }
 
     @Test
@@ -127,16 +156,31 @@ class StrangersTest {
 
     /** The stranger is the only voter of a later set, and up in a cluster of its own. */
     private static NodeStatus upWithoutAnybodyElse(NodeAddress address, Optional<String> clusterId) {
+        return upAlone(address, STRANGERS_NUMBER, clusterId);
+    }
+
+    private static NodeStatus upAlone(NodeAddress address, long uid, Optional<String> clusterId) {
         UUID folder = new UUID(0, STRANGERS_NUMBER);
         return new NodeStatus(
                 new Candidate(address, folder, Optional.empty(), 0),
-                STRANGERS_NUMBER,
+                uid,
                 STRANGERS_NUMBER,
                 clusterId,
                 Optional.empty(),
                 Standing.UP,
                 Optional.of(new KnownVoters(9, 9, List.of(new VoterAt(STRANGERS_NUMBER, folder, address)))),
-                List.of(new MemberAt(address, STRANGERS_NUMBER)));
+                List.of(new MemberAt(address, uid)));
+    }
+
+    /** A node of the cluster "cluster" that is no voter, so it can only join. */
+    private Membership entering(ActorSystem<Void> system, NodeAddress join) {
+        var belonging = new MembershipSettings.Belonging("cluster", 1);
+        Membership membership = Membership.start(
+                system,
+                new MembershipSettings(
+                        root.resolve("joiner"), List.of(join), 0, Optional.of(1), Optional.of(belonging)));
+        membership.enter(new JournalOf(new AtomicReference<>(Optional.empty()), new UUID(0, 1)));
+        return membership;
     }
 
     /** A cluster of one, which was told of another node with {@code --join}. */
