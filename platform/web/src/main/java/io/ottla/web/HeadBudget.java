@@ -3,18 +3,20 @@ package io.ottla.web;
 import io.ottla.limits.HeapBudget;
 import io.ottla.limits.RateLimitedLog;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 
 /**
  * The memory of the large request heads of a node's ports. A head counts while it arrives, and then until its connection ends,
- * because the parser keeps its buffers. When the memory is used up, the address that holds the most loses its largest head, and of
- * equal ones the oldest: those who hoard cannot keep an ordinary client out. Thread-safe.
+ * because the parser keeps its buffers. When the memory is used up, the address that holds the most loses the head that has held
+ * the most for longest: those who hoard cannot keep an ordinary client out. Thread-safe.
  */
 final class HeadBudget {
     /** A head up to this size is not counted and never refused. It is part of its connection's {@link Footprint}. */
@@ -22,8 +24,12 @@ final class HeadBudget {
 
     static final long PORT_BYTES = HeapBudget.HTTP_HEADS.bytes();
 
-    /** The bytes of each holder, oldest head first. */
-    private final Map<Holder, Integer> held = new LinkedHashMap<>();
+    /** Connections that a handler works for keep this much against all others. The rest is for heads that arrive. */
+    private static final long WORKING_BYTES = PORT_BYTES * 3 / 4;
+    /** Added to each age, so that size counts among new heads too. */
+    private static final long AGE_FLOOR_MS = 100;
+
+    private final Map<Holder, Held> held = new HashMap<>();
 
     private final RateLimitedLog refusals = RateLimitedLog.onceAMinute(LoggerFactory.getLogger(HeadBudget.class)::warn);
     private final LongSupplier nanos;
@@ -34,6 +40,9 @@ final class HeadBudget {
         /** The client's address. */
         String address();
 
+        /** Whether the head is complete, and a handler works for its connection or streams to it. */
+        boolean isWorking();
+
         /** Its bytes are no longer counted, and it must drop them. Called on any thread. */
         void evict();
     }
@@ -42,36 +51,52 @@ final class HeadBudget {
         this.nanos = nanos;
     }
 
+    private record Held(Holder holder, long bytes, long sinceNanos) {
+        long score(long nowNanos) {
+            return bytes * (TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos) + AGE_FLOOR_MS);
+        }
+    }
+
     /** Sets how many bytes a holder has, and evicts holders until all fit. */
     void hold(Holder holder, int bytes) {
         List<Holder> evicted = new ArrayList<>();
         synchronized (this) {
-            Integer before = held.put(holder, bytes);
-            total += bytes - (before == null ? 0 : before);
+            long now = nanos.getAsLong();
+            release(holder);
+            held.put(holder, new Held(holder, bytes, now));
+            total += bytes;
             while (total > PORT_BYTES) {
-                Holder largest = largestOfBusiestAddress();
-                evicted.add(largest);
-                release(largest);
+                Holder next = firstOfBusiestAddress(candidates(), now);
+                evicted.add(next);
+                release(next);
             }
         }
         evicted.forEach(Holder::evict);
     }
 
-    private Holder largestOfBusiestAddress() {
+    private Collection<Held> candidates() {
+        List<Held> waiting = held.values().stream()
+                .filter(head -> !head.holder().isWorking())
+                .toList();
+        long workingBytes = total - waiting.stream().mapToLong(Held::bytes).sum();
+        return workingBytes > WORKING_BYTES ? held.values() : waiting;
+    }
+
+    private static Holder firstOfBusiestAddress(Collection<Held> heads, long nowNanos) {
         Map<String, Long> byAddress = new HashMap<>();
-        held.forEach((holder, bytes) -> byAddress.merge(holder.address(), (long) bytes, Long::sum));
+        heads.forEach(head -> byAddress.merge(head.holder().address(), head.bytes(), Long::sum));
         String busiest = Collections.max(byAddress.entrySet(), Map.Entry.comparingByValue())
                 .getKey();
-        return held.entrySet().stream()
-                .filter(head -> head.getKey().address().equals(busiest))
-                .max(Map.Entry.comparingByValue())
+        return heads.stream()
+                .filter(head -> head.holder().address().equals(busiest))
+                .max(Comparator.comparingLong(head -> head.score(nowNanos)))
                 .orElseThrow()
-                .getKey();
+                .holder();
     }
 
     synchronized void release(Holder holder) {
-        Integer bytes = held.remove(holder);
-        total -= bytes == null ? 0 : bytes;
+        Held before = held.remove(holder);
+        total -= before == null ? 0 : before.bytes();
     }
 
     void refused(String client, String reason) {

@@ -58,7 +58,7 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
         private final RequestFraming framing = new RequestFraming();
         private final Optional<InetSocketAddress> client;
         private final String address;
-        private Optional<Connection> connection = Optional.empty();
+        private volatile Optional<Connection> connection = Optional.empty();
         private final AsyncCallback<HeadBudget.Holder> evictions = createAsyncCallback(this::evicted);
         private byte[] head = NOTHING;
         private int headBytes;
@@ -230,6 +230,14 @@ final class HeadStage extends GraphStage<FlowShape<SslTlsInbound, SslTlsInbound>
                 @Override
                 public String address() {
                     return address;
+                }
+
+                @Override
+                public boolean isWorking() {
+                    return equals(parsed)
+                            && connection
+                                    .filter(open -> open.footprint().role() == Footprint.Role.WORKING)
+                                    .isPresent();
                 }
 
                 @Override
