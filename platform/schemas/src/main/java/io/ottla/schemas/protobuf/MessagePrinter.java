@@ -185,9 +185,7 @@ final class MessagePrinter {
     /** A map's entry type is written out if a declared message follows it: inlining it would change that message's index. */
     private static boolean isInlineMap(DescriptorProto owner, DescriptorProto type) {
         List<DescriptorProto> types = owner.getNestedTypeList();
-        return type.getOptions().getMapEntry()
-                && type.getFieldCount() >= 2
-                && types.subList(types.indexOf(type), types.size()).stream()
-                        .allMatch(later -> later.getOptions().getMapEntry());
+        return MapEntries.isEntry(type)
+                && types.subList(types.indexOf(type), types.size()).stream().allMatch(MapEntries::isEntry);
     }
 }

@@ -94,11 +94,8 @@ final class MessageRules {
         }
     }
 
-    /** A description that was sent as bytes may mark any message as a map's entry. One of another shape counts as a message. */
     private static boolean isMap(FieldDescriptor field) {
-        return field.isMapField()
-                && field.getMessageType().getFields().size() == 2
-                && field.getMessageType().getFields().stream().noneMatch(FieldDescriptor::isMapField);
+        return field.isMapField() && MapEntries.isEntry(field.getMessageType().toProto());
     }
 
     private static FieldDescriptor part(Descriptor entry, int number) {

@@ -72,6 +72,30 @@ class GeneratedFilesTest {
                 .isNotEqualTo(parse(INLINE_MAP).identity());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "int32 value = 2; string key = 1;",
+                "string key = 1; int32 value = 2; int32 third = 3;",
+                "string key = 5; int32 value = 6;",
+                "string key = 1; repeated int32 value = 2;"
+            })
+    void printingKeepsTheFieldsOfAMapEntryOfAnotherShape(String fields) {
+        ProtobufSchema given = parse(
+                "message M { repeated MEntry m = 1; message MEntry { option map_entry = true; " + fields + " } }");
+
+        FileDescriptor stored = new ProtobufLanguage()
+                .parse(given.canonicalText(), List.of(), false)
+                .file();
+
+        assertThat(stored.toProto().getMessageType(0).getNestedType(0).getFieldList())
+                .isEqualTo(given.file()
+                        .toProto()
+                        .getMessageType(0)
+                        .getNestedType(0)
+                        .getFieldList());
+    }
+
     @Test
     void ambiguousIndexOfLevel1IsDecidedByTheDataOrRejected() throws IOException {
         assertThat(nestedType(1, 1, false)).isEqualTo("B");
