@@ -1,5 +1,6 @@
 package io.ottla.multinode.hostile;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.Build;
@@ -9,6 +10,9 @@ import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.Requirement;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -107,6 +112,35 @@ class CrowdIT {
                                 .size())
                         .isEqualTo(20_001));
         assertThat(NODE.process().residentBytes()).isLessThan(RESIDENT_MAX);
+    }
+
+    @Test
+    void endsProduceStreamsWhoseUnfinishedRecordsWouldFillTheHeap() throws Exception {
+        JavaClients.createTopic(NODE.bootstrap(), "streamed", 1, Map.of());
+        String clusterId;
+        try (Admin admin = JavaClients.admin(NODE.bootstrap())) {
+            clusterId = JavaClients.get(admin.describeCluster().clusterId());
+        }
+        String head =
+                "POST /v3/clusters/" + clusterId + "/topics/streamed/records HTTP/1.1\r\nHost: a\r\nAuthorization: "
+                        + CrowdedNode.basic("alice", CrowdedNode.PASSWORD)
+                        + "\r\nContent-Type: application/json\r\nContent-Length: 16000000\r\n\r\n";
+        String start = "{\"value\":{\"type\":\"STRING\",\"data\":\"";
+        byte[] request = (head + start + "w".repeat(500_000) + "\"}}" + start + "u".repeat(15_000_000)).getBytes(UTF_8);
+
+        try (Crowd crowd = new Crowd()) {
+            for (int stream = 0; stream < 10; stream++) {
+                Socket socket = crowd.connect(NODE.process().addresses().http(), SET_UP.tls());
+                crowd.offer(socket, request);
+                Stream<String> lines =
+                        new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).lines();
+                List<String> answers =
+                        lines.filter(line -> line.startsWith("{")).limit(2).toList();
+                assertThat(answers.get(0)).contains("\"error_code\":200");
+                assertThat(answers.get(1)).contains("\"error_code\":503", "too many unfinished records");
+            }
+            assertThat(JavaClients.readAll(NODE.bootstrap(), "streamed")).hasSize(10);
+        }
     }
 
     static LongStream seeds() {

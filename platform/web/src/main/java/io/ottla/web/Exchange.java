@@ -87,6 +87,15 @@ public final class Exchange {
         return connection.map(watch::reserveStream).orElse(true);
     }
 
+    /**
+     * Counts what a route holds of one unfinished record of an {@link EndlessBody} or a WebSocket, in place of its last figure.
+     *
+     * @param refuse called on any thread if there is no room; it must not block, and the route must then drop the bytes
+     */
+    public void holdsRecord(long bytes, Runnable refuse) {
+        connection.ifPresent(open -> open.footprint().holdsRecord(bytes, refuse));
+    }
+
     HttpRequest forRoutes(HttpRequest request) {
         return (head ? request.withMethod(HttpMethods.GET) : request).addAttribute(KEY, this);
     }

@@ -31,7 +31,7 @@ final class Footprint {
         STRANGER,
         /** Its last request was admitted. The body may still be arriving. */
         USER,
-        /** A handler works for it or streams to it. Other limits bound these, so it is neither counted nor closed. */
+        /** A handler works for it or streams to it. Other limits bound these, so it is never closed, and only an unfinished record counts. */
         WORKING
     }
 
@@ -49,6 +49,8 @@ final class Footprint {
     private long aheadBytes;
     private long bodyBytes;
     private @Nullable Runnable refuseBody;
+    private long recordBytes;
+    private @Nullable Runnable refuseRecord;
     private long responseBytes;
     private long writtenBytes;
     private boolean blocked;
@@ -77,7 +79,7 @@ final class Footprint {
         }
     }
 
-    /** Refuses a user's unfinished body, so that it gets a status. Aborts any other connection, unless work has begun. */
+    /** Refuses a user's unfinished body or record, so that it gets a status. Aborts any other connection, unless work has begun. */
     void evict() {
         Runnable refuse = takeBackBody();
         if (refuse != null) {
@@ -89,7 +91,9 @@ final class Footprint {
     }
 
     private synchronized @Nullable Runnable takeBackBody() {
-        Runnable refuse = role == Role.USER ? refuseBody : null;
+        Runnable refuse = refuseRecord != null ? refuseRecord : role == Role.USER ? refuseBody : null;
+        refuseRecord = null;
+        recordBytes = 0;
         refuseBody = null;
         bodyBytes = 0;
         activeNanos = budget.now();
@@ -120,6 +124,14 @@ final class Footprint {
         change(() -> {
             bodyBytes += (long) bytes + PIECE_BYTES;
             refuseBody = refuse;
+        });
+    }
+
+    /** A stream holds so many bytes of an unfinished record from now on. {@code refuse} makes it drop them, and must not block. */
+    void holdsRecord(long bytes, Runnable refuse) {
+        change(() -> {
+            recordBytes = bytes;
+            refuseRecord = bytes > 0 ? refuse : null;
         });
     }
 
@@ -164,8 +176,9 @@ final class Footprint {
     }
 
     private void recount() {
-        long now = open && role != Role.WORKING ? (tls ? TLS_BYTES : PLAIN_BYTES) + extraBytes() : 0;
-        long asUser = role == Role.USER ? now : 0;
+        long waitingBytes = role == Role.WORKING ? 0 : (tls ? TLS_BYTES : PLAIN_BYTES) + extraBytes();
+        long now = open ? waitingBytes + recordBytes : 0;
+        long asUser = role == Role.STRANGER ? 0 : now;
         budget.count(now - counted, asUser - countedAsUser);
         counted = now;
         countedAsUser = asUser;
@@ -179,6 +192,9 @@ final class Footprint {
 
     /** Whether it holds much, and either can be told so by a status or does not move. */
     synchronized boolean isBurden(long nowNanos) {
+        if (role == Role.WORKING || refuseRecord != null) {
+            return recordBytes >= BURDEN_BYTES;
+        }
         return extraBytes() >= BURDEN_BYTES && (refuseBody != null || stillMs(nowNanos) >= STALLED_MS);
     }
 

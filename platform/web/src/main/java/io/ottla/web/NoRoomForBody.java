@@ -4,7 +4,8 @@ package io.ottla.web;
 public final class NoRoomForBody extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    NoRoomForBody() {
+    /** Without a stack trace, because it is no fault of the code. */
+    public NoRoomForBody() {
         super("This node has no room for the request body; retry, or use another node", null, false, false);
     }
 }

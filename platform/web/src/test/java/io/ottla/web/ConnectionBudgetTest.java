@@ -61,6 +61,21 @@ class ConnectionBudgetTest {
         assertThat(ended).containsOnly("stranger").hasSizeBetween(50, 100);
     }
 
+    @Test
+    void theLargestUnfinishedRecordOfAStreamGivesWayAndNoConnectionIsClosed() {
+        open("idle", false, Role.USER);
+        open("stranger", false, Role.STRANGER);
+        open("reader", false, Role.WORKING);
+        open("small", false, Role.WORKING).holdsRecord(MIB, () -> ended.add("small record"));
+        open("large", false, Role.WORKING).holdsRecord(32 * MIB, () -> ended.add("large record"));
+
+        for (int i = 0; i < 5; i++) {
+            open("medium", false, Role.WORKING).holdsRecord(30 * MIB, () -> ended.add("medium record"));
+        }
+
+        assertThat(ended).containsExactly("large record");
+    }
+
     private int fillPool(boolean tls) {
         while (!budget.endsKeepAlive()) {
             open("idle", tls, Role.USER).parsed(200, 2_000);

@@ -33,6 +33,17 @@ final class JsonSplitter {
         position = 0;
     }
 
+    /** The heap of the unfinished object, whose buffer grows by doubling. */
+    long heldBytes() {
+        return 2L * earlier.size();
+    }
+
+    /** Frees the buffers. No call may follow. */
+    void close() {
+        offer(NO_BYTES);
+        earlier = new ByteArrayOutputStream(0);
+    }
+
     boolean isInsideObject() {
         return depth > 0;
     }

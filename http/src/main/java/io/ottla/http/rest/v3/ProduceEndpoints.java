@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.web.EndlessBody;
+import io.ottla.web.Exchange;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
@@ -63,7 +64,7 @@ final class ProduceEndpoints {
     private CompletionStage<HttpResponse> stream(Call call, Links links) {
         ClusterAccess.requireJsonBody(call);
         String topic = call.parameter("topic_name");
-        return flow.to(links.clusterId(), topic)
+        return flow.to(links.clusterId(), topic, Exchange.of(call.request())::holdsRecord)
                 .thenApply(answers -> HttpResponse.create()
                         .withEntity(HttpEntities.createChunked(
                                 ContentTypes.APPLICATION_JSON,
@@ -74,7 +75,7 @@ final class ProduceEndpoints {
         WebSocketUpgrade upgrade = call.request()
                 .getAttribute(AttributeKeys.webSocketUpgrade)
                 .orElseThrow(() -> HttpError.of(400, "This path is for WebSockets; POST to .../records instead"));
-        return flow.to(links.clusterId(), call.parameter("topic_name"))
+        return flow.to(links.clusterId(), call.parameter("topic_name"), Exchange.of(call.request())::holdsRecord)
                 .thenApply(answers -> upgrade.handleMessagesWith(Flow.<Message>create()
                         .flatMapConcat(ProduceEndpoints::bytes)
                         .via(answers)

@@ -8,6 +8,7 @@ import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.web.Json;
+import io.ottla.web.NoRoomForBody;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
 import java.util.Arrays;
@@ -49,14 +50,15 @@ final class ProduceFlow {
     }
 
     /** Turns the bytes of JSON objects into response lines. Each element holds one or more whole lines. */
-    CompletionStage<Flow<ByteString, ByteString, NotUsed>> to(String clusterId, String topic) {
+    CompletionStage<Flow<ByteString, ByteString, NotUsed>> to(String clusterId, String topic, JsonObjects.Room room) {
         return producer.partitions(topic)
                 .thenApply(partitions -> Flow.<ByteString>create()
-                        .via(new JsonObjects(MAX_RECORD_BYTES))
+                        .via(new JsonObjects(MAX_RECORD_BYTES, room))
                         .completionTimeout(longest)
                         .<Incoming>map(Incoming.Bytes::new)
                         // Here and not behind the records: those that were read before are still answered.
                         .recover(FramingException.class, () -> new Incoming.End(notJson()))
+                        .recover(NoRoomForBody.class, () -> new Incoming.End(noRoom()))
                         .recover(TimeoutException.class, () -> new Incoming.End(tooLong()))
                         .mapAsync(
                                 1,
@@ -93,6 +95,11 @@ final class ProduceFlow {
 
     private static HttpError notJson() {
         return HttpError.of(400, "The record is not valid JSON");
+    }
+
+    private static HttpError noRoom() {
+        return HttpError.of(
+                503, "This node holds too many unfinished records; send this one and the following ones again");
     }
 
     private static HttpError tooLong() {

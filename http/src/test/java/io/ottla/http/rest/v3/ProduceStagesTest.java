@@ -81,7 +81,7 @@ class ProduceStagesTest {
                 chunks.add(ByteString.fromString(input.substring(from, Math.min(input.length(), from + size))));
             }
             List<String> objects = Source.from(chunks)
-                    .via(new JsonObjects(MAX_BYTES))
+                    .via(new JsonObjects(MAX_BYTES, (bytes, refuse) -> {}))
                     .map(ByteString::utf8String)
                     .recover(FramingException.class, () -> REFUSED)
                     .runWith(Sink.<String>seq(), SYSTEM)
