@@ -15,6 +15,7 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -129,15 +130,19 @@ class CrowdIT {
         byte[] request = (head + start + "w".repeat(500_000) + "\"}}" + start + "u".repeat(15_000_000)).getBytes(UTF_8);
 
         try (Crowd crowd = new Crowd()) {
+            List<Iterator<String>> streams = new ArrayList<>();
             for (int stream = 0; stream < 10; stream++) {
                 Socket socket = crowd.connect(NODE.process().addresses().http(), SET_UP.tls());
                 crowd.offer(socket, request);
                 Stream<String> lines =
                         new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).lines();
-                List<String> answers =
-                        lines.filter(line -> line.startsWith("{")).limit(2).toList();
-                assertThat(answers.get(0)).contains("\"error_code\":200");
-                assertThat(answers.get(1)).contains("\"error_code\":503", "too many unfinished records");
+                Iterator<String> answers =
+                        lines.filter(line -> line.startsWith("{")).iterator();
+                assertThat(answers.next()).contains("\"error_code\":200");
+                streams.add(answers);
+            }
+            for (Iterator<String> answers : streams) {
+                assertThat(answers.next()).contains("\"error_code\":503", "too many unfinished records");
             }
             assertThat(JavaClients.readAll(NODE.bootstrap(), "streamed")).hasSize(10);
         }
