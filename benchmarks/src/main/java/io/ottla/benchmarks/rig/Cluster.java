@@ -117,14 +117,19 @@ public abstract class Cluster implements AutoCloseable {
 
     /** Waits until a GET succeeds, and returns its body. */
     public static String awaitHttp(URI uri) throws Exception {
-        awaitPort(uri.getPort());
+
         HttpRequest request =
                 HttpRequest.newBuilder(uri).timeout(Duration.ofMinutes(2)).build();
         AtomicReference<String> body = new AtomicReference<>();
         TimeLimit.await(uri.toString(), () -> {
-            HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
-            body.set(response.body());
-            return response.statusCode() == 200;
+            try {
+                HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+                body.set(response.body());
+                return response.statusCode() == 200;
+            } catch (IOException notYet) {
+                // A starting node tries its port out, and closes it again until it can serve.
+                return false;
+            }
         });
         return body.get();
     }
