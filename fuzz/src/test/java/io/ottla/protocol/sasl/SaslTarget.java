@@ -10,6 +10,7 @@ import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.SecurityReplay;
 import io.ottla.fuzz.FuzzTarget;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -106,7 +107,8 @@ public final class SaslTarget implements FuzzTarget {
             messages = new String[] {"n,,\1auth=Bearer " + token(messages[0], messages[messages.length - 1]) + "\1\1"};
         }
         try {
-            Optional<Login> login = converse(mechanisms.get(kind).start(Optional.empty()), messages);
+            Optional<Login> login =
+                    converse(mechanisms.get(kind).start(InetAddress.getLoopbackAddress(), Optional.empty()), messages);
             login.ifPresent(granted -> check(kind, text, granted));
             return login.isPresent();
         } catch (LoginFailure refused) {

@@ -84,7 +84,9 @@ final class SaslSession {
                     new LoginFailure("re-authentication needs SaslHandshake v1"),
                     () -> handshake.answer(Errors.ILLEGAL_SASL_STATE, enabled.keySet()));
         } else {
-            attempt = new Attempt(name, options, options.mechanism().start(peer), handshake.bareTokens());
+            Conversation conversation =
+                    options.mechanism().start(connection.caller().address(), peer);
+            attempt = new Attempt(name, options, conversation, handshake.bareTokens());
             authentication.enter(State.SASL_TOKENS);
             handshake.answer(Errors.NONE, enabled.keySet());
         }

@@ -2,6 +2,7 @@ package io.ottla.protocol.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.security.sasl.SaslException;
@@ -10,7 +11,7 @@ import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerClientI
 /** SASL OAUTHBEARER (RFC 7628). A refused token is answered with an error status, which the client acknowledges. */
 record BearerMechanism(BearerTokens tokens) implements Mechanism {
     @Override
-    public Conversation start(Optional<X509Certificate> peer) {
+    public Conversation start(InetAddress client, Optional<X509Certificate> peer) {
         return new Conversation() {
             private Optional<Login> login = Optional.empty();
             private Optional<LoginFailure> failure = Optional.empty();

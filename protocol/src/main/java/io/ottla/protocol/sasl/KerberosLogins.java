@@ -1,12 +1,16 @@
 package io.ottla.protocol.sasl;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.time.Uptime;
+import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.security.auth.callback.Callback;
 import javax.security.sasl.AuthorizeCallback;
 import javax.security.sasl.Sasl;
@@ -23,6 +27,9 @@ final class KerberosLogins implements Mechanism {
 
     /** A ticket that is not valid yet, or a suspected replay (RFC 4120, 7.5.9). The client's next attempt may succeed. */
     private static final Pattern PASSING = Pattern.compile("\\((33|34)\\)");
+
+    /** The JDK checks these after it has remembered the login. Other messages may quote a stranger's text. */
+    private static final Set<String> OUT_OF_DATE = Set.of("Ticket expired (32)", "Ticket not yet valid (33)");
 
     private final ServiceKeytab keytab;
     private final KerberosNames names;
@@ -61,8 +68,8 @@ final class KerberosLogins implements Mechanism {
     }
 
     @Override
-    public Conversation start(Optional<X509Certificate> peer) {
-        return new Attempt();
+    public Conversation start(InetAddress client, Optional<X509Certificate> peer) {
+        return new Attempt(client);
     }
 
     @Override
@@ -94,18 +101,54 @@ final class KerberosLogins implements Mechanism {
         }
     }
 
+    /** Whether the JDK had put the login into its replay cache before this failure. It reads the client's checksum last. */
+    static boolean isRemembered(@Nullable Throwable failure) {
+        return failure != null
+                && (OUT_OF_DATE.contains(String.valueOf(failure.getMessage()))
+                        || Stream.of(failure.getStackTrace())
+                                .anyMatch(frame -> frame.getClassName().endsWith("$OverloadedChecksum"))
+                        || isRemembered(failure.getCause()));
+    }
+
     /** One client's exchange. The server is created with the first message, because that may read the keytab. */
     private final class Attempt implements Conversation {
+        private final InetAddress client;
         private @Nullable SaslServer server;
         private Optional<Login> login = Optional.empty();
+
+        Attempt(InetAddress client) {
+            this.client = client;
+        }
+
+        private byte @Nullable [] checkTicket(SaslServer fresh, byte[] ticket) throws LoginFailure, SaslException {
+            if (!ReplayBudget.OF_PROCESS.hasRoomFor(client, Uptime.ms())) {
+                throw LoginFailure.undecided(
+                        "the Kerberos logins of the last 10 minutes have used up their share of the heap;"
+                                + " keep connections open, or raise the heap");
+            }
+            boolean remembered = true;
+            try {
+                return fresh.evaluateResponse(ticket);
+            } catch (SaslException | RuntimeException e) {
+                remembered = isRemembered(e);
+                throw e;
+            } finally {
+                if (remembered) {
+                    ReplayBudget.OF_PROCESS.remember(client, Uptime.ms());
+                }
+            }
+        }
 
         @Override
         public byte[] respond(byte[] message) throws LoginFailure {
             try {
+                byte[] challenge;
                 if (server == null) {
                     server = newServer();
+                    challenge = checkTicket(server, message);
+                } else {
+                    challenge = server.evaluateResponse(message);
                 }
-                byte[] challenge = server.evaluateResponse(message);
                 if (server.isComplete()) {
                     login = Optional.of(Login.ofUser(names.userOf(server.getAuthorizationID()), Login.NEVER));
                     server.dispose();

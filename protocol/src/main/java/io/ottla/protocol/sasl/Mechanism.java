@@ -1,12 +1,13 @@
 package io.ottla.protocol.sasl;
 
+import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 
 /** A SASL mechanism with its credentials. Thread-safe. */
 public interface Mechanism {
-    /** Starts an exchange; {@code peer} is the connection's verified client certificate. */
-    Conversation start(Optional<X509Certificate> peer);
+    /** Starts an exchange with the client at this address; {@code peer} is the connection's verified client certificate. */
+    Conversation start(InetAddress client, Optional<X509Certificate> peer);
 
     /** What a client is told when its login fails, whatever the reason. */
     String failureMessage();

@@ -2,13 +2,14 @@ package io.ottla.protocol.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 
 /** SASL PLAIN (RFC 4616). */
 record PlainMechanism(PasswordLogin passwords) implements Mechanism {
     @Override
-    public Conversation start(Optional<X509Certificate> peer) {
+    public Conversation start(InetAddress client, Optional<X509Certificate> peer) {
         return new Conversation() {
             private Optional<Login> login = Optional.empty();
 

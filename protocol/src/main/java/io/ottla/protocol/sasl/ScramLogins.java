@@ -2,6 +2,7 @@ package io.ottla.protocol.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.net.InetAddress;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -31,7 +32,7 @@ final class ScramLogins implements Mechanism {
     }
 
     @Override
-    public Conversation start(Optional<X509Certificate> peer) {
+    public Conversation start(InetAddress client, Optional<X509Certificate> peer) {
         return new Attempt();
     }
 

@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.security.SecurityImage;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.security.sasl.SaslException;
+import org.ietf.jgss.GSSException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,12 +104,31 @@ class KerberosLoginsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "00", "60847fffffff", "600b06092a864886f712010202"})
     void refusesAMalformedToken(String hex) {
-        Conversation conversation =
-                load(Map.of("sasl.kerberos.service.name", "kafka")).start(Optional.empty());
+        Conversation conversation = load(Map.of("sasl.kerberos.service.name", "kafka"))
+                .start(InetAddress.getLoopbackAddress(), Optional.empty());
 
         assertThatThrownBy(() -> conversation.respond(HexFormat.of().parseHex(hex)))
                 .isInstanceOf(LoginFailure.class);
         assertThat(conversation.login()).isEmpty();
+    }
+
+    @Test
+    void onlyFailuresBehindTheReplayCacheUseItsBudget() throws ClassNotFoundException {
+        Exception badChecksum = new GSSException(GSSException.FAILURE);
+        String reader = Class.forName("sun.security.jgss.krb5.InitialToken$OverloadedChecksum")
+                .getName();
+        badChecksum.setStackTrace(new StackTraceElement[] {new StackTraceElement(reader, "<init>", null, 0)});
+
+        assertThat(KerberosLogins.isRemembered(new SaslException("failed", badChecksum)))
+                .isTrue();
+        assertThat(KerberosLogins.isRemembered(new SaslException("failed", new Exception("Ticket expired (32)"))))
+                .isTrue();
+        assertThat(KerberosLogins.isRemembered(
+                        new SaslException("failed", new Exception("no key for Ticket expired (32)"))))
+                .isFalse();
+        assertThat(KerberosLogins.isRemembered(
+                        new SaslException("failed", new GSSException(GSSException.DEFECTIVE_TOKEN))))
+                .isFalse();
     }
 
     @Test
@@ -131,7 +153,8 @@ class KerberosLoginsTest {
 
         // The JDK reads a keytab again when its time differs.
         Files.setLastModifiedTime(Files.write(keytab, Arrays.copyOf(whole, bytes)), FileTime.fromMillis(1_000));
-        assertThatThrownBy(() -> logins.start(Optional.empty()).respond(new byte[1]))
+        assertThatThrownBy(() -> logins.start(InetAddress.getLoopbackAddress(), Optional.empty())
+                        .respond(new byte[1]))
                 .isInstanceOfSatisfying(
                         LoginFailure.class,
                         failure -> assertThat(failure.isUndecided()).isTrue());

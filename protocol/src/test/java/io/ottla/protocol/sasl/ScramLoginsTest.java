@@ -11,6 +11,7 @@ import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.SecurityReplay;
 import io.ottla.protocol.Sizes;
 import java.math.BigInteger;
+import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
@@ -26,8 +27,9 @@ class ScramLoginsTest {
     private static final ScramMechanism MECHANISM = ScramMechanism.SCRAM_SHA_256;
 
     private SecurityImage image = SecurityImage.EMPTY;
-    private final Conversation server =
-            new ScramLogins(MECHANISM, new Credentials(() -> image, BrokerSettings.defaults())).start(Optional.empty());
+    private final Conversation server = new ScramLogins(
+                    MECHANISM, new Credentials(() -> image, BrokerSettings.defaults()))
+            .start(InetAddress.getLoopbackAddress(), Optional.empty());
 
     @ParameterizedTest
     @ValueSource(strings = {"alice", "jürgen", "山田", "CN=a b,O=$1"})
@@ -55,7 +57,7 @@ class ScramLoginsTest {
         byte[] hash = new ScramFormatter(MECHANISM).hmac(secret, "salt of an unknown user nobody".getBytes(UTF_8));
         Conversation node = new ScramLogins(
                         MECHANISM, new Credentials(() -> image, () -> Optional.of(secret), BrokerSettings.defaults()))
-                .start(Optional.empty());
+                .start(InetAddress.getLoopbackAddress(), Optional.empty());
 
         byte[] salt = new ServerFirstMessage(node.respond("n,,n=nobody,r=nonce".getBytes(UTF_8))).salt();
 
@@ -67,7 +69,7 @@ class ScramLoginsTest {
     void parsesAMessageUpToItsLimit() throws Exception {
         Sizes.ofLimit("sasl.ScramLogins", "MAX_MESSAGE_BYTES", (bytes, within) -> {
             Conversation fresh = new ScramLogins(MECHANISM, new Credentials(() -> image, BrokerSettings.defaults()))
-                    .start(Optional.empty());
+                    .start(InetAddress.getLoopbackAddress(), Optional.empty());
             byte[] first = ("n,,n=" + "a".repeat(bytes - "n,,n=,r=nonce".length()) + ",r=nonce").getBytes(UTF_8);
 
             if (within) {
