@@ -1,6 +1,7 @@
 package io.ottla.server;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.protocol.sasl.ReplayCache;
 import io.ottla.storage.codec.Codecs;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -56,6 +57,7 @@ public final class NodeProcess {
      */
     public static int run(
             NodeOptions options, PrintStream out, String launcher, boolean verbose, Consumer<Node> setUp) {
+        ReplayCache.replaceThatOfTheJdk();
         boolean json =
                 options.settings().getOrDefault("ottla.log.format", "").strip().equals("json");
         return new NodeProcess(options, out, launcher, Logging.ofNode(verbose, json)).run(setUp);

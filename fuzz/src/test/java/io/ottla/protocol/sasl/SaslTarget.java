@@ -18,6 +18,7 @@ import java.security.SecureRandom;
 import java.security.Signature;
 import java.util.Base64;
 import java.util.EnumMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +46,8 @@ public final class SaslTarget implements FuzzTarget {
         PLAIN,
         SCRAM,
         BEARER,
-        SIGNED
+        SIGNED,
+        KERBEROS
     }
 
     private final Map<Kind, Mechanism> mechanisms = new EnumMap<>(Kind.class);
@@ -90,7 +92,12 @@ public final class SaslTarget implements FuzzTarget {
                 seed(Kind.SCRAM, "n,,n=alice,r=abc" + proof),
                 seed(Kind.SCRAM, "n,a=a=2Cb,n=a=2Cb,r=abc,tokenauth=true" + proof),
                 seed(Kind.BEARER, "n,a=alice,\1auth=Bearer " + token(HEADER, CLAIMS) + "\1trace=1\1\1"),
-                seed(Kind.SIGNED, HEADER + "\n" + CLAIMS));
+                seed(Kind.SIGNED, HEADER + "\n" + CLAIMS),
+                FuzzTarget.input(
+                        Kind.KERBEROS.ordinal(),
+                        HexFormat.of()
+                                .parseHex("602006000100" + "6e1a3018a000a100a200a300"
+                                        + "a40e300ca000a100a2060404c1c2c3c4")));
     }
 
     private static byte[] seed(Kind kind, String messages) {
@@ -103,6 +110,9 @@ public final class SaslTarget implements FuzzTarget {
         Kind kind = Kind.values()[FuzzTarget.choice(input) % Kind.values().length];
         String text = new String(FuzzTarget.content(input), ISO_8859_1);
         String[] messages = text.split("\n", 3);
+        if (kind == Kind.KERBEROS) {
+            return hasAuthenticator(FuzzTarget.content(input));
+        }
         if (kind == Kind.SIGNED) {
             messages = new String[] {"n,,\1auth=Bearer " + token(messages[0], messages[messages.length - 1]) + "\1\1"};
         }
@@ -114,6 +124,15 @@ public final class SaslTarget implements FuzzTarget {
         } catch (LoginFailure refused) {
             assertThat(refused.getMessage()).doesNotContain("\n", "\r");
             return kind == Kind.SCRAM && refused.getMessage().matches("(wrong password|unknown).*");
+        }
+    }
+
+    /** The JDK reads the rest of a Kerberos token. */
+    private static boolean hasAuthenticator(byte[] token) {
+        try {
+            return Authenticators.ciphertext(token).remaining() < token.length;
+        } catch (LoginFailure malformed) {
+            return false;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.multinode.clients;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -117,12 +119,18 @@ class KerberosIT {
             client.send(new MetadataRequestData(), 1);
             assertThat(client.receive()).startsWith(0, 0, 0, ApiKeys.METADATA.id);
         }
-        try (BareKerberosLogin client = new BareKerberosLogin(port, 1)) {
-            client.send(new SaslAuthenticateRequestData().setAuthBytes(token), 1);
-            // An error would end a Java client whose honest token was taken for a replay.
-            assertThatThrownBy(client::receive).isInstanceOf(EOFException.class);
+        // The service's name is in clear, and the JDK finds its key in any case of letters.
+        byte[] respelled =
+                new String(token, ISO_8859_1).replace("localhost", "LocalHost").getBytes(ISO_8859_1);
+        assertThat(respelled).isNotEqualTo(token);
+        for (byte[] replay : List.of(token, respelled)) {
+            try (BareKerberosLogin client = new BareKerberosLogin(port, 1)) {
+                client.send(new SaslAuthenticateRequestData().setAuthBytes(replay), 1);
+                // An error would end a Java client whose honest token was taken for a replay.
+                assertThatThrownBy(client::receive).isInstanceOf(EOFException.class);
+            }
         }
-        await().untilAsserted(() -> assertThat(node.log()).contains("Request is a replay"));
+        await().untilAsserted(() -> assertThat(node.log()).contains("the Kerberos token is a replay"));
     }
 
     @Test

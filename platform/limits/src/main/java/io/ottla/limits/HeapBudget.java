@@ -10,7 +10,7 @@ public enum HeapBudget {
     PENDING_LOGINS(30),
     /** Login messages above the ordinary size, of one listener. */
     LARGE_LOGINS(64),
-    /** The Kerberos logins that the JDK remembers to detect a replay. */
+    /** The Kerberos logins that are remembered to detect a replay. */
     KERBEROS_REPLAYS(48),
     /** The fetch sessions of consumers. */
     FETCH_SESSIONS(16),

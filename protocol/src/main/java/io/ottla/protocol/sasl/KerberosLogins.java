@@ -7,10 +7,8 @@ import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.security.auth.callback.Callback;
 import javax.security.sasl.AuthorizeCallback;
 import javax.security.sasl.Sasl;
@@ -27,9 +25,6 @@ final class KerberosLogins implements Mechanism {
 
     /** A ticket that is not valid yet, or a suspected replay (RFC 4120, 7.5.9). The client's next attempt may succeed. */
     private static final Pattern PASSING = Pattern.compile("\\((33|34)\\)");
-
-    /** The JDK checks these after it has remembered the login. Other messages may quote a stranger's text. */
-    private static final Set<String> OUT_OF_DATE = Set.of("Ticket expired (32)", "Ticket not yet valid (33)");
 
     private final ServiceKeytab keytab;
     private final KerberosNames names;
@@ -101,15 +96,6 @@ final class KerberosLogins implements Mechanism {
         }
     }
 
-    /** Whether the JDK had put the login into its replay cache before this failure. It reads the client's checksum last. */
-    static boolean isRemembered(@Nullable Throwable failure) {
-        return failure != null
-                && (OUT_OF_DATE.contains(String.valueOf(failure.getMessage()))
-                        || Stream.of(failure.getStackTrace())
-                                .anyMatch(frame -> frame.getClassName().endsWith("$OverloadedChecksum"))
-                        || isRemembered(failure.getCause()));
-    }
-
     /** One client's exchange. The server is created with the first message, because that may read the keytab. */
     private final class Attempt implements Conversation {
         private final InetAddress client;
@@ -120,34 +106,28 @@ final class KerberosLogins implements Mechanism {
             this.client = client;
         }
 
-        private byte @Nullable [] checkTicket(SaslServer fresh, byte[] ticket) throws LoginFailure, SaslException {
-            if (!ReplayBudget.OF_PROCESS.hasRoomFor(client, Uptime.ms())) {
-                throw LoginFailure.undecided(
-                        "the Kerberos logins of the last 10 minutes have used up their share of the heap;"
-                                + " keep connections open, or raise the heap");
-            }
-            boolean remembered = true;
-            try {
-                return fresh.evaluateResponse(ticket);
-            } catch (SaslException | RuntimeException e) {
-                remembered = isRemembered(e);
-                throw e;
-            } finally {
-                if (remembered) {
-                    ReplayBudget.OF_PROCESS.remember(client, Uptime.ms());
-                }
+        /** The client is disconnected, so an honest one tries again with a new token. */
+        private void refuseReplay(byte[] token) throws LoginFailure {
+            switch (ReplayCache.OF_PROCESS.check(Authenticators.ciphertext(token), client, Uptime.ms())) {
+                case NEW -> {}
+                case REPLAY -> throw LoginFailure.undecided("the Kerberos token is a replay");
+                case NO_ROOM ->
+                    throw LoginFailure.undecided(
+                            "the Kerberos logins of the last 10 minutes have used up their share of the heap;"
+                                    + " keep connections open, or raise the heap");
             }
         }
 
         @Override
         public byte[] respond(byte[] message) throws LoginFailure {
             try {
-                byte[] challenge;
+                boolean first = server == null;
                 if (server == null) {
                     server = newServer();
-                    challenge = checkTicket(server, message);
-                } else {
-                    challenge = server.evaluateResponse(message);
+                }
+                byte[] challenge = server.evaluateResponse(message);
+                if (first) {
+                    refuseReplay(message);
                 }
                 if (server.isComplete()) {
                     login = Optional.of(Login.ofUser(names.userOf(server.getAuthorizationID()), Login.NEVER));

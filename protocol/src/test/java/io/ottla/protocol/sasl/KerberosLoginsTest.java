@@ -19,8 +19,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.security.sasl.SaslException;
-import org.ietf.jgss.GSSException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,25 +108,6 @@ class KerberosLoginsTest {
         assertThatThrownBy(() -> conversation.respond(HexFormat.of().parseHex(hex)))
                 .isInstanceOf(LoginFailure.class);
         assertThat(conversation.login()).isEmpty();
-    }
-
-    @Test
-    void onlyFailuresBehindTheReplayCacheUseItsBudget() throws ClassNotFoundException {
-        Exception badChecksum = new GSSException(GSSException.FAILURE);
-        String reader = Class.forName("sun.security.jgss.krb5.InitialToken$OverloadedChecksum")
-                .getName();
-        badChecksum.setStackTrace(new StackTraceElement[] {new StackTraceElement(reader, "<init>", null, 0)});
-
-        assertThat(KerberosLogins.isRemembered(new SaslException("failed", badChecksum)))
-                .isTrue();
-        assertThat(KerberosLogins.isRemembered(new SaslException("failed", new Exception("Ticket expired (32)"))))
-                .isTrue();
-        assertThat(KerberosLogins.isRemembered(
-                        new SaslException("failed", new Exception("no key for Ticket expired (32)"))))
-                .isFalse();
-        assertThat(KerberosLogins.isRemembered(
-                        new SaslException("failed", new GSSException(GSSException.DEFECTIVE_TOKEN))))
-                .isFalse();
     }
 
     @Test
