@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -40,6 +41,8 @@ final class WarmArchiveCommand implements Callable<Integer> {
     private static final String TOPIC = "warm";
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final int POLLS_MAX = 20;
+    /** A node would wait for ever if the other one's port was taken after it had been found free. */
+    private static final long CLUSTER_START_MAX_S = 120;
 
     @Override
     public Integer call() throws IOException {
@@ -66,7 +69,8 @@ final class WarmArchiveCommand implements Callable<Integer> {
             NodeOptions options = NodeOptions.dev(dir.resolve(Integer.toString(address.port())))
                     .withPorts(0, 0, address.port())
                     .withJoin(JoinOptions.together(addresses));
-            starting.add(CompletableFuture.supplyAsync(() -> Node.start(options), task -> new Thread(task).start()));
+            starting.add(CompletableFuture.supplyAsync(() -> Node.start(options), task -> new Thread(task).start())
+                    .orTimeout(CLUSTER_START_MAX_S, TimeUnit.SECONDS));
         }
         try {
             String bootstrap = starting.get(0).join().kafka().toString();
