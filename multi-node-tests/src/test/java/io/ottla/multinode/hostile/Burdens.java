@@ -37,9 +37,6 @@ final class Burdens {
     /** The short form overfills each share. In the long form, most burdens alone would exhaust the heap of a node without bounds. */
     private static final int SCALE = Form.of(1, 5);
 
-    /** Their handshakes would exceed the heap. More only cost time, because that port's backlog takes 100 at once. */
-    private static final int NODE_PORT_STRANGERS = 1_000;
-
     private final CrowdedNode node;
     private final String http;
     private final String clusterId;
@@ -70,7 +67,7 @@ final class Burdens {
                 new Burden("silent connections to the HTTP port", () -> times(strangers, () -> crowd.connect(http))),
                 new Burden(
                         "silent connections to the node port",
-                        () -> times(Math.min(strangers, NODE_PORT_STRANGERS), () -> crowd.connect(node.nodes()))),
+                        () -> times(strangers, () -> crowd.connect(node.nodes()))),
                 new Burden("unfinished heads", this::unfinishedHeads),
                 new Burden("lists in headers", this::listsInHeaders),
                 new Burden("unfinished bodies", this::unfinishedBodies),
