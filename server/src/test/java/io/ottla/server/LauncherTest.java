@@ -185,10 +185,12 @@ class LauncherTest {
     void startsWithoutAnArchiveThatCannotBeMadeAndDoesNotRetry() throws Exception {
         box.environment.put("OTTLA_ARCHIVE", "now");
         box.script("jdk/bin/java", "[[ $* != *warm-archive* ]] && echo started");
-        assertThat(box.run("dev").out()).containsExactly("started");
+        var first = box.run("dev");
+        assertThat(first.out()).containsExactly("started");
+        assertThat(first.err()).contains("no class archive", ".jsa.failed");
 
         box.installJava("17.0.15");
-        box.run("dev");
+        assertThat(box.run("dev").err()).doesNotContain("no class archive");
 
         assertThat(archives("app")).isEmpty();
     }

@@ -1,6 +1,5 @@
 package io.ottla.server.cli;
 
-import io.ottla.server.JoinOptions;
 import io.ottla.server.Logging;
 import io.ottla.server.Node;
 import io.ottla.server.NodeOptions;
@@ -11,20 +10,19 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -41,12 +39,35 @@ final class WarmArchiveCommand implements Callable<Integer> {
     private static final String TOPIC = "warm";
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final int POLLS_MAX = 20;
-    /** A node would wait for ever if the other one's port was taken after it had been found free. */
-    private static final long CLUSTER_START_MAX_S = 120;
+    /** The launcher waits for this command, and under systemd the real node starts only after it. */
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    /** The time that an interrupted warm-up gets to delete its files. */
+    private static final long CLEAN_UP_MS = 10_000;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         Path dir = Files.createTempDirectory("ottla-warm");
+        return within(LIMIT, () -> useEverything(dir)) ? 0 : 1;
+    }
+
+    /** The result of the work, which runs on a daemon thread and is interrupted at the limit. */
+    static boolean within(Duration limit, Callable<Boolean> work) throws InterruptedException {
+        FutureTask<Boolean> task = new FutureTask<>(work);
+        Thread thread = new Thread(task, "ottla-warm-up");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException late) {
+            task.cancel(true);
+            thread.join(CLEAN_UP_MS);
+            throw new CommandFailure("the warm-up did not end within " + limit.toSeconds() + " s", late);
+        } catch (ExecutionException failed) {
+            throw new CommandFailure("the warm-up failed: " + failed.getCause(), failed);
+        }
+    }
+
+    private static boolean useEverything(Path dir) throws IOException {
         Logging logging = Logging.ofNode(false, false);
         try (Node node = Node.start(NodeOptions.dev(dir.resolve("data")).onFreePorts())) {
             logging.alsoTo(Files.createDirectories(dir.resolve("logs")), Long.MAX_VALUE);
@@ -54,7 +75,7 @@ final class WarmArchiveCommand implements Callable<Integer> {
             boolean allWorked = useCommands(bootstrap) && consumeInGroup(bootstrap);
             get(node.http(), "/health/ready");
             get(node.http(), "/metrics");
-            return allWorked && useCluster(dir.resolve("cluster")) ? 0 : 1;
+            return allWorked && useCluster(dir.resolve("cluster"));
         } finally {
             logging.stop();
             delete(dir);
@@ -62,44 +83,15 @@ final class WarmArchiveCommand implements Callable<Integer> {
     }
 
     /** Two nodes that begin a cluster, with a topic that has a replica on each. */
-    private static boolean useCluster(Path dir) throws IOException {
-        List<HostAndPort> addresses = freeAddresses(2);
-        List<CompletableFuture<Node>> starting = new ArrayList<>();
-        for (HostAndPort address : addresses) {
-            NodeOptions options = NodeOptions.dev(dir.resolve(Integer.toString(address.port())))
-                    .withPorts(0, 0, address.port())
-                    .withJoin(JoinOptions.together(addresses));
-            starting.add(CompletableFuture.supplyAsync(() -> Node.start(options), task -> new Thread(task).start())
-                    .orTimeout(CLUSTER_START_MAX_S, TimeUnit.SECONDS));
-        }
-        try {
-            String bootstrap = starting.get(0).join().kafka().toString();
-            starting.get(1).join();
+    private static boolean useCluster(Path dir) {
+        try (WarmCluster cluster = WarmCluster.start(dir, WarmCluster::freeAddresses)) {
             return runAll(
-                    bootstrap,
+                    cluster.bootstrap(),
                     List.of(
                             List.of("topic", "create", TOPIC, "--replication-factor", "2"),
                             List.of("produce", TOPIC, "--key-separator", ":"),
                             List.of("cluster", "quorum")));
-        } finally {
-            for (CompletableFuture<Node> node : starting) {
-                node.thenAccept(Node::close).join();
-            }
         }
-    }
-
-    private static List<HostAndPort> freeAddresses(int count) throws IOException {
-        List<HostAndPort> addresses = new ArrayList<>();
-        List<ServerSocket> held = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            held.add(socket);
-            addresses.add(new HostAndPort("127.0.0.1", socket.getLocalPort()));
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
-        }
-        return addresses;
     }
 
     /** Logging is off afterwards, as it is for commands. */
