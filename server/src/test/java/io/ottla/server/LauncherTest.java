@@ -137,6 +137,18 @@ class LauncherTest {
     }
 
     @Test
+    void givesTheArchiveRunInTheBackgroundADay() throws Exception {
+        box.environment.remove("OTTLA_ARCHIVE");
+        box.environment.put("OTTLA_ARCHIVE_DELAY_S", "0");
+        box.script("jdk/bin/java", "[[ $* != *warm-archive* ]] || echo \"$*\" >\"${1#*=}\"");
+
+        box.run("dev");
+
+        await().until(() -> archives("app").size() == 1);
+        assertThat(archives("app").get(0)).content().contains("warm-archive --limit-seconds 86400");
+    }
+
+    @Test
     void usesTheAheadOfTimeCacheFromJdk25() throws Exception {
         box.installJava("25.0.1");
 

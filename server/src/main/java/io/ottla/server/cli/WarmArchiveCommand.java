@@ -5,6 +5,7 @@ import io.ottla.server.Node;
 import io.ottla.server.NodeOptions;
 import io.ottla.server.address.HostAndPort;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,6 +30,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * {@code ottla warm-archive}: runs a node, a cluster and the commands once, to load their classes for the launcher's
@@ -39,43 +41,55 @@ final class WarmArchiveCommand implements Callable<Integer> {
     private static final String TOPIC = "warm";
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final int POLLS_MAX = 20;
-    /** The launcher waits for this command, and under systemd the real node starts only after it. */
-    private static final Duration LIMIT = Duration.ofMinutes(5);
     /** The time that an interrupted warm-up gets to delete its files. */
     private static final long CLEAN_UP_MS = 10_000;
+
+    /** The default suits a launcher that waits: under systemd the real node starts only after this command. */
+    @Option(names = "--limit-seconds", defaultValue = "300", description = "Give up after this time.")
+    long limitSeconds;
+
+    /** Work that ends when its thread is interrupted. */
+    interface Work {
+        void run() throws IOException, InterruptedException;
+    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Path dir = Files.createTempDirectory("ottla-warm");
-        return within(LIMIT, () -> useEverything(dir)) ? 0 : 1;
+        within(Duration.ofSeconds(limitSeconds), () -> useEverything(dir));
+        return 0;
     }
 
-    /** The result of the work, which runs on a daemon thread and is interrupted at the limit. */
-    static boolean within(Duration limit, Callable<Boolean> work) throws InterruptedException {
-        FutureTask<Boolean> task = new FutureTask<>(work);
+    /** Runs the work on a daemon thread, and interrupts it at the limit. */
+    static void within(Duration limit, Work work) throws InterruptedException {
+        FutureTask<Boolean> task = new FutureTask<>(() -> {
+            work.run();
+            return true;
+        });
         Thread thread = new Thread(task, "ottla-warm-up");
         thread.setDaemon(true);
         thread.start();
         try {
-            return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
             task.cancel(true);
             thread.join(CLEAN_UP_MS);
             throw new CommandFailure("the warm-up did not end within " + limit.toSeconds() + " s", late);
         } catch (ExecutionException failed) {
-            throw new CommandFailure("the warm-up failed: " + failed.getCause(), failed);
+            throw new CommandFailure("the warm-up failed: " + FailureMessages.of(failed), failed);
         }
     }
 
-    private static boolean useEverything(Path dir) throws IOException {
+    private static void useEverything(Path dir) throws IOException, InterruptedException {
         Logging logging = Logging.ofNode(false, false);
         try (Node node = Node.start(NodeOptions.dev(dir.resolve("data")).onFreePorts())) {
             logging.alsoTo(Files.createDirectories(dir.resolve("logs")), Long.MAX_VALUE);
             String bootstrap = node.kafka().toString();
-            boolean allWorked = useCommands(bootstrap) && consumeInGroup(bootstrap);
+            useCommands(bootstrap);
+            consumeInGroup(bootstrap);
             get(node.http(), "/health/ready");
             get(node.http(), "/metrics");
-            return allWorked && useCluster(dir.resolve("cluster"));
+            useCluster(dir.resolve("cluster"));
         } finally {
             logging.stop();
             delete(dir);
@@ -83,9 +97,9 @@ final class WarmArchiveCommand implements Callable<Integer> {
     }
 
     /** Two nodes that begin a cluster, with a topic that has a replica on each. */
-    private static boolean useCluster(Path dir) {
-        try (WarmCluster cluster = WarmCluster.start(dir, WarmCluster::freeAddresses)) {
-            return runAll(
+    private static void useCluster(Path dir) throws InterruptedException {
+        try (WarmCluster cluster = WarmCluster.start(dir, WarmCluster::freeAddresses, Node::start)) {
+            runAll(
                     cluster.bootstrap(),
                     List.of(
                             List.of("topic", "create", TOPIC, "--replication-factor", "2"),
@@ -95,7 +109,7 @@ final class WarmArchiveCommand implements Callable<Integer> {
     }
 
     /** Logging is off afterwards, as it is for commands. */
-    private static boolean useCommands(String bootstrap) {
+    private static void useCommands(String bootstrap) {
         List<List<String>> commands = List.of(
                 List.of("topic", "create", TOPIC, "--partitions", "3"),
                 List.of("produce", TOPIC, "--key-separator", ":"),
@@ -106,26 +120,29 @@ final class WarmArchiveCommand implements Callable<Integer> {
                 List.of("topic", "describe", TOPIC),
                 List.of("group", "list"),
                 List.of("cluster", "describe"));
-        return runAll(bootstrap, commands);
+        runAll(bootstrap, commands);
     }
 
-    private static boolean runAll(String bootstrap, List<List<String>> commands) {
-        boolean allWorked = true;
+    /** Fails with the message of the first command that fails. */
+    static void runAll(String bootstrap, List<List<String>> commands) {
         for (List<String> command : commands) {
             String[] arguments = Stream.concat(command.stream(), Stream.of("--bootstrap", bootstrap))
                     .toArray(String[]::new);
-            allWorked &= new OttlaCli(silent("key:value\n")).execute(arguments) == 0;
+            ByteArrayOutputStream errors = new ByteArrayOutputStream();
+            if (new OttlaCli(console(errors)).execute(arguments) != 0) {
+                throw new CommandFailure("'" + String.join(" ", command) + "' said: "
+                        + errors.toString(StandardCharsets.UTF_8).strip());
+            }
         }
-        return allWorked;
     }
 
-    private static Console silent(String input) {
-        InputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+    private static Console console(OutputStream errors) {
+        InputStream in = new ByteArrayInputStream("key:value\n".getBytes(StandardCharsets.UTF_8));
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        return new Console(in, nowhere, nowhere, false);
+        return new Console(in, nowhere, new PrintStream(errors, true, StandardCharsets.UTF_8), false);
     }
 
-    private static boolean consumeInGroup(String bootstrap) {
+    private static void consumeInGroup(String bootstrap) {
         Map<String, Object> settings = Map.of(
                 ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap,
                 ConsumerConfig.GROUP_ID_CONFIG, TOPIC,
@@ -138,7 +155,9 @@ final class WarmArchiveCommand implements Callable<Integer> {
                 found = !consumer.poll(POLL).isEmpty();
             }
             consumer.commitSync();
-            return found;
+            if (!found) {
+                throw new CommandFailure("the consumer got no record in " + POLLS_MAX + " polls");
+            }
         }
     }
 

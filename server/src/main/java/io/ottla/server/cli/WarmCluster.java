@@ -9,11 +9,13 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The throw-away cluster of {@link WarmArchiveCommand}: two nodes in this process. */
@@ -32,14 +34,14 @@ final class WarmCluster implements AutoCloseable {
      *
      * @throws CommandFailure with the first failure of the last attempt
      */
-    static WarmCluster start(Path dir, Supplier<List<HostAndPort>> addresses) {
+    static WarmCluster start(Path dir, Supplier<List<HostAndPort>> addresses, Function<NodeOptions, Node> starter)
+            throws InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
-                return startAll(dir.resolve("attempt-" + attempt), addresses.get());
-            } catch (CompletionException failed) {
+                return startAll(dir.resolve("attempt-" + attempt), addresses.get(), starter);
+            } catch (ExecutionException failed) {
                 if (attempt == ATTEMPTS_MAX) {
-                    Throwable cause = failed.getCause() == null ? failed : failed.getCause();
-                    throw new CommandFailure("the warm-up's cluster did not start: " + cause.getMessage(), cause);
+                    throw new CommandFailure("its cluster did not start: " + FailureMessages.of(failed), failed);
                 }
             }
         }
@@ -58,25 +60,30 @@ final class WarmCluster implements AutoCloseable {
     }
 
     /** A node waits for the other without end. So the first failure interrupts the other start. */
-    private static WarmCluster startAll(Path dir, List<HostAndPort> addresses) {
-        ExecutorService starters = Executors.newCachedThreadPool();
+    private static WarmCluster startAll(Path dir, List<HostAndPort> addresses, Function<NodeOptions, Node> starter)
+            throws ExecutionException, InterruptedException {
+        ExecutorService threads = Executors.newCachedThreadPool();
         List<CompletableFuture<Node>> starts = addresses.stream()
                 .map(address -> NodeOptions.dev(dir.resolve(Integer.toString(address.port())))
                         .withPorts(0, 0, address.port())
                         .withJoin(JoinOptions.together(addresses)))
-                .map(options -> CompletableFuture.supplyAsync(() -> Node.start(options), starters))
+                .map(options -> CompletableFuture.supplyAsync(() -> starter.apply(options), threads))
                 .toList();
         try {
             // Either start may be the one that fails, so this waits for whichever ends first.
-            CompletableFuture.anyOf(starts.toArray(CompletableFuture<?>[]::new)).join();
-            return new WarmCluster(starts.stream().map(CompletableFuture::join).toList());
-        } catch (CompletionException failed) {
-            starters.shutdownNow();
+            CompletableFuture.anyOf(starts.toArray(CompletableFuture<?>[]::new)).get();
+            List<Node> nodes = new ArrayList<>();
+            for (CompletableFuture<Node> start : starts) {
+                nodes.add(start.get());
+            }
+            return new WarmCluster(nodes);
+        } catch (ExecutionException | InterruptedException failed) {
+            threads.shutdownNow();
             starts.forEach(start ->
                     start.thenAccept(Node::kill).exceptionally(ended -> null).join());
             throw failed;
         } finally {
-            starters.shutdown();
+            threads.shutdown();
         }
     }
 

@@ -3,6 +3,8 @@ package io.ottla.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.server.Node;
+import io.ottla.server.NodeOptions;
 import io.ottla.server.address.HostAndPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +30,9 @@ class WarmUpTest {
         AtomicInteger attempts = new AtomicInteger();
         try (ServerSocket taken = listen();
                 WarmCluster cluster = WarmCluster.start(
-                        dir, () -> attempts.incrementAndGet() == 1 ? with(taken, 1) : WarmCluster.freeAddresses());
+                        dir,
+                        () -> attempts.incrementAndGet() == 1 ? with(taken, 1) : WarmCluster.freeAddresses(),
+                        Node::start);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
             assertThat(attempts).hasValueGreaterThan(1);
             assertThat(admin.describeCluster().nodes().get()).isNotEmpty();
@@ -39,7 +43,8 @@ class WarmUpTest {
     void aClusterThatCannotStartNamesTheTakenPort(@TempDir Path dir) throws IOException {
         AtomicInteger attempts = new AtomicInteger();
         try (ServerSocket taken = listen()) {
-            assertThatThrownBy(() -> WarmCluster.start(dir, () -> with(taken, attempts.incrementAndGet() % 2)))
+            assertThatThrownBy(() ->
+                            WarmCluster.start(dir, () -> with(taken, attempts.incrementAndGet() % 2), Node::start))
                     .isInstanceOf(CommandFailure.class)
                     .hasMessageContaining(Integer.toString(taken.getLocalPort()));
         }
@@ -47,21 +52,39 @@ class WarmUpTest {
     }
 
     @Test
-    void aWarmUpThatStandsStillIsEndedAndCleansUp() {
-        AtomicBoolean cleanedUp = new AtomicBoolean();
+    void aClusterStartThatStandsStillIsEndedAtTheLimit(@TempDir Path dir) throws InterruptedException {
+        CountDownLatch ended = new CountDownLatch(1);
+        WarmArchiveCommand.Work standsStill = () -> {
+            try {
+                WarmCluster.start(dir, WarmCluster::freeAddresses, WarmUpTest::neverStart)
+                        .close();
+            } finally {
+                ended.countDown();
+            }
+        };
 
-        assertThatThrownBy(() -> WarmArchiveCommand.within(Duration.ofSeconds(2), () -> {
-                    try {
-                        new CountDownLatch(1).await();
-                        return true;
-                    } finally {
-                        cleanedUp.set(true);
-                    }
-                }))
+        assertThatThrownBy(() -> WarmArchiveCommand.within(Duration.ofSeconds(2), standsStill))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessage("the warm-up did not end within 2 s");
 
-        assertThat(cleanedUp).isTrue();
+        ended.await();
+    }
+
+    @Test
+    void aCommandThatFailsIsNamedWithItsMessage() {
+        List<List<String>> commands = List.of(List.of("topic", "list", "--no-such-flag"));
+
+        assertThatThrownBy(() -> WarmArchiveCommand.runAll("127.0.0.1:1", commands))
+                .isInstanceOf(CommandFailure.class)
+                .hasMessageMatching("(?s)'topic list --no-such-flag' said: .*--no-such-flag.*");
+    }
+
+    /** Like a node that waits for another: only an interrupt ends it. */
+    private static Node neverStart(NodeOptions options) {
+        while (!Thread.interrupted()) {
+            LockSupport.park();
+        }
+        throw new IllegalStateException("the start at " + options.akka() + " was interrupted");
     }
 
     private static ServerSocket listen() throws IOException {
