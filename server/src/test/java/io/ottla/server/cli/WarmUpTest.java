@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.server.Node;
-import io.ottla.server.NodeOptions;
 import io.ottla.server.address.HostAndPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
@@ -52,14 +52,17 @@ class WarmUpTest {
     }
 
     @Test
-    void aClusterStartThatStandsStillIsEndedAtTheLimit(@TempDir Path dir) throws InterruptedException {
-        CountDownLatch ended = new CountDownLatch(1);
+    void aClusterStartThatStandsStillHasEndedWhenTheLimitIsReported(@TempDir Path dir) {
+        AtomicInteger endedStarts = new AtomicInteger();
+        AtomicBoolean cleanedUp = new AtomicBoolean();
         WarmArchiveCommand.Work standsStill = () -> {
             try {
-                WarmCluster.start(dir, WarmCluster::freeAddresses, WarmUpTest::neverStart)
+                WarmCluster.start(dir, WarmCluster::freeAddresses, options -> neverStart(endedStarts))
                         .close();
             } finally {
-                ended.countDown();
+                // The process exits after the report, so the report must wait for a clean-up that takes time.
+                writeAndDeleteFiles(dir);
+                cleanedUp.set(true);
             }
         };
 
@@ -67,7 +70,16 @@ class WarmUpTest {
                 .isInstanceOf(CommandFailure.class)
                 .hasMessage("the warm-up did not end within 2 s");
 
-        ended.await();
+        assertThat(cleanedUp).isTrue();
+        assertThat(endedStarts).hasValue(2);
+    }
+
+    @Test
+    void aFailureIsReportedWithoutItsClass() {
+        assertThatThrownBy(() -> WarmArchiveCommand.within(Duration.ofMinutes(1), () -> {
+                    throw new CommandFailure("the disk is full");
+                }))
+                .hasMessage("the warm-up failed: the disk is full");
     }
 
     @Test
@@ -80,11 +92,18 @@ class WarmUpTest {
     }
 
     /** Like a node that waits for another: only an interrupt ends it. */
-    private static Node neverStart(NodeOptions options) {
+    private static Node neverStart(AtomicInteger ended) {
         while (!Thread.interrupted()) {
             LockSupport.park();
         }
-        throw new IllegalStateException("the start at " + options.akka() + " was interrupted");
+        ended.incrementAndGet();
+        throw new IllegalStateException("the start was interrupted");
+    }
+
+    private static void writeAndDeleteFiles(Path dir) throws IOException {
+        for (int i = 0; i < 2_000; i++) {
+            Files.delete(Files.createFile(dir.resolve("file-" + i)));
+        }
     }
 
     private static ServerSocket listen() throws IOException {
