@@ -50,7 +50,7 @@ final class Branches<K, V> implements BranchedKStream<K, V> {
 
     @Override
     public BranchedKStream<K, V> branch(Predicate<? super K, ? super V> predicate, Branched<K, V> branched) {
-        add(Dsl.erased(predicate), branched, routes.size() + 1);
+        add(Dsl.erased(Dsl.given(predicate, "predicate")), branched, routes.size() + 1);
         return this;
     }
 

@@ -1,7 +1,9 @@
 package io.ottla.streams.dsl;
 
+import io.ottla.streams.dsl.options.MaterializedView;
 import io.ottla.streams.dsl.options.NamedView;
 import io.ottla.streams.operator.Fold;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** Grouped streams that aggregate into one store. */
 final class Cogroup<K, A> implements CogroupedKStream<K, A> {
     private final Map<GroupedStream<K, ?>, Aggregator<?, ?, ?>> groups = new LinkedHashMap<>();
+    /** The input of each group at the first aggregation. */
+    private final Map<GroupedStream<K, ?>, Step> firstInputs = new HashMap<>();
 
     @Override
     public <V> CogroupedKStream<K, A> cogroup(KGroupedStream<K, V> group, Aggregator<? super K, ? super V, A> adder) {
@@ -35,6 +39,20 @@ final class Cogroup<K, A> implements CogroupedKStream<K, A> {
         return this;
     }
 
+    /** In Kafka, all aggregations of a cogroup read the repartition topics of the first. */
+    private Step input(GroupedStream<K, ?> group, String store) {
+        Step first = firstInputs.get(group);
+        int rank = first == null ? 0 : first.rank;
+        Step input = group.input(store);
+        if (first == null) {
+            firstInputs.put(group, input);
+        } else {
+            first.rank = rank;
+            input.twin = input == first ? input.twin : first;
+        }
+        return input;
+    }
+
     private <R> KTable<R, A> fold(
             Windowing windowing,
             Initializer<A> first,
@@ -42,10 +60,12 @@ final class Cogroup<K, A> implements CogroupedKStream<K, A> {
             Named named,
             Materialized<?, ?, ?> materialized) {
         Dsl dsl = groups.keySet().iterator().next().stream().dsl;
-        TableStore store = new TableStore(dsl, materialized, "COGROUPKSTREAM-AGGREGATE", null, null);
+        TableStore store =
+                new TableStore(dsl, MaterializedView.given(materialized), "COGROUPKSTREAM-AGGREGATE", null, null);
         DslTable<R, A> table = new DslTable<>(dsl, store, windowing);
-        Step[] steps =
-                groups.keySet().stream().map(group -> group.input(store.name())).toArray(Step[]::new);
+        Step[] steps = groups.keySet().stream()
+                .map(group -> input(group, store.name()))
+                .toArray(Step[]::new);
         int i = 0;
         for (var adder : groups.values()) {
             Fold fold = Fold.of(first, adder, merger);
@@ -83,7 +103,8 @@ final class Cogroup<K, A> implements CogroupedKStream<K, A> {
 
     @Override
     public SessionWindowedCogroupedKStream<K, A> windowedBy(SessionWindows windows) {
-        return (first, merger, named, store) -> fold(
-                Windowing.of(windows), first, Objects.requireNonNull(merger, "merger cannot be null"), named, store);
+        Windowing windowing = Windowing.of(windows);
+        return (first, merger, named, store) ->
+                fold(windowing, first, Objects.requireNonNull(merger, "merger cannot be null"), named, store);
     }
 }

@@ -11,16 +11,19 @@ import io.ottla.streams.topology.SinkSpec;
 import io.ottla.streams.topology.SourceSpec;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.streams.AutoOffsetReset;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.TopologyException;
 import org.apache.kafka.streams.kstream.Consumed;
@@ -36,25 +39,45 @@ import org.jspecify.annotations.Nullable;
 
 /** The steps of one builder and the counter behind generated names, which locate an application's state. */
 public final class Dsl {
+    private static final Pattern GENERATED_NAME = Pattern.compile("[A-Z]-0\\d{9}");
+    /** A repartition has a filter, a sink and a source. */
+    private static final int NAMES_PER_REPARTITION = 3;
+
     final Graph graph;
+    /** The steps since the last build. */
     final List<Step> steps = new ArrayList<>();
+
     final List<List<Step>> copartitioned = new ArrayList<>();
-    private final Map<Object, Step> sources = new HashMap<>();
+    private final Map<Object, Input> inputs = new HashMap<>();
     private final Map<String, String> sourceTables = new HashMap<>();
-    private final Map<Object, ConsumedView<?, ?>> sourceOptions = new HashMap<>();
-    final List<Runnable> selfJoinRewrites = new ArrayList<>();
+    private final Set<String> unnamed = new LinkedHashSet<>();
+    private final List<Runnable> checks = new ArrayList<>();
+    private final Builds builds = new Builds();
     private int counter;
+    private int ranks;
 
-    record Shuffle(
-            String topic, @Nullable Serde<?> keys, @Nullable Serde<?> values) {}
+    /** All streams of the same topics share one source. */
+    private record Input(Step step, @Nullable AutoOffsetReset reset) {}
 
+    /** Starts without steps; {@link #build} writes them to this graph. */
     public Dsl(Graph graph) {
         this.graph = graph;
     }
-    /** Operators work on plain objects; the public interfaces have checked the types. */
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The public interfaces have checked the types.
     static <T> T erased(Object function) {
         return (T) Objects.requireNonNull(function, "function cannot be null");
+    }
+
+    /** Refuses a null argument by the name that the published API gives it. */
+    static <T> T given(T argument, String parameter) {
+        return Objects.requireNonNull(argument, () -> parameter + " cannot be null");
+    }
+
+    static List<String> storeNames(String[] names) {
+        return Stream.of(given(names, "stateStoreNames"))
+                .map(name -> given(name, "state store name"))
+                .toList();
     }
 
     static <T> T or(@Nullable T given, T fallback) {
@@ -86,24 +109,39 @@ public final class Dsl {
         return name(NamedView.of(named), "", prefix);
     }
 
-    Step add(String name, Consumer<String[]> writer, Step... parents) {
-        Step step = new Step(name, writer, parents);
+    /** Runs a check in build(), where Kafka makes it. */
+    void atBuild(Runnable check) {
+        checks.add(check);
+    }
+
+    /** Notes a store or topic for ensure.explicit.internal.resource.naming if its name has a generated part. */
+    void noteName(String name) {
+        if (GENERATED_NAME.matcher(name).find()) {
+            unnamed.add(name);
+        }
+    }
+
+    Step add(String name, Step.Writer writer, Step... parents) {
+        Step step = new Step(name, ranks++, parents);
+        step.writer = writer;
         steps.add(step);
         return step;
     }
 
+    /** Kafka writes a repartition that several aggregations share at the place of the last. */
+    Step reuse(Step shared) {
+        shared.rank = ranks++;
+        return shared;
+    }
+
     Step node(NodeSpec spec, Step... parents) {
-        return add(spec.name(), from -> graph.add(spec, from), parents);
+        return add(spec.name(), (target, from) -> target.add(spec, from), parents);
     }
 
     Step operator(String name, Operator operator, Step... parents) {
-        Step step = add(name, from -> {}, parents);
-        setOperator(step, operator);
+        Step step = add(name, (target, from) -> {}, parents);
+        step.writer = (target, from) -> target.addOperator(name, operator.supplier(), step.ownStores, from);
         return step;
-    }
-
-    void setOperator(Step step, Operator operator) {
-        step.writer = from -> graph.addOperator(step.name, operator.supplier(), step.stores, from);
     }
 
     Step pass(String name, Step... parents) {
@@ -119,10 +157,10 @@ public final class Dsl {
         String topic = Objects.requireNonNull(sink.topic());
         return add(
                 source,
-                from -> {
-                    graph.addInternalTopic(topic, null);
-                    graph.add(sink, from);
-                    graph.add(internalSource(source, topic, keys, values));
+                (target, from) -> {
+                    target.addInternalTopic(topic, null);
+                    target.add(sink, from);
+                    target.add(internalSource(source, topic, keys, values));
                 },
                 parents);
     }
@@ -133,32 +171,14 @@ public final class Dsl {
             @Nullable Serde<?> keys,
             @Nullable Serde<?> values,
             @Nullable RepartitionedView<?, ?> explicit) {
-        String topic = prefix.endsWith("-repartition") ? prefix : prefix + "-repartition";
+        String topic = prefix.endsWith(Shuffle.SUFFIX) ? prefix : prefix + Shuffle.SUFFIX;
         String base = prefix.matches("KSTREAM.*-[0-9]{10}") ? null : topic;
         String sink = name(base, "-sink", "KSTREAM-SINK");
         String filter = name(base, "-filter", "KSTREAM-FILTER");
         String source = name(base, "-source", "KSTREAM-SOURCE");
-        Step step = add(source, from -> {}, parent);
-        Operator keyed = context -> record -> {
-            if (step.keepsNullKeys || record.key() != null) {
-                context.forward(record);
-            }
-        };
-        step.writer = from -> {
-            graph.addInternalTopic(topic, explicit == null ? null : explicit.numberOfPartitions());
-            graph.addProcessor(filter, keyed.supplier(), from);
-            graph.add(
-                    new SinkSpec(
-                            sink,
-                            topic,
-                            null,
-                            writer(keys),
-                            writer(values),
-                            explicit == null ? null : explicit.partitioner()),
-                    filter);
-            graph.add(internalSource(source, topic, keys, reader(values)));
-        };
-        step.shuffle = explicit == null ? new Shuffle(topic, keys, values) : null;
+        Step step = add(source, (target, from) -> {}, parent);
+        step.shuffle = new Shuffle(topic, filter, sink, source, keys, values, explicit);
+        noteName(topic);
         return step;
     }
 
@@ -166,7 +186,7 @@ public final class Dsl {
             ConsumedView<?, ?> options, String suffix, Collection<String> topics, @Nullable Pattern pattern) {
         return new SourceSpec(
                 name(options.processorName(), suffix, "KSTREAM-SOURCE"),
-                List.copyOf(topics),
+                topics.stream().map(topic -> given(topic, "topic")).toList(),
                 pattern,
                 reader(options.keySerde()),
                 reader(options.valueSerde()),
@@ -174,22 +194,22 @@ public final class Dsl {
                 options.resetPolicy());
     }
 
+    /** Reads the topics or, if there is one, the pattern. */
     public <K, V> KStream<K, V> stream(Collection<String> topics, @Nullable Pattern pattern, Consumed<K, V> consumed) {
         var options = new ConsumedView<>(consumed);
-        SourceSpec spec = source(options, "", topics, pattern);
-        Object input = pattern == null ? Set.copyOf(topics) : pattern.pattern();
-        ConsumedView<?, ?> earlier = sourceOptions.putIfAbsent(input, options);
-        if (earlier != null && !Objects.equals(earlier.resetPolicy(), options.resetPolicy())) {
-            throw new TopologyException("The streams of " + input + " must have the same offset reset policy");
+        SourceSpec spec = source(options, "", given(topics, "topics"), pattern);
+        Object key = pattern == null ? Set.copyOf(topics) : List.of(pattern.pattern(), pattern.flags());
+        Input input = inputs.computeIfAbsent(key, unused -> new Input(node(spec), spec.reset()));
+        if (!Objects.equals(input.reset(), spec.reset())) {
+            atBuild(() -> {
+                throw new TopologyException("The streams of " + (pattern == null ? topics : pattern)
+                        + " must have the same offset reset policy");
+            });
         }
-        return new DslStream<>(
-                this,
-                sources.computeIfAbsent(input, unused -> node(spec)),
-                options.keySerde(),
-                options.valueSerde(),
-                false);
+        return new DslStream<>(this, input.step(), options.keySerde(), options.valueSerde(), false);
     }
 
+    /** Reads a topic as a table. The serdes of the input replace those of the store. */
     public <K, V> KTable<K, V> table(
             String topic, Consumed<K, V> consumed, @Nullable Materialized<K, V, ?> materialized, boolean global) {
         var given = new ConsumedView<>(consumed);
@@ -205,6 +225,7 @@ public final class Dsl {
         DslTable<K, V> table =
                 DslTable.source(this, name(given.processorName(), "", "KTABLE-SOURCE"), store, node(spec));
         if (global) {
+            table.queryable |= materialized == null;
             table.lookup();
             graph.markGlobal(spec.name());
             graph.restoreFrom(store.name(), topic);
@@ -214,8 +235,9 @@ public final class Dsl {
         return table;
     }
 
+    /** Reads all partitions of a topic into a table on every instance. */
     public <K, V> GlobalKTable<K, V> globalTable(
-            String topic, Consumed<K, V> consumed, Materialized<K, V, ?> materialized) {
+            String topic, Consumed<K, V> consumed, @Nullable Materialized<K, V, ?> materialized) {
         var table = (DslTable<K, V>) table(topic, consumed, materialized, true);
         if (table.versioned) {
             throw new TopologyException("A global table cannot be versioned");
@@ -225,47 +247,25 @@ public final class Dsl {
 
     record GlobalTable<K, V>(@Nullable String queryableStoreName, Lookup lookup) implements GlobalKTable<K, V> {}
 
+    /** Adds a store that the application's processor fills from all partitions of a topic. */
     public void globalStore(
             StoreBuilder<?> builder, String topic, Consumed<?, ?> consumed, ProcessorSupplier<?, ?, ?, ?> supplier) {
         ConsumedView<?, ?> options = new ConsumedView<>(consumed);
-        SourceSpec spec = source(options, "-source", List.of(topic), null);
+        SourceSpec spec = source(options, "-source", Collections.singleton(topic), null);
         String name = name(options.processorName(), "", "KTABLE-SOURCE");
-        add(name, from -> graph.addGlobalStore(builder, spec, name, supplier));
+        given(builder, "storeBuilder");
+        add(name, (target, from) -> target.addGlobalStore(builder, spec, name, supplier));
     }
 
+    /** Checks the steps, optimizes them as this value of topology.optimization says, and writes them to the graph. */
     public void build(String optimization) {
         Set<String> enabled = StreamsConfig.verifyTopologyOptimizationConfigs(optimization);
-        if (enabled.contains("reuse.ktable.source.topics")) {
+        checks.forEach(Runnable::run);
+        if (enabled.contains(StreamsConfig.REUSE_KTABLE_SOURCE_TOPICS)) {
             sourceTables.forEach(graph::restoreFrom);
         }
-        if (enabled.contains("merge.repartition.topics")) {
-            RepartitionMerger.apply(this);
-        }
-        if (enabled.contains("single.store.self.join")) {
-            selfJoinRewrites.forEach(Runnable::run);
-        }
-        selfJoinRewrites.clear();
-        for (int i = steps.size() - 1; i >= 0; i--) {
-            if (steps.get(i).keepsNullKeys) {
-                steps.get(i).parents.forEach(parent -> parent.keepsNullKeys = true);
-            }
-        }
-        for (Step step : steps) {
-            if (!step.written) {
-                step.writer.accept(names(step.parents));
-                step.written = true;
-            }
-        }
-        for (Step step : steps) {
-            step.stores.forEach(store -> graph.connect(step.name, store));
-            if (step.joins) {
-                graph.copartition(step.name);
-            }
-        }
-        copartitioned.forEach(group -> graph.copartition(names(group)));
-    }
-
-    private static String[] names(List<Step> steps) {
-        return steps.stream().map(step -> step.name).toArray(String[]::new);
+        counter += NAMES_PER_REPARTITION * builds.write(graph, steps, copartitioned, enabled);
+        steps.clear();
+        graph.checkNames(unnamed);
     }
 }

@@ -2,17 +2,18 @@ package io.ottla.streams.dsl;
 
 import io.ottla.streams.dsl.options.GroupedView;
 import io.ottla.streams.dsl.options.JoinedView;
+import io.ottla.streams.dsl.options.MaterializedView;
 import io.ottla.streams.dsl.options.NamedView;
 import io.ottla.streams.dsl.options.PrintedView;
 import io.ottla.streams.dsl.options.ProducedView;
 import io.ottla.streams.dsl.options.RepartitionedView;
 import io.ottla.streams.dsl.options.StreamJoinedView;
 import io.ottla.streams.operator.Operator;
+import io.ottla.streams.topology.Graph;
 import io.ottla.streams.topology.InnerKeyPartitioner;
 import io.ottla.streams.topology.SinkSpec;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
@@ -44,7 +45,7 @@ import org.apache.kafka.streams.state.KeyValueStore;
 import org.jspecify.annotations.Nullable;
 
 /** A stream. A rekeyed stream is repartitioned before the next step that depends on the key. */
-@SuppressWarnings({"unchecked", "overloads"})
+@SuppressWarnings({"unchecked", "overloads"}) // Records hold plain objects; the published API has the overloads.
 final class DslStream<K, V> implements KStream<K, V> {
     final Dsl dsl;
     final Step step;
@@ -79,8 +80,7 @@ final class DslStream<K, V> implements KStream<K, V> {
         return new DslStream<>(dsl, next, null, valueSerde, true);
     }
 
-    private Step then(Named named, String kind, Object function, Operator operator) {
-        Objects.requireNonNull(function, "function cannot be null");
+    private Step then(Named named, String kind, Operator operator) {
         return dsl.operator(dsl.name(named, "KSTREAM-" + kind), operator, step);
     }
 
@@ -103,7 +103,8 @@ final class DslStream<K, V> implements KStream<K, V> {
 
     @Override
     public KStream<K, V> filter(Predicate<? super K, ? super V> predicate, Named named) {
-        return same(then(named, "FILTER", predicate, context -> record -> {
+        Dsl.given(predicate, "predicate");
+        return same(then(named, "FILTER", context -> record -> {
             if (predicate.test((K) record.key(), (V) record.value())) {
                 context.forward(record);
             }
@@ -133,8 +134,9 @@ final class DslStream<K, V> implements KStream<K, V> {
     @Override
     public <A, B> KStream<A, B> map(
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends A, ? extends B>> mapper, Named named) {
+        Dsl.given(mapper, "mapper");
         return newKeys(
-                then(named, "MAP", mapper, context -> record -> {
+                then(named, "MAP", context -> record -> {
                     KeyValue<?, ?> pair = mapper.apply((K) record.key(), (V) record.value());
                     context.emit(record, pair.key, pair.value, record.timestamp());
                 }),
@@ -146,8 +148,9 @@ final class DslStream<K, V> implements KStream<K, V> {
             KeyValueMapper<? super K, ? super V, ? extends Iterable<? extends KeyValue<? extends A, ? extends B>>>
                     mapper,
             Named named) {
+        Dsl.given(mapper, "mapper");
         return newKeys(
-                then(named, "FLATMAP", mapper, context -> record -> {
+                then(named, "FLATMAP", context -> record -> {
                     for (KeyValue<?, ?> pair : mapper.apply((K) record.key(), (V) record.value())) {
                         context.emit(record, pair.key, pair.value, record.timestamp());
                     }
@@ -157,17 +160,18 @@ final class DslStream<K, V> implements KStream<K, V> {
 
     @Override
     public <B> KStream<K, B> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends B> mapper, Named named) {
+        Dsl.given(mapper, "mapper");
         return newValues(then(
                 named,
                 "MAPVALUES",
-                mapper,
                 context -> record -> context.emit(record, mapper.apply((K) record.key(), (V) record.value()))));
     }
 
     @Override
     public <B> KStream<K, B> flatMapValues(
             ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends B>> mapper, Named named) {
-        return newValues(then(named, "FLATMAPVALUES", mapper, context -> record -> {
+        Dsl.given(mapper, "mapper");
+        return newValues(then(named, "FLATMAPVALUES", context -> record -> {
             for (Object value : mapper.apply((K) record.key(), (V) record.value())) {
                 context.emit(record, value);
             }
@@ -176,12 +180,14 @@ final class DslStream<K, V> implements KStream<K, V> {
 
     @Override
     public void foreach(ForeachAction<? super K, ? super V> action, Named named) {
-        then(named, "FOREACH", action, context -> record -> action.apply((K) record.key(), (V) record.value()));
+        Dsl.given(action, "action");
+        then(named, "FOREACH", context -> record -> action.apply((K) record.key(), (V) record.value()));
     }
 
     @Override
     public KStream<K, V> peek(ForeachAction<? super K, ? super V> action, Named named) {
-        return same(then(named, "PEEK", action, context -> record -> {
+        Dsl.given(action, "action");
+        return same(then(named, "PEEK", context -> record -> {
             action.apply((K) record.key(), (V) record.value());
             context.forward(record);
         }));
@@ -205,7 +211,7 @@ final class DslStream<K, V> implements KStream<K, V> {
 
     @Override
     public KStream<K, V> merge(KStream<K, V> stream, Named named) {
-        var other = (DslStream<K, V>) stream;
+        var other = (DslStream<K, V>) Dsl.given(stream, "otherStream");
         Step merge = dsl.pass(dsl.name(named, "KSTREAM-MERGE"), step, other.step);
         merge.merges = true;
         return new DslStream<>(dsl, merge, null, null, rekeyed || other.rekeyed);
@@ -236,7 +242,7 @@ final class DslStream<K, V> implements KStream<K, V> {
 
     @Override
     public void to(TopicNameExtractor<K, V> extractor, Produced<K, V> produced) {
-        sink(null, Objects.requireNonNull(extractor, "extractor cannot be null"), new ProducedView<>(produced));
+        sink(null, Dsl.given(extractor, "topicExtractor"), new ProducedView<>(produced));
     }
 
     private void sink(
@@ -256,7 +262,7 @@ final class DslStream<K, V> implements KStream<K, V> {
     @Override
     public KTable<K, V> toTable(Named named, Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
         String name = dsl.name(named, "KSTREAM-TOTABLE");
-        TableStore store = new TableStore(dsl, materialized, "KSTREAM-TOTABLE", keys, values);
+        TableStore store = new TableStore(dsl, MaterializedView.given(materialized), "KSTREAM-TOTABLE", keys, values);
         return DslTable.source(dsl, name, store, keyed(name, store.keys, store.values));
     }
 
@@ -275,29 +281,30 @@ final class DslStream<K, V> implements KStream<K, V> {
 
     @Override
     public <A> KGroupedStream<A, V> groupBy(KeyValueMapper<? super K, ? super V, A> mapper, Grouped<A, V> grouped) {
-        return this.<A, V>newKeys(select(mapper, new GroupedView<>(grouped).name()), values)
+        return this.<A, V>newKeys(select(Dsl.given(mapper, "keySelector"), new GroupedView<>(grouped).name()), values)
                 .groupByKey(grouped);
     }
 
     @Override
     public <A, B> KStream<A, B> process(
             ProcessorSupplier<? super K, ? super V, ? extends A, ? extends B> supplier, Named named, String... stores) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
+        Graph.requireNewInstances(supplier);
         String name = processorName(named, "KSTREAM-PROCESSOR");
-        Step next = dsl.add(name, from -> dsl.graph.addProcessor(name, supplier, from), step)
-                .using(List.of(stores));
-        next.changesValue = true;
+        Step next = dsl.add(name, (graph, from) -> graph.addProcessor(name, supplier, from), step)
+                .using(Dsl.storeNames(stores));
+        next.runsProcessor = true;
         next.changesKey = dsl.graph.tracksProcessorChanges();
+        next.changesValue = next.changesKey;
         return new DslStream<>(dsl, next, null, null, true);
     }
 
     @Override
     public <B> KStream<K, B> processValues(
             FixedKeyProcessorSupplier<? super K, ? super V, ? extends B> supplier, Named named, String... stores) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
+        Graph.requireNewInstances(supplier);
         String name = processorName(named, "KSTREAM-PROCESSVALUES");
-        Step next = dsl.add(name, from -> dsl.graph.addFixedKeyProcessor(name, supplier, from[0]), step)
-                .using(List.of(stores));
+        Step next = dsl.add(name, (graph, from) -> graph.addFixedKeyProcessor(name, supplier, from[0]), step)
+                .using(Dsl.storeNames(stores));
         next.changesValue = dsl.graph.tracksProcessorChanges();
         return withoutValueSerde(next);
     }
@@ -312,8 +319,8 @@ final class DslStream<K, V> implements KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> options) {
-        return StreamJoins.windowed(
-                this, (DslStream<K, O>) other, joiner, windows, new StreamJoinedView<>(options), false, false);
+        return new WindowedJoin(dsl, joiner, windows, new StreamJoinedView<>(options), false, false)
+                .of(this, (DslStream<K, O>) other);
     }
 
     @Override
@@ -339,8 +346,8 @@ final class DslStream<K, V> implements KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> options) {
-        return StreamJoins.windowed(
-                this, (DslStream<K, O>) other, joiner, windows, new StreamJoinedView<>(options), true, false);
+        return new WindowedJoin(dsl, joiner, windows, new StreamJoinedView<>(options), true, false)
+                .of(this, (DslStream<K, O>) other);
     }
 
     @Override
@@ -366,7 +373,7 @@ final class DslStream<K, V> implements KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> options) {
-        return StreamJoins.windowed(
-                this, (DslStream<K, O>) other, joiner, windows, new StreamJoinedView<>(options), true, true);
+        return new WindowedJoin(dsl, joiner, windows, new StreamJoinedView<>(options), true, true)
+                .of(this, (DslStream<K, O>) other);
     }
 }

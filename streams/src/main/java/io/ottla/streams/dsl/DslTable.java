@@ -1,6 +1,7 @@
 package io.ottla.streams.dsl;
 
 import io.ottla.streams.dsl.options.GroupedView;
+import io.ottla.streams.dsl.options.MaterializedView;
 import io.ottla.streams.dsl.options.Suppression;
 import io.ottla.streams.dsl.options.TableJoinedView;
 import io.ottla.streams.operator.Change;
@@ -37,14 +38,15 @@ import org.apache.kafka.streams.kstream.ValueJoiner;
 import org.apache.kafka.streams.kstream.ValueMapperWithKey;
 import org.apache.kafka.streams.kstream.ValueTransformerWithKey;
 import org.apache.kafka.streams.kstream.ValueTransformerWithKeySupplier;
+import org.apache.kafka.streams.kstream.internals.KTableImpl;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.jspecify.annotations.Nullable;
 
 /** A table. It gets a store, and sends old values, only when the user or a later step needs that. */
-@SuppressWarnings({"unchecked", "overloads"})
-final class DslTable<K, V> implements KTable<K, V> {
+@SuppressWarnings({"unchecked", "overloads"}) // Records hold plain objects; the published API has the overloads.
+final class DslTable<K, V> extends KTableImpl<K, Object, V> {
     final Dsl dsl;
     final TableStore store;
     final @Nullable Serde<?> keys;
@@ -54,6 +56,11 @@ final class DslTable<K, V> implements KTable<K, V> {
     Step step;
 
     boolean versioned;
+    /** Whether the table is versioned just if its parent is. */
+    boolean inheritsVersioning;
+    /** Whether queryableStoreName() tells the name of the store. */
+    boolean queryable;
+
     boolean sendOld;
     private boolean stored;
     boolean joined;
@@ -69,10 +76,12 @@ final class DslTable<K, V> implements KTable<K, V> {
         this.windowing = windowing;
         keys = windowing.keys(store.keys);
         versioned = store.versioned();
+        queryable = store.named;
     }
 
     static <K, V> DslTable<K, V> source(Dsl dsl, String name, TableStore store, Step parent) {
         DslTable<K, V> table = new DslTable<>(dsl, store, Windowing.NONE);
+        dsl.noteName(store.name());
         table.attach(dsl.operator(name, context -> TableOperators.source(table.writer(context)), parent));
         return table;
     }
@@ -86,10 +95,26 @@ final class DslTable<K, V> implements KTable<K, V> {
 
     void materialize(Step user) {
         if (!stored) {
+            dsl.noteName(store.name());
             dsl.graph.addStore(store.name(), windowing.store(store));
         }
         stored = true;
-        user.stores.add(store.name());
+        user.owning(store.name());
+    }
+
+    /** How far back the store reaches from which this versioned table is read. */
+    long historyMs() {
+        return stored || parents.isEmpty() ? store.historyMs() : parents.get(0).historyMs();
+    }
+
+    @Override
+    public @Nullable Serde<K> keySerde() {
+        return (Serde<K>) keys;
+    }
+
+    @Override
+    public @Nullable Serde<V> valueSerde() {
+        return (Serde<V>) store.values;
     }
 
     TableWriter writer(OperatorContext context) {
@@ -130,7 +155,8 @@ final class DslTable<K, V> implements KTable<K, V> {
             String... stores) {
         DslTable<K, R> table = new DslTable<>(dsl, target, Windowing.NONE);
         table.parents = List.of(this);
-        table.versioned |= versioned && !target.configured;
+        table.inheritsVersioning = !target.configured;
+        table.versioned |= versioned && table.inheritsVersioning;
         table.attach(dsl.operator(
                         dsl.name(named, prefix),
                         context -> TableOperators.derive(
@@ -168,7 +194,7 @@ final class DslTable<K, V> implements KTable<K, V> {
         DslTable<K, V> table = derive(
                 "KTABLE-FILTER",
                 named,
-                optionalStore(materialized, "KTABLE-FILTER", store.values),
+                optionalStore(MaterializedView.given(materialized), "KTABLE-FILTER", store.values),
                 true,
                 context -> (key, value) -> value != null && predicate.test((K) key, (V) value) ? value : null);
         table.sendOld = sendOldValues(false);
@@ -193,7 +219,7 @@ final class DslTable<K, V> implements KTable<K, V> {
         return derive(
                 "KTABLE-MAPVALUES",
                 named,
-                optionalStore(materialized, "KTABLE-MAPVALUES", null),
+                optionalStore(MaterializedView.given(materialized), "KTABLE-MAPVALUES", null),
                 false,
                 context -> (key, value) -> value == null ? null : mapper.apply((K) key, (V) value));
     }
@@ -204,8 +230,9 @@ final class DslTable<K, V> implements KTable<K, V> {
             Materialized<K, R, KeyValueStore<Bytes, byte[]>> materialized,
             Named named,
             String... stores) {
-        List<String> all = new ArrayList<>(List.of(stores));
-        Set<StoreBuilder<?>> provided = supplier.stores();
+        List<String> all = new ArrayList<>(Dsl.storeNames(stores));
+        Set<StoreBuilder<?>> provided =
+                Dsl.given(supplier, "transformerSupplier").stores();
         if (provided != null) {
             for (StoreBuilder<?> builder : provided) {
                 dsl.graph.addStore(builder);
@@ -215,7 +242,7 @@ final class DslTable<K, V> implements KTable<K, V> {
         return derive(
                 "KTABLE-TRANSFORMVALUES",
                 named,
-                optionalStore(materialized, null, null),
+                optionalStore(MaterializedView.given(materialized), null, null),
                 false,
                 context -> {
                     ValueTransformerWithKey<Object, Object, Object> transformer = Dsl.erased(supplier.get());
@@ -228,7 +255,7 @@ final class DslTable<K, V> implements KTable<K, V> {
 
     @Override
     public @Nullable String queryableStoreName() {
-        return store.named ? store.name() : null;
+        return queryable ? store.name() : null;
     }
 
     @Override
@@ -253,6 +280,7 @@ final class DslTable<K, V> implements KTable<K, V> {
     public <A, B> KGroupedTable<A, B> groupBy(
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends A, ? extends B>> mapper,
             Grouped<A, B> grouped) {
+        Dsl.given(mapper, "selector");
         var options = new GroupedView<>(grouped);
         sendOldValues(true);
         return new GroupedTable<>(
@@ -266,10 +294,20 @@ final class DslTable<K, V> implements KTable<K, V> {
 
     @Override
     public KTable<K, V> suppress(Suppressed<? super K> suppressed) {
-        if (versioned) {
-            throw new TopologyException("A versioned table cannot be suppressed");
+        if (!(suppressed instanceof Suppression<?> options)) {
+            throw new IllegalArgumentException(
+                    "suppressed must come from a method of Suppressed, but is " + suppressed);
         }
-        Suppression<?> options = (Suppression<?>) suppressed;
+        if (versioned) {
+            Runnable refusal = () -> {
+                throw new TopologyException("A versioned table cannot be suppressed");
+            };
+            if (inheritsVersioning) {
+                dsl.atBuild(refusal);
+            } else {
+                refusal.run();
+            }
+        }
         String name = options.name() == null ? dsl.next("KTABLE-SUPPRESS") : options.name();
         String buffer = options.name() == null ? dsl.next("KTABLE-SUPPRESS-STATE-STORE") : name + "-store";
         boolean closing = options.timeLimit() == null;
@@ -282,11 +320,14 @@ final class DslTable<K, V> implements KTable<K, V> {
                 options.limits(),
                 keys,
                 store.values);
-        dsl.graph.addStore(suppress);
+        dsl.graph.addStore(buffer, defaults -> suppress);
+        if (suppress.loggingEnabled()) {
+            dsl.noteName(buffer);
+        }
         sendOldValues(true);
         DslTable<K, V> table = new DslTable<>(dsl, optionalStore(null, null, store.values), Windowing.NONE);
         table.parents = List.of(this);
-        table.step = dsl.operator(name, suppress, step).using(List.of(buffer));
+        table.step = dsl.operator(name, suppress, step).owning(buffer);
         table.view = () -> {
             Lookup parent = lookup();
             return new Lookup(
@@ -313,8 +354,8 @@ final class DslTable<K, V> implements KTable<K, V> {
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
             TableJoined<K, F> options,
             Materialized<K, R, KeyValueStore<Bytes, byte[]>> materialized) {
-        return TableJoins.foreign(
-                this, (DslTable<F, O>) other, extractor, joiner, new TableJoinedView<>(options), materialized, false);
+        return new ForeignJoin(this, (DslTable<F, O>) other, new TableJoinedView<>(options))
+                .of(extractor, joiner, materialized, false);
     }
 
     @Override
@@ -333,8 +374,8 @@ final class DslTable<K, V> implements KTable<K, V> {
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
             TableJoined<K, F> options,
             Materialized<K, R, KeyValueStore<Bytes, byte[]>> materialized) {
-        return TableJoins.foreign(
-                this, (DslTable<F, O>) other, extractor, joiner, new TableJoinedView<>(options), materialized, true);
+        return new ForeignJoin(this, (DslTable<F, O>) other, new TableJoinedView<>(options))
+                .of(extractor, joiner, materialized, true);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ottla.streams.dsl;
 
+import io.ottla.streams.dsl.options.MaterializedView;
 import io.ottla.streams.operator.Fold;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
@@ -36,17 +37,18 @@ final class GroupedStream<K, V> implements KGroupedStream<K, V> {
         Step made = stream.keyed(Dsl.or(groupName, store), null, null);
         if (stream.rekeyed && groupName != null && shared != null) {
             stream.dsl.steps.remove(made);
-        } else {
-            shared = made;
+            return stream.dsl.reuse(shared);
         }
-        return shared;
+        shared = made;
+        return made;
     }
 
-    public DslStream<K, V> stream() {
+    DslStream<K, V> stream() {
         return stream;
     }
 
-    <R, A> KTable<R, A> fold(Windowing windowing, Fold fold, Named named, Materialized<?, ?, ?> materialized) {
+    <R, A> KTable<R, A> fold(Windowing windowing, Fold fold, Named named, Materialized<?, ?, ?> options) {
+        Materialized<?, ?, ?> materialized = MaterializedView.given(options);
         Dsl dsl = stream.dsl;
         boolean reduce = fold.initializer() == null;
         boolean count = fold.equals(Fold.COUNT);

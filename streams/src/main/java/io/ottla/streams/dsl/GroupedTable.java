@@ -1,6 +1,7 @@
 package io.ottla.streams.dsl;
 
 import io.ottla.streams.dsl.options.GroupedView;
+import io.ottla.streams.dsl.options.MaterializedView;
 import io.ottla.streams.dsl.options.NamedView;
 import io.ottla.streams.operator.ChangeSerde;
 import io.ottla.streams.operator.Fold;
@@ -39,7 +40,8 @@ final class GroupedTable<K, V> implements KGroupedTable<K, V> {
             Named named,
             Materialized<?, ?, ?> materialized,
             @Nullable Serde<?> values) {
-        TableStore store = new TableStore(dsl, materialized, "KTABLE-AGGREGATE", options.keySerde(), values);
+        TableStore store = new TableStore(
+                dsl, MaterializedView.given(materialized), "KTABLE-AGGREGATE", options.keySerde(), values);
         String sink = dsl.name(NamedView.of(named), "-sink", "KSTREAM-SINK");
         String source = dsl.name(NamedView.of(named), "-source", "KSTREAM-SOURCE");
         if (input == null || options.name() == null) {
@@ -48,7 +50,7 @@ final class GroupedTable<K, V> implements KGroupedTable<K, V> {
             input = dsl.through(
                     new SinkSpec(
                             sink,
-                            Dsl.or(options.name(), store.name()) + "-repartition",
+                            Dsl.or(options.name(), store.name()) + Shuffle.SUFFIX,
                             null,
                             Dsl.writer(options.keySerde()),
                             changes,
@@ -57,6 +59,8 @@ final class GroupedTable<K, V> implements KGroupedTable<K, V> {
                     options.keySerde(),
                     changes,
                     parent);
+        } else {
+            dsl.reuse(input);
         }
         DslTable<K, A> table = new DslTable<>(dsl, store, Windowing.NONE);
         table.step = dsl.operator(

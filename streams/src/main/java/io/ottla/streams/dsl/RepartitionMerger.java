@@ -4,69 +4,94 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.apache.kafka.common.serialization.Serde;
-import org.jspecify.annotations.Nullable;
+import java.util.OptionalInt;
+import org.apache.kafka.streams.TopologyConfig;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Replaces the repartition topics that follow one change of key with a single topic. */
+/**
+ * Replaces the repartitions that follow one change of key, with no change of value between, by one directly below that
+ * change. The result is Kafka's graph, also where that is unwise: it takes process() for a step that changes nothing.
+ */
 final class RepartitionMerger {
-    private RepartitionMerger() {}
+    private static final Logger LOG = LoggerFactory.getLogger(RepartitionMerger.class);
 
-    static void apply(Dsl dsl) {
-        Map<Step, List<Step>> byCause = new LinkedHashMap<>();
-        // The order decides the generated names: changes of key first, then merges.
-        Stream.concat(
-                        dsl.steps.stream().filter(step -> step.changesKey),
-                        dsl.steps.stream().filter(step -> step.merges))
-                .forEach(step -> byCause.put(step, new ArrayList<>()));
-        for (Step step : dsl.steps) {
-            Step branch = step.shuffle == null || step.written ? null : branch(step);
-            if (branch != null) {
-                Objects.requireNonNull(byCause.get(branch.parents.get(0))).add(step);
+    private final Wiring wiring;
+    /** The repartitions that each change of key or merge answers for. */
+    private final Map<Step, List<Step>> byCause = new LinkedHashMap<>();
+
+    private final List<String> passedProcessors = new ArrayList<>();
+
+    private RepartitionMerger(Wiring wiring) {
+        this.wiring = wiring;
+    }
+
+    /** Returns how many repartitions it made. Empty, with the wiring spoilt, for a shape at which Kafka's optimizer fails. */
+    static OptionalInt apply(Wiring wiring) {
+        RepartitionMerger merger = new RepartitionMerger(wiring);
+        merger.findCauses();
+        merger.handToMerges();
+        for (var cause : merger.byCause.entrySet()) {
+            if (!merger.merge(cause.getKey(), cause.getValue())) {
+                return OptionalInt.empty();
             }
+        }
+        if (!merger.passedProcessors.isEmpty()) {
+            LOG.warn(
+                    "topology.optimization moves a repartition above {}, as Kafka Streams does. Results are wrong if such a"
+                            + " processor changes keys. A new application can prevent it with {}=true in its TopologyConfig",
+                    merger.passedProcessors,
+                    TopologyConfig.InternalConfig.ENABLE_PROCESS_PROCESSVALUE_FIX);
+        }
+        return OptionalInt.of(merger.byCause.size());
+    }
+
+    private void findCauses() {
+        for (Step step : wiring.steps()) {
+            if (step.changesKey) {
+                byCause.put(step, new ArrayList<>());
+            } else if (step.mergeable()) {
+                wiring.find(step, above -> above.changesKey || above.changesValue)
+                        .map(byCause::get)
+                        .ifPresent(repartitions -> repartitions.add(step));
+            }
+        }
+    }
+
+    /** A merge takes over from each change of key above it whose repartitions all lie below it. */
+    private void handToMerges() {
+        Map<Step, List<Step>> changes = new LinkedHashMap<>(byCause);
+        for (Step merge : wiring.steps().stream().filter(step -> step.merges).toList()) {
+            List<Step> taken = new ArrayList<>();
+            changes.forEach((change, repartitions) -> {
+                if (wiring.below(change, merge).isPresent()
+                        && repartitions.stream()
+                                .allMatch(step -> wiring.below(merge, step).isPresent())) {
+                    taken.addAll(repartitions);
+                    byCause.remove(change);
+                }
+            });
+            byCause.put(merge, taken);
         }
         byCause.values().removeIf(List::isEmpty);
-        byCause.forEach((cause, replaced) -> {
-            Serde<?> keys = null;
-            Serde<?> values = null;
-            for (Step step : replaced) {
-                keys = Dsl.serde(keys, Objects.requireNonNull(step.shuffle).keys());
-                values = Dsl.serde(values, step.shuffle.values());
-            }
-            Step merged = dsl.repartition(
-                    cause, Objects.requireNonNull(replaced.get(0).shuffle).topic(), keys, values, null);
-            dsl.steps.remove(merged);
-            dsl.steps.add(dsl.steps.indexOf(cause) + 1, merged);
-            replaced.stream().map(RepartitionMerger::branch).toList().forEach(step -> step.parents.set(0, merged));
-            dsl.steps.removeAll(replaced);
-            dsl.steps.forEach(step ->
-                    step.parents.replaceAll(parent -> replaced.contains(parent) ? parent.parents.get(0) : parent));
-        });
-    }
-    /** The ancestor directly below the change of key or the merge, or null if values change on the way. */
-    private static @Nullable Step branch(Step step) {
-        if (step.parents.size() != 1) {
-            return null;
-        }
-        Step parent = step.parents.get(0);
-        if (parent.merges) {
-            return firstChange(parent).filter(change -> change.changesKey).isPresent() ? step : null;
-        }
-        if (parent.changesKey) {
-            return step;
-        }
-        return parent.changesValue ? null : branch(parent);
     }
 
-    private static Optional<Step> firstChange(Step step) {
-        if (step.changesKey || step.changesValue) {
-            return Optional.of(step);
+    /** Fails if a repartition no longer descends from its cause, because it shares the way there with an earlier one. */
+    private boolean merge(Step cause, List<Step> replaced) {
+        Step merged = Shuffle.merged(replaced, cause);
+        for (Step step : replaced) {
+            Optional<Step> branch = wiring.below(cause, step);
+            if (branch.isEmpty()) {
+                return false;
+            }
+            wiring.find(step, above -> above.runsProcessor || above == cause)
+                    .filter(above -> above != cause)
+                    .ifPresent(processor -> passedProcessors.add(processor.name));
+            wiring.move(branch.get(), cause, merged);
+            wiring.replace(step, wiring.parents(step).get(0));
         }
-        return step.parents.stream()
-                .map(RepartitionMerger::firstChange)
-                .flatMap(Optional::stream)
-                .findFirst();
+        wiring.insertBelow(cause, merged);
+        return true;
     }
 }

@@ -1,35 +1,61 @@
 package io.ottla.streams.dsl;
 
+import io.ottla.streams.topology.Graph;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.streams.errors.TopologyException;
 import org.jspecify.annotations.Nullable;
 
-/** A node of the DSL. It is written to the graph at build time, after optimization. */
+/** A node of the DSL, as the application wrote it. A {@link Wiring} decides where it goes in the graph. */
 final class Step {
+    /** Adds the nodes of a step to a graph, below the named parents. */
+    interface Writer {
+        void write(Graph graph, String[] from);
+    }
+
+    /** What a stream join drops, and writes instead, if both of its sides turn out to be one stream. */
+    record SelfJoinForm(Step firstWindow, Step secondWindow, Writer writer) {}
+
     final String name;
     final List<Step> parents;
+    /** The stores that belong to this step. A processor wrapper sees them. */
+    final List<String> ownStores = new ArrayList<>();
+    /** All stores that the step is connected to. */
     final List<String> stores = new ArrayList<>();
-    Consumer<String[]> writer;
+    /** Steps other than its parents that must be written first. */
+    final List<Step> waitsFor = new ArrayList<>();
+
+    Writer writer = (graph, from) -> {};
+    /** Of the steps whose parents are written, Kafka writes the one of the lowest rank next. */
+    int rank;
+
     boolean merges;
     boolean changesKey;
     boolean changesValue;
-    boolean joins;
-    /** True for a left or outer join and, after the build, for every step before one. */
-    boolean keepsNullKeys;
+    /** True for process(), which may change keys and values without the optimizer knowing. */
+    boolean runsProcessor;
 
-    boolean written;
+    boolean joins;
+    /** True for a left or outer join. */
+    boolean keepsNullKeys;
 
     @Nullable
     Long graceMs;
 
-    Dsl.@Nullable Shuffle shuffle;
+    @Nullable
+    Shuffle shuffle;
+    /** An earlier repartition that Kafka uses in place of this one. */
+    @Nullable
+    Step twin;
 
-    Step(String name, Consumer<String[]> writer, Step... parents) {
+    @Nullable
+    SelfJoinForm selfJoin;
+
+    Step(String name, int rank, Step... parents) {
         this.name = name;
-        this.writer = writer;
-        this.parents = new ArrayList<>(List.of(parents));
+        this.rank = rank;
+        this.parents = Stream.of(parents).distinct().toList();
     }
 
     Step using(List<String> names) {
@@ -37,9 +63,24 @@ final class Step {
         return this;
     }
 
+    Step owning(String store) {
+        ownStores.add(store);
+        return using(List.of(store));
+    }
+
     Step joining() {
         joins = true;
         return this;
+    }
+
+    Step keepingNullKeys(boolean keep) {
+        keepsNullKeys = keep;
+        return this;
+    }
+
+    /** Whether this is a repartition that the optimizer may replace. */
+    boolean mergeable() {
+        return shuffle != null && shuffle.explicit() == null;
     }
 
     long windowGraceMs() {
@@ -50,10 +91,5 @@ final class Step {
                         .max()
                         .orElseThrow(
                                 () -> new TopologyException("untilWindowCloses needs a windowed aggregation upstream"));
-    }
-
-    Step keepingNullKeys(boolean keep) {
-        keepsNullKeys = keep;
-        return this;
     }
 }

@@ -16,10 +16,14 @@ public record Description(
         Set<TopologyDescription.GlobalStore> globalStores,
         String text)
         implements TopologyDescription {
+    /** Describes the nodes that the graph has now. */
     public static Description of(Graph graph) {
         Set<TopologyDescription.Subtopology> parts = new LinkedHashSet<>();
         Set<GlobalStore> globals = new LinkedHashSet<>();
-        StringBuilder text = new StringBuilder("Topologies:\n ");
+        StringBuilder text = new StringBuilder(
+                graph.config != null && graph.config.isNamedTopology()
+                        ? "Topology: " + graph.config.topologyName + ":\n "
+                        : "Topologies:\n ");
         for (List<String> group : graph.groups()) {
             int id = parts.size() + globals.size();
             // The order of edges in Kafka's text depends on linking the nodes in hash order.

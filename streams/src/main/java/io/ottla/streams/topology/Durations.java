@@ -6,10 +6,12 @@ import java.time.Duration;
 public final class Durations {
     private Durations() {}
 
+    /** The milliseconds of a duration that may be zero. The name is for the error message. */
     public static long nonNegative(Duration duration, String name) {
         return atLeast(0, duration, name);
     }
 
+    /** The milliseconds of a duration. Throws IllegalArgumentException if it is null, too short or too long. */
     public static long atLeast(long minimum, Duration duration, String name) {
         if (duration == null
                 || duration.compareTo(Duration.ofMillis(minimum)) < 0

@@ -17,6 +17,7 @@ public record SourceSpec(
         @Nullable TimestampExtractor extractor,
         @Nullable AutoOffsetReset reset)
         implements NodeSpec {
+    /** Whether the source names this topic or its pattern matches it. */
     public boolean reads(String topic) {
         return pattern == null ? topics.contains(topic) : pattern.matcher(topic).matches();
     }

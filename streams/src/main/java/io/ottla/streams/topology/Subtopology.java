@@ -17,18 +17,22 @@ public record Subtopology(
         Map<String, List<String>> parents,
         Map<String, StoreBuilder<?>> stores,
         Map<String, String> changelogs) {
+    /** The source nodes. */
     public Stream<SourceSpec> sources() {
         return nodes.stream().filter(SourceSpec.class::isInstance).map(SourceSpec.class::cast);
     }
 
+    /** The inputs that are named, including repartition topics. */
     public Set<String> sourceTopics() {
         return sources().flatMap(source -> source.topics().stream()).collect(Collectors.toSet());
     }
 
+    /** The patterns of the other inputs. */
     public List<Pattern> sourcePatterns() {
         return sources().map(SourceSpec::pattern).filter(Objects::nonNull).toList();
     }
 
+    /** The outputs that are known before a record is sent. */
     public Set<String> sinkTopics() {
         return nodes.stream()
                 .map(node -> node instanceof SinkSpec sink ? sink.topic() : null)
@@ -36,10 +40,12 @@ public record Subtopology(
                 .collect(Collectors.toSet());
     }
 
+    /** Whether a source reads this topic. */
     public boolean reads(String topic) {
         return sources().anyMatch(source -> source.reads(topic));
     }
 
+    /** Whether the store writes a changelog of its own, rather than being restored from an input. */
     public boolean logs(String store) {
         return changelogs.containsKey(store) && !sourceTopics().contains(changelogs.get(store));
     }

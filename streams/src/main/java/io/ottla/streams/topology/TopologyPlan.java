@@ -1,13 +1,13 @@
 package io.ottla.streams.topology;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.streams.AutoOffsetReset;
@@ -19,19 +19,34 @@ import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 import org.apache.kafka.streams.state.DslStoreSuppliers;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A topology resolved against the settings of one application. */
 public final class TopologyPlan {
+    private static final Logger LOG = LoggerFactory.getLogger(TopologyPlan.class);
+
+    private final Graph original;
+    private final @Nullable Graph earlier;
     private final Graph graph;
+    private final Layout layout;
+    private final StreamsConfig config;
+    private final StreamsConfig taskConfig;
     private final String prefix;
     private final boolean caching;
     private final DslStoreSuppliers defaults;
+    private final Map<String, StoreBuilder<?>> builders = new HashMap<>();
     private final List<Subtopology> subtopologies = new ArrayList<>();
     private final @Nullable Subtopology global;
 
-    private TopologyPlan(Graph graph, StreamsConfig config) {
-        this.graph = graph;
-        caching = new TopologyConfig(config).cacheSize > 0;
+    private TopologyPlan(Graph original, @Nullable Graph earlier, Layout wanted, StreamsConfig config) {
+        this.original = original;
+        this.earlier = earlier;
+        this.config = config;
+        layout = earlier == null ? Layout.KAFKA : wanted;
+        graph = earlier != null && wanted == Layout.EARLIER ? earlier : original;
+        taskConfig = TaskOverrides.apply(graph.config, config);
+        caching = new TopologyConfig(config).cacheSize > 0 && new TopologyConfig(taskConfig).cacheSize > 0;
         prefix = config.getString("application.id") + "-";
         defaults = Optional.ofNullable(graph.config)
                 .flatMap(TopologyConfig::resolveDslStoreSuppliers)
@@ -48,25 +63,64 @@ public final class TopologyPlan {
             id++;
         }
         global = globalNodes.isEmpty() ? null : resolve(-1, globalNodes);
-        if (config.getBoolean("ensure.explicit.internal.resource.naming")) {
-            List<String> generated = Stream.concat(
-                            graph.stores.keySet().stream(), graph.internalTopics.keySet().stream())
-                    .filter(Pattern.compile("[A-Z]-0\\d{9}").asPredicate())
-                    .toList();
-            if (!generated.isEmpty()) {
-                throw new TopologyException("Give explicit names to these stores and topics: " + generated);
-            }
+    }
+
+    /** Plans the topology in the layout that the settings demand, or else in Kafka's. */
+    public static TopologyPlan of(Topology topology, StreamsConfig config) {
+        Graph graph = topology.graph();
+        if (config.getBoolean(StreamsConfig.ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING_CONFIG)
+                && !graph.unnamed.isEmpty()) {
+            LOG.warn(
+                    "These stores and topics have generated names: {}. {} refuses them only if it is set in the TopologyConfig"
+                            + " of the StreamsBuilder",
+                    graph.unnamed,
+                    StreamsConfig.ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING_CONFIG);
+        }
+        return new TopologyPlan(
+                graph,
+                graph.inEarlierLayout().orElse(null),
+                Layout.configured(config).orElse(Layout.KAFKA),
+                config);
+    }
+
+    /** Whether the layouts differ in edges, topics or task ids, so that it matters which of them wrote the state. */
+    public boolean layoutsDiffer() {
+        return earlier != null;
+    }
+
+    /** The layout of this plan. It is Kafka's if the layouts do not differ. */
+    public Layout layout() {
+        return layout;
+    }
+
+    /** The plan of the same topology in a layout. Stores and changelogs have the same names in both. */
+    public TopologyPlan in(Layout wanted) {
+        return wanted == layout || earlier == null ? this : new TopologyPlan(original, earlier, wanted, config);
+    }
+
+    /** The settings for tasks: those of the application, with the overrides of a named TopologyConfig. */
+    public StreamsConfig taskConfig() {
+        return taskConfig;
+    }
+
+    /** Refuses a topic that the patterns of several sources match. Call it for each topic that is found for a pattern. */
+    public void requireOneSource(String topic) {
+        List<String> readers = subtopologies.stream()
+                .flatMap(Subtopology::sources)
+                .filter(source -> source.reads(topic))
+                .map(source -> source.name() + " (" + source.pattern() + ")")
+                .toList();
+        if (readers.size() > 1) {
+            throw new TopologyException("Topic " + topic + " matches the patterns of several sources: " + readers);
         }
     }
 
-    public static TopologyPlan of(Topology topology, StreamsConfig config) {
-        return new TopologyPlan(topology.graph(), config);
-    }
-
+    /** The sub-topologies that have tasks, in the order of their ids. */
     public List<Subtopology> subtopologies() {
         return subtopologies;
     }
 
+    /** The nodes of all global stores, or null if there are none. */
     public @Nullable Subtopology global() {
         return global;
     }
@@ -87,12 +141,14 @@ public final class TopologyPlan {
                 .toList();
     }
 
+    /** The sets of topics that must have equal partition counts. */
     public List<Set<String>> copartitionGroups() {
         return graph.copartitioned.stream()
                 .map(group -> group.stream().map(this::fullName).collect(Collectors.toSet()))
                 .toList();
     }
 
+    /** The reset policy of the topic's source, or null for the consumer's. */
     public @Nullable AutoOffsetReset resetPolicy(String topic) {
         return subtopologies.stream()
                 .flatMap(Subtopology::sources)
@@ -133,8 +189,9 @@ public final class TopologyPlan {
         Map<String, StoreBuilder<?>> stores = new LinkedHashMap<>();
         Map<String, String> changelogs = new LinkedHashMap<>();
         names.stream().flatMap(name -> graph.storesOf(name).stream()).distinct().forEach(store -> {
-            StoreBuilder<?> builder =
-                    Objects.requireNonNull(graph.stores.get(store)).apply(defaults);
+            StoreBuilder<?> builder = builders.computeIfAbsent(
+                    store,
+                    unused -> Objects.requireNonNull(graph.stores.get(store)).apply(defaults));
             stores.put(store, builder);
             if (!caching) {
                 builder.withCachingDisabled();

@@ -3,6 +3,7 @@ package org.apache.kafka.streams;
 import io.ottla.streams.dsl.Dsl;
 import io.ottla.streams.dsl.options.MaterializedView;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
@@ -38,11 +39,11 @@ public class StreamsBuilder {
     }
 
     public synchronized <K, V> KStream<K, V> stream(String topic) {
-        return dsl.stream(List.of(topic), null, Consumed.<K, V>with(null, null));
+        return dsl.stream(Collections.singleton(topic), null, Consumed.<K, V>with(null, null));
     }
 
     public synchronized <K, V> KStream<K, V> stream(String topic, Consumed<K, V> consumed) {
-        return dsl.stream(List.of(topic), null, consumed);
+        return dsl.stream(Collections.singleton(topic), null, consumed);
     }
 
     public synchronized <K, V> KStream<K, V> stream(Collection<String> topics) {
@@ -104,7 +105,7 @@ public class StreamsBuilder {
     }
 
     public synchronized StreamsBuilder addStateStore(StoreBuilder<?> builder) {
-        topology.addStateStore(builder);
+        topology.graph().addStoreForBuild(builder);
         return this;
     }
 

@@ -6,7 +6,9 @@ import io.ottla.streams.topology.ResetPolicies;
 import io.ottla.streams.topology.SinkSpec;
 import io.ottla.streams.topology.SourceSpec;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.streams.processor.StateStore;
@@ -17,7 +19,7 @@ import org.apache.kafka.streams.processor.api.ProcessorSupplier;
 import org.apache.kafka.streams.state.StoreBuilder;
 
 /** A graph of sources, processors, sinks and stores. */
-@SuppressWarnings("InlineMeSuggester")
+@SuppressWarnings("InlineMeSuggester") // The deprecated methods belong to the published API.
 public class Topology {
     private final Graph graph;
 
@@ -26,7 +28,7 @@ public class Topology {
     }
 
     public Topology(TopologyConfig config) {
-        graph = new Graph(config);
+        graph = new Graph(Objects.requireNonNull(config, "topologyConfigs cannot be null"));
     }
     /** For the engine only. */
     public final Graph graph() {
@@ -42,7 +44,7 @@ public class Topology {
             String processor,
             ProcessorSupplier<K, V, Void, Void> supplier) {
         graph.addGlobalStore(
-                builder, new SourceSpec(name, List.of(topic), null, keys, values, null, null), processor, supplier);
+                builder, new SourceSpec(name, given(topic), null, keys, values, null, null), processor, supplier);
         return this;
     }
 
@@ -56,10 +58,7 @@ public class Topology {
             String processor,
             ProcessorSupplier<K, V, Void, Void> supplier) {
         graph.addGlobalStore(
-                builder,
-                new SourceSpec(name, List.of(topic), null, keys, values, extractor, null),
-                processor,
-                supplier);
+                builder, new SourceSpec(name, given(topic), null, keys, values, extractor, null), processor, supplier);
         return this;
     }
 
@@ -72,7 +71,17 @@ public class Topology {
             String processor,
             ProcessorSupplier<K, V, Void, Void> supplier) {
         graph.addReadOnlyStateStore(
-                builder, new SourceSpec(name, List.of(topic), null, keys, values, null, null), processor, supplier);
+                builder,
+                new SourceSpec(
+                        name,
+                        given(topic),
+                        null,
+                        keys,
+                        values,
+                        null,
+                        org.apache.kafka.streams.AutoOffsetReset.earliest()),
+                processor,
+                supplier);
         return this;
     }
 
@@ -87,7 +96,14 @@ public class Topology {
             ProcessorSupplier<K, V, Void, Void> supplier) {
         graph.addReadOnlyStateStore(
                 builder,
-                new SourceSpec(name, List.of(topic), null, keys, values, extractor, null),
+                new SourceSpec(
+                        name,
+                        given(topic),
+                        null,
+                        keys,
+                        values,
+                        extractor,
+                        org.apache.kafka.streams.AutoOffsetReset.earliest()),
                 processor,
                 supplier);
         return this;
@@ -158,34 +174,34 @@ public class Topology {
     }
 
     public synchronized Topology addSource(String name, Pattern pattern) {
-        graph.add(new SourceSpec(name, List.of(), pattern, null, null, null, null));
+        graph.add(new SourceSpec(name, List.of(), given(pattern), null, null, null, null));
         return this;
     }
 
     public synchronized Topology addSource(String name, String... topics) {
-        graph.add(new SourceSpec(name, List.of(topics), null, null, null, null, null));
+        graph.add(new SourceSpec(name, given(topics), null, null, null, null, null));
         return this;
     }
 
     public synchronized Topology addSource(
             org.apache.kafka.streams.AutoOffsetReset reset, String name, Pattern pattern) {
-        graph.add(new SourceSpec(name, List.of(), pattern, null, null, null, reset));
+        graph.add(new SourceSpec(name, List.of(), given(pattern), null, null, null, reset));
         return this;
     }
 
     public synchronized Topology addSource(
             org.apache.kafka.streams.AutoOffsetReset reset, String name, String... topics) {
-        graph.add(new SourceSpec(name, List.of(topics), null, null, null, null, reset));
+        graph.add(new SourceSpec(name, given(topics), null, null, null, null, reset));
         return this;
     }
 
     public synchronized Topology addSource(TimestampExtractor extractor, String name, Pattern pattern) {
-        graph.add(new SourceSpec(name, List.of(), pattern, null, null, extractor, null));
+        graph.add(new SourceSpec(name, List.of(), given(pattern), null, null, extractor, null));
         return this;
     }
 
     public synchronized Topology addSource(TimestampExtractor extractor, String name, String... topics) {
-        graph.add(new SourceSpec(name, List.of(topics), null, null, null, extractor, null));
+        graph.add(new SourceSpec(name, given(topics), null, null, null, extractor, null));
         return this;
     }
 
@@ -194,7 +210,7 @@ public class Topology {
             TimestampExtractor extractor,
             String name,
             Pattern pattern) {
-        graph.add(new SourceSpec(name, List.of(), pattern, null, null, extractor, reset));
+        graph.add(new SourceSpec(name, List.of(), given(pattern), null, null, extractor, reset));
         return this;
     }
 
@@ -203,19 +219,19 @@ public class Topology {
             TimestampExtractor extractor,
             String name,
             String... topics) {
-        graph.add(new SourceSpec(name, List.of(topics), null, null, null, extractor, reset));
+        graph.add(new SourceSpec(name, given(topics), null, null, null, extractor, reset));
         return this;
     }
 
     public synchronized <K, V> Topology addSource(
             String name, Deserializer<K> keys, Deserializer<V> values, Pattern pattern) {
-        graph.add(new SourceSpec(name, List.of(), pattern, keys, values, null, null));
+        graph.add(new SourceSpec(name, List.of(), given(pattern), keys, values, null, null));
         return this;
     }
 
     public synchronized <K, V> Topology addSource(
             String name, Deserializer<K> keys, Deserializer<V> values, String... topics) {
-        graph.add(new SourceSpec(name, List.of(topics), null, keys, values, null, null));
+        graph.add(new SourceSpec(name, given(topics), null, keys, values, null, null));
         return this;
     }
 
@@ -225,7 +241,7 @@ public class Topology {
             Deserializer<K> keys,
             Deserializer<V> values,
             Pattern pattern) {
-        graph.add(new SourceSpec(name, List.of(), pattern, keys, values, null, reset));
+        graph.add(new SourceSpec(name, List.of(), given(pattern), keys, values, null, reset));
         return this;
     }
 
@@ -235,7 +251,7 @@ public class Topology {
             Deserializer<K> keys,
             Deserializer<V> values,
             String... topics) {
-        graph.add(new SourceSpec(name, List.of(topics), null, keys, values, null, reset));
+        graph.add(new SourceSpec(name, given(topics), null, keys, values, null, reset));
         return this;
     }
 
@@ -246,7 +262,7 @@ public class Topology {
             Deserializer<K> keys,
             Deserializer<V> values,
             Pattern pattern) {
-        graph.add(new SourceSpec(name, List.of(), pattern, keys, values, extractor, reset));
+        graph.add(new SourceSpec(name, List.of(), given(pattern), keys, values, extractor, reset));
         return this;
     }
 
@@ -257,7 +273,7 @@ public class Topology {
             Deserializer<K> keys,
             Deserializer<V> values,
             String... topics) {
-        graph.add(new SourceSpec(name, List.of(topics), null, keys, values, extractor, reset));
+        graph.add(new SourceSpec(name, given(topics), null, keys, values, extractor, reset));
         return this;
     }
 
@@ -340,7 +356,7 @@ public class Topology {
 
     public synchronized <S extends StateStore> Topology addStateStore(StoreBuilder<S> builder, String... processors) {
         graph.addStore(builder);
-        for (String processor : processors) {
+        for (String processor : processors == null ? new String[0] : processors) {
             graph.connect(processor, builder.name());
         }
         return this;
@@ -353,5 +369,15 @@ public class Topology {
 
     public synchronized TopologyDescription describe() {
         return Description.of(graph);
+    }
+
+    private static Pattern given(Pattern pattern) {
+        return Objects.requireNonNull(pattern, "topicPattern cannot be null");
+    }
+
+    private static List<String> given(String... topics) {
+        return Stream.of(Objects.requireNonNull(topics, "topics cannot be null"))
+                .map(topic -> Objects.requireNonNull(topic, "topic cannot be null"))
+                .toList();
     }
 }

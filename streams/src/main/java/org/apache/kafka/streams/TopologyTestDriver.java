@@ -6,6 +6,7 @@ import io.ottla.streams.testing.IdleInputs;
 import io.ottla.streams.testing.LocalHost;
 import io.ottla.streams.testing.PlainValues;
 import io.ottla.streams.topology.Durations;
+import io.ottla.streams.topology.SourceSpec;
 import io.ottla.streams.topology.Subtopology;
 import io.ottla.streams.topology.TopologyPlan;
 import java.io.Closeable;
@@ -24,11 +25,14 @@ import java.util.Properties;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.common.record.TimestampType;
@@ -36,6 +40,8 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.errors.ProcessorStateException;
+import org.apache.kafka.streams.errors.StreamsException;
+import org.apache.kafka.streams.errors.TopologyException;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.state.KeyValueStore;
@@ -75,8 +81,8 @@ public class TopologyTestDriver implements Closeable {
     }
 
     public TopologyTestDriver(Topology topology, Properties properties, Instant start) {
-        StreamsConfig config = LocalHost.config(properties);
-        TopologyPlan plan = TopologyPlan.of(topology, config);
+        TopologyPlan plan = TopologyPlan.of(topology, LocalHost.config(properties));
+        StreamsConfig config = plan.taskConfig();
         directory = new File(config.getString("state.dir"), "test-" + UUID.randomUUID());
         host = new LocalHost(this::taskDirectory, new CacheBudget(new TopologyConfig(config).cacheSize));
         host.metricConfig.recordLevel(
@@ -84,6 +90,7 @@ public class TopologyTestDriver implements Closeable {
         host.now = start == null ? System.currentTimeMillis() : start.toEpochMilli();
         local = plan.asOneTask(false);
         global = plan.asOneTask(true);
+        Stream.concat(local.sources(), global.sources()).forEach(source -> requireSerdes(source, config));
         globalTask = new Task(new TaskId(-1, -1), global, config, host);
         task = new Task(new TaskId(0, 0), local, config, host);
         idleInputs = new IdleInputs(task, local.sourceTopics(), config.getLong(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG));
@@ -97,6 +104,19 @@ public class TopologyTestDriver implements Closeable {
         } catch (RuntimeException e) {
             release();
             throw e;
+        }
+    }
+
+    private static void requireSerdes(SourceSpec source, StreamsConfig config) {
+        try {
+            if (source.keys() == null) {
+                config.defaultKeySerde().close();
+            }
+            if (source.values() == null) {
+                config.defaultValueSerde().close();
+            }
+        } catch (ConfigException e) {
+            throw new StreamsException("Source " + source.name() + " lacks a serde: " + e.getMessage(), e);
         }
     }
 
@@ -149,9 +169,23 @@ public class TopologyTestDriver implements Closeable {
 
     void pipe(ProducerRecord<byte[], byte[]> record) {
         if (!deliver(record)) {
+            for (String name : local.sourceTopics()) {
+                if (matchesAsPattern(name, record.topic())) {
+                    throw new TopologyException("A source reads a topic named " + name + "; to match " + record.topic()
+                            + ", pass it as a Pattern");
+                }
+            }
             throw new IllegalArgumentException("Unknown topic: " + record.topic());
         }
         drain();
+    }
+
+    private static boolean matchesAsPattern(String name, String topic) {
+        try {
+            return topic.matches(name);
+        } catch (PatternSyntaxException noPattern) {
+            return false;
+        }
     }
 
     private boolean deliver(ProducerRecord<byte[], byte[]> record) {
@@ -232,7 +266,7 @@ public class TopologyTestDriver implements Closeable {
         return getAllStateStores().get(name);
     }
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // The test names the types of keys and values.
     private <S> S store(String name, Class<? super S> type) {
         StateStore store = find(name);
         return type.isInstance(store) ? (S) store : null;

@@ -25,6 +25,15 @@ class OracleTest {
     }
 
     @Test
+    void theOptimizerBuildsKafkasGraph(@TempDir Path directory) throws Exception {
+        int first = Integer.getInteger("ottla.firstSeed", 0);
+        compare(
+                OptimizerScenario.class,
+                IntStream.range(first, first + Integer.getInteger("ottla.seeds", USUALLY)),
+                directory);
+    }
+
+    @Test
     void versionedStoresBehaveAsOnKafkaStreams(@TempDir Path directory) throws Exception {
         compare(VersionedScenario.class, IntStream.range(0, 4), directory);
     }
@@ -53,9 +62,12 @@ class OracleTest {
                 } finally {
                     thread.setContextClassLoader(ours);
                 }
-                assertThat(runOurs.invoke(null, seed, directory.toString()))
-                        .as("seed %d", seed)
-                        .isEqualTo(expected);
+                Object actual = runOurs.invoke(null, seed, directory.toString());
+                if (expected.equals(OptimizerScenario.OPTIMIZER_FAILS)) {
+                    assertThat(actual).as("seed %d", seed).isNotEqualTo(expected);
+                } else {
+                    assertThat(actual).as("seed %d", seed).isEqualTo(expected);
+                }
             }
         }
     }

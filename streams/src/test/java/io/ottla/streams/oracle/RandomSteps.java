@@ -33,15 +33,7 @@ record RandomSteps(RandomTopology topology, Random random) {
             case 1 -> input.peek((key, value) -> {});
             case 2 ->
                 input.groupByKey().reduce(RandomTopology::both).toStream((key, value) -> RandomTopology.key(value));
-            case 3 ->
-                input.processValues(() -> new ContextualFixedKeyProcessor<String, String, String>() {
-                    @Override
-                    public void process(FixedKeyRecord<String, String> record) {
-                        context()
-                                .forward(record.withValue(
-                                        record.value() + "@" + context().currentStreamTimeMs()));
-                    }
-                });
+            case 3 -> marked(input);
             default ->
                 input.join(
                         topology.builder.globalTable(
@@ -50,6 +42,17 @@ record RandomSteps(RandomTopology topology, Random random) {
                         (key, value) -> RandomTopology.key(value),
                         (key, value, other) -> key + value + other);
         };
+    }
+
+    static KStream<String, String> marked(KStream<String, String> input) {
+        return input.processValues(() -> new ContextualFixedKeyProcessor<String, String, String>() {
+            @Override
+            public void process(FixedKeyRecord<String, String> record) {
+                context()
+                        .forward(record.withValue(
+                                record.value() + "@" + context().currentStreamTimeMs()));
+            }
+        });
     }
 
     KStream<String, String> windowed(KGroupedStream<String, String> group, KGroupedStream<String, String> other) {

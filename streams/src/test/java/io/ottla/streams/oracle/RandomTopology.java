@@ -187,7 +187,7 @@ final class RandomTopology {
         return "n" + names++;
     }
 
-    private static KStream<String, String> rekey(KStream<String, String> input) {
+    static KStream<String, String> rekey(KStream<String, String> input) {
         return input.selectKey((key, value) -> Objects.hashCode(value) % 11 == 1 ? null : key(value));
     }
 

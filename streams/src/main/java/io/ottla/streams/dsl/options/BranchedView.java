@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the options of a branch. */
 public final class BranchedView<K, V> extends Branched<K, V> {
     public BranchedView(Branched<K, V> options) {
-        super(Objects.requireNonNull(options, "options cannot be null"));
+        super(Objects.requireNonNull(options, "branched cannot be null"));
     }
 
     public @Nullable String name() {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the options of a source. */
 public final class ConsumedView<K, V> extends Consumed<K, V> {
     public ConsumedView(Consumed<K, V> options) {
-        super(Objects.requireNonNull(options, "options cannot be null"));
+        super(Objects.requireNonNull(options, "consumed cannot be null"));
     }
 
     public @Nullable Serde<K> keySerde() {

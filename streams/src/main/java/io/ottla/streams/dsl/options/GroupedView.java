@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the options of a grouping. */
 public final class GroupedView<K, V> extends Grouped<K, V> {
     public GroupedView(Grouped<K, V> options) {
-        super(Objects.requireNonNull(options, "options cannot be null"));
+        super(Objects.requireNonNull(options, "grouped cannot be null"));
     }
 
     public @Nullable Serde<K> keySerde() {

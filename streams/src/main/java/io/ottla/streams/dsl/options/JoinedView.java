@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the options of a stream-table join. */
 public final class JoinedView<K, VLeft, VRight> extends Joined<K, VLeft, VRight> {
     public JoinedView(Joined<K, VLeft, VRight> options) {
-        super(Objects.requireNonNull(options, "options cannot be null"));
+        super(Objects.requireNonNull(options, "joined cannot be null"));
     }
 
     public @Nullable Serde<K> keySerde() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the options of a table's store. */
 public final class MaterializedView<K, V, S extends StateStore> extends Materialized<K, V, S> {
     public MaterializedView(Materialized<K, V, S> options) {
-        super(Objects.requireNonNull(options, "options cannot be null"));
+        super(Objects.requireNonNull(options, "materialized cannot be null"));
     }
 
     public @Nullable StoreSupplier<S> storeSupplier() {
@@ -50,5 +50,10 @@ public final class MaterializedView<K, V, S extends StateStore> extends Material
 
     public @Nullable DslStoreSuppliers dslStoreSuppliers() {
         return dslStoreSuppliers;
+    }
+
+    /** Refuses null, and returns null for a call that has no parameter for a store. */
+    public static @Nullable Materialized<?, ?, ?> given(Materialized<?, ?, ?> materialized) {
+        return isAbsent(Objects.requireNonNull(materialized, "materialized cannot be null")) ? null : materialized;
     }
 }

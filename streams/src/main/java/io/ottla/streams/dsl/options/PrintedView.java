@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the options of printing. */
 public final class PrintedView<K, V> extends Printed<K, V> {
     public PrintedView(Printed<K, V> options) {
-        super(Objects.requireNonNull(options, "options cannot be null"));
+        super(Objects.requireNonNull(options, "printed cannot be null"));
     }
 
     public OutputStream outputStream() {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the options of a sink. */
 public final class ProducedView<K, V> extends Produced<K, V> {
     public ProducedView(Produced<K, V> options) {
-        super(Objects.requireNonNull(options, "options cannot be null"));
+        super(Objects.requireNonNull(options, "produced cannot be null"));
     }
 
     public @Nullable Serde<K> keySerde() {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the options of a repartition topic. */
 public final class RepartitionedView<K, V> extends Repartitioned<K, V> {
     public RepartitionedView(Repartitioned<K, V> options) {
-        super(Objects.requireNonNull(options, "options cannot be null"));
+        super(Objects.requireNonNull(options, "repartitioned cannot be null"));
     }
 
     public @Nullable String name() {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the options of a stream-stream join. */
 public final class StreamJoinedView<K, V1, V2> extends StreamJoined<K, V1, V2> {
     public StreamJoinedView(StreamJoined<K, V1, V2> options) {
-        super(Objects.requireNonNull(options, "options cannot be null"));
+        super(Objects.requireNonNull(options, "streamJoined cannot be null"));
     }
 
     public @Nullable Serde<K> keySerde() {

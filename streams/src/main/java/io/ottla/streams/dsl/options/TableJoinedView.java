@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the options of a foreign-key join. */
 public final class TableJoinedView<K, KO> extends TableJoined<K, KO> {
     public TableJoinedView(TableJoined<K, KO> options) {
-        super(Objects.requireNonNull(options, "options cannot be null"));
+        super(Objects.requireNonNull(options, "tableJoined cannot be null"));
     }
 
     public @Nullable StreamPartitioner<K, Void> partitioner() {

@@ -1,23 +1,21 @@
 package org.apache.kafka.streams.kstream;
 
-import java.util.Objects;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.state.KeyValueStore;
 
 /** Grouped streams that update one aggregate. */
 public interface CogroupedKStream<K, VOut> {
     default KTable<K, VOut> aggregate(Initializer<VOut> initializer) {
-        return aggregate(initializer, Named.GENERATED, null);
+        return aggregate(initializer, Named.GENERATED, Materialized.absent());
     }
 
     default KTable<K, VOut> aggregate(Initializer<VOut> initializer, Named named) {
-        return aggregate(initializer, named, null);
+        return aggregate(initializer, named, Materialized.absent());
     }
 
     default KTable<K, VOut> aggregate(
             Initializer<VOut> initializer, Materialized<K, VOut, KeyValueStore<Bytes, byte[]>> materialized) {
-        return aggregate(
-                initializer, Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return aggregate(initializer, Named.GENERATED, materialized);
     }
 
     KTable<K, VOut> aggregate(

@@ -1,6 +1,5 @@
 package org.apache.kafka.streams.kstream;
 
-import java.util.Objects;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.state.KeyValueStore;
 
@@ -10,7 +9,7 @@ public interface KGroupedTable<K, V> {
             Initializer<VR> initializer,
             Aggregator<? super K, ? super V, VR> aggregator,
             Aggregator<? super K, ? super V, VR> subtractor) {
-        return aggregate(initializer, aggregator, subtractor, Named.GENERATED, null);
+        return aggregate(initializer, aggregator, subtractor, Named.GENERATED, Materialized.absent());
     }
 
     default <VR> KTable<K, VR> aggregate(
@@ -18,7 +17,7 @@ public interface KGroupedTable<K, V> {
             Aggregator<? super K, ? super V, VR> aggregator,
             Aggregator<? super K, ? super V, VR> subtractor,
             Named named) {
-        return aggregate(initializer, aggregator, subtractor, named, null);
+        return aggregate(initializer, aggregator, subtractor, named, Materialized.absent());
     }
 
     default <VR> KTable<K, VR> aggregate(
@@ -26,12 +25,7 @@ public interface KGroupedTable<K, V> {
             Aggregator<? super K, ? super V, VR> aggregator,
             Aggregator<? super K, ? super V, VR> subtractor,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        return aggregate(
-                initializer,
-                aggregator,
-                subtractor,
-                Named.GENERATED,
-                Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return aggregate(initializer, aggregator, subtractor, Named.GENERATED, materialized);
     }
 
     <VR> KTable<K, VR> aggregate(
@@ -42,30 +36,26 @@ public interface KGroupedTable<K, V> {
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized);
 
     default KTable<K, Long> count() {
-        return count(Named.GENERATED, null);
+        return count(Named.GENERATED, Materialized.absent());
     }
 
     default KTable<K, Long> count(Named named) {
-        return count(named, null);
+        return count(named, Materialized.absent());
     }
 
     default KTable<K, Long> count(Materialized<K, Long, KeyValueStore<Bytes, byte[]>> materialized) {
-        return count(Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return count(Named.GENERATED, materialized);
     }
 
     KTable<K, Long> count(Named named, Materialized<K, Long, KeyValueStore<Bytes, byte[]>> materialized);
 
     default KTable<K, V> reduce(Reducer<V> reducer, Reducer<V> subtractor) {
-        return reduce(reducer, subtractor, Named.GENERATED, null);
+        return reduce(reducer, subtractor, Named.GENERATED, Materialized.absent());
     }
 
     default KTable<K, V> reduce(
             Reducer<V> reducer, Reducer<V> subtractor, Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
-        return reduce(
-                reducer,
-                subtractor,
-                Named.GENERATED,
-                Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return reduce(reducer, subtractor, Named.GENERATED, materialized);
     }
 
     KTable<K, V> reduce(

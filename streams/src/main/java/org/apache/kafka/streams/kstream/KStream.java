@@ -174,15 +174,15 @@ public interface KStream<K, V> extends KStreamJoins<K, V> {
 
     /** Reads records as updates. A null value deletes its key. */
     default KTable<K, V> toTable() {
-        return toTable(Named.GENERATED, null);
+        return toTable(Named.GENERATED, Materialized.absent());
     }
 
     default KTable<K, V> toTable(Named named) {
-        return toTable(named, null);
+        return toTable(named, Materialized.absent());
     }
 
     default KTable<K, V> toTable(Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
-        return toTable(Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return toTable(Named.GENERATED, materialized);
     }
 
     KTable<K, V> toTable(Named named, Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized);

@@ -10,16 +10,16 @@ import org.apache.kafka.streams.state.KeyValueStore;
 public interface KTable<K, V> extends KTableJoins<K, V> {
     /** Turns updates that fail the predicate into deletions. */
     default KTable<K, V> filter(Predicate<? super K, ? super V> predicate) {
-        return filter(predicate, Named.GENERATED, null);
+        return filter(predicate, Named.GENERATED, Materialized.absent());
     }
 
     default KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Named named) {
-        return filter(predicate, named, null);
+        return filter(predicate, named, Materialized.absent());
     }
 
     default KTable<K, V> filter(
             Predicate<? super K, ? super V> predicate, Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
-        return filter(predicate, Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return filter(predicate, Named.GENERATED, materialized);
     }
 
     KTable<K, V> filter(
@@ -28,17 +28,16 @@ public interface KTable<K, V> extends KTableJoins<K, V> {
             Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized);
 
     default KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate) {
-        return filterNot(predicate, Named.GENERATED, null);
+        return filterNot(predicate, Named.GENERATED, Materialized.absent());
     }
 
     default KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Named named) {
-        return filterNot(predicate, named, null);
+        return filterNot(predicate, named, Materialized.absent());
     }
 
     default KTable<K, V> filterNot(
             Predicate<? super K, ? super V> predicate, Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
-        return filterNot(
-                predicate, Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return filterNot(predicate, Named.GENERATED, materialized);
     }
 
     KTable<K, V> filterNot(
@@ -59,21 +58,21 @@ public interface KTable<K, V> extends KTableJoins<K, V> {
     default <VR> KTable<K, VR> mapValues(ValueMapper<? super V, ? extends VR> mapper) {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         ValueMapperWithKey<K, V, VR> withKey = (key, value) -> mapper.apply(value);
-        return mapValues(withKey, Named.GENERATED, null);
+        return mapValues(withKey, Named.GENERATED, Materialized.absent());
     }
 
     default <VR> KTable<K, VR> mapValues(ValueMapper<? super V, ? extends VR> mapper, Named named) {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         ValueMapperWithKey<K, V, VR> withKey = (key, value) -> mapper.apply(value);
-        return mapValues(withKey, named, null);
+        return mapValues(withKey, named, Materialized.absent());
     }
 
     default <VR> KTable<K, VR> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper) {
-        return mapValues(mapper, Named.GENERATED, null);
+        return mapValues(mapper, Named.GENERATED, Materialized.absent());
     }
 
     default <VR> KTable<K, VR> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, Named named) {
-        return mapValues(mapper, named, null);
+        return mapValues(mapper, named, Materialized.absent());
     }
 
     default <VR> KTable<K, VR> mapValues(
@@ -81,7 +80,7 @@ public interface KTable<K, V> extends KTableJoins<K, V> {
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         ValueMapperWithKey<K, V, VR> withKey = (key, value) -> mapper.apply(value);
-        return mapValues(withKey, Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return mapValues(withKey, Named.GENERATED, materialized);
     }
 
     default <VR> KTable<K, VR> mapValues(
@@ -90,13 +89,13 @@ public interface KTable<K, V> extends KTableJoins<K, V> {
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         ValueMapperWithKey<K, V, VR> withKey = (key, value) -> mapper.apply(value);
-        return mapValues(withKey, named, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return mapValues(withKey, named, materialized);
     }
 
     default <VR> KTable<K, VR> mapValues(
             ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        return mapValues(mapper, Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return mapValues(mapper, Named.GENERATED, materialized);
     }
 
     <VR> KTable<K, VR> mapValues(
@@ -125,22 +124,21 @@ public interface KTable<K, V> extends KTableJoins<K, V> {
 
     default <VR> KTable<K, VR> transformValues(
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends VR> supplier, String... names) {
-        return transformValues(supplier, null, Named.GENERATED, names);
+        return transformValues(supplier, Materialized.absent(), Named.GENERATED, names);
     }
 
     default <VR> KTable<K, VR> transformValues(
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends VR> supplier,
             Named named,
             String... names) {
-        return transformValues(supplier, null, named, names);
+        return transformValues(supplier, Materialized.absent(), named, names);
     }
 
     default <VR> KTable<K, VR> transformValues(
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends VR> supplier,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized,
             String... names) {
-        return transformValues(
-                supplier, Objects.requireNonNull(materialized, "materialized cannot be null"), Named.GENERATED, names);
+        return transformValues(supplier, materialized, Named.GENERATED, names);
     }
 
     <VR> KTable<K, VR> transformValues(

@@ -11,20 +11,19 @@ import org.apache.kafka.streams.state.KeyValueStore;
 public interface KTableJoins<K, V> {
     /** Joins by key, or by foreign key if an extractor is given. Updates of both tables trigger it. */
     default <VO, VR> KTable<K, VR> join(KTable<K, VO> table, ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
-        return join(table, joiner, Named.GENERATED, null);
+        return join(table, joiner, Named.GENERATED, Materialized.absent());
     }
 
     default <VO, VR> KTable<K, VR> join(
             KTable<K, VO> table, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, Named named) {
-        return join(table, joiner, named, null);
+        return join(table, joiner, named, Materialized.absent());
     }
 
     default <VO, VR> KTable<K, VR> join(
             KTable<K, VO> table,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        return join(
-                table, joiner, Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return join(table, joiner, Named.GENERATED, materialized);
     }
 
     <VO, VR> KTable<K, VR> join(
@@ -37,16 +36,16 @@ public interface KTableJoins<K, V> {
             KTable<KO, VO> table,
             Function<? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
-        Objects.requireNonNull(function, "function cannot be null");
+        Objects.requireNonNull(function, "foreignKeyExtractor cannot be null");
         BiFunction<K, V, KO> withKey = (key, value) -> function.apply(value);
-        return join(table, withKey, joiner, TableJoined.with(null, null), null);
+        return join(table, withKey, joiner, TableJoined.with(null, null), Materialized.absent());
     }
 
     default <VR, KO, VO> KTable<K, VR> join(
             KTable<KO, VO> table,
             BiFunction<? super K, ? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
-        return join(table, function, joiner, TableJoined.with(null, null), null);
+        return join(table, function, joiner, TableJoined.with(null, null), Materialized.absent());
     }
 
     default <VR, KO, VO> KTable<K, VR> join(
@@ -54,9 +53,9 @@ public interface KTableJoins<K, V> {
             Function<? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             TableJoined<K, KO> joined) {
-        Objects.requireNonNull(function, "function cannot be null");
+        Objects.requireNonNull(function, "foreignKeyExtractor cannot be null");
         BiFunction<K, V, KO> withKey = (key, value) -> function.apply(value);
-        return join(table, withKey, joiner, joined, null);
+        return join(table, withKey, joiner, joined, Materialized.absent());
     }
 
     default <VR, KO, VO> KTable<K, VR> join(
@@ -64,7 +63,7 @@ public interface KTableJoins<K, V> {
             BiFunction<? super K, ? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             TableJoined<K, KO> joined) {
-        return join(table, function, joiner, joined, null);
+        return join(table, function, joiner, joined, Materialized.absent());
     }
 
     default <VR, KO, VO> KTable<K, VR> join(
@@ -72,14 +71,9 @@ public interface KTableJoins<K, V> {
             Function<? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(function, "function cannot be null");
+        Objects.requireNonNull(function, "foreignKeyExtractor cannot be null");
         BiFunction<K, V, KO> withKey = (key, value) -> function.apply(value);
-        return join(
-                table,
-                withKey,
-                joiner,
-                TableJoined.with(null, null),
-                Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return join(table, withKey, joiner, TableJoined.with(null, null), materialized);
     }
 
     default <VR, KO, VO> KTable<K, VR> join(
@@ -87,12 +81,7 @@ public interface KTableJoins<K, V> {
             BiFunction<? super K, ? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        return join(
-                table,
-                function,
-                joiner,
-                TableJoined.with(null, null),
-                Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return join(table, function, joiner, TableJoined.with(null, null), materialized);
     }
 
     default <VR, KO, VO> KTable<K, VR> join(
@@ -101,10 +90,9 @@ public interface KTableJoins<K, V> {
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             TableJoined<K, KO> joined,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(function, "function cannot be null");
+        Objects.requireNonNull(function, "foreignKeyExtractor cannot be null");
         BiFunction<K, V, KO> withKey = (key, value) -> function.apply(value);
-        return join(
-                table, withKey, joiner, joined, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return join(table, withKey, joiner, joined, materialized);
     }
 
     <VR, KO, VO> KTable<K, VR> join(
@@ -117,20 +105,19 @@ public interface KTableJoins<K, V> {
     /** Keeps this table's rows without a partner, and joins them with null. */
     default <VO, VR> KTable<K, VR> leftJoin(
             KTable<K, VO> table, ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
-        return leftJoin(table, joiner, Named.GENERATED, null);
+        return leftJoin(table, joiner, Named.GENERATED, Materialized.absent());
     }
 
     default <VO, VR> KTable<K, VR> leftJoin(
             KTable<K, VO> table, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, Named named) {
-        return leftJoin(table, joiner, named, null);
+        return leftJoin(table, joiner, named, Materialized.absent());
     }
 
     default <VO, VR> KTable<K, VR> leftJoin(
             KTable<K, VO> table,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        return leftJoin(
-                table, joiner, Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return leftJoin(table, joiner, Named.GENERATED, materialized);
     }
 
     <VO, VR> KTable<K, VR> leftJoin(
@@ -143,16 +130,16 @@ public interface KTableJoins<K, V> {
             KTable<KO, VO> table,
             Function<? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
-        Objects.requireNonNull(function, "function cannot be null");
+        Objects.requireNonNull(function, "foreignKeyExtractor cannot be null");
         BiFunction<K, V, KO> withKey = (key, value) -> function.apply(value);
-        return leftJoin(table, withKey, joiner, TableJoined.with(null, null), null);
+        return leftJoin(table, withKey, joiner, TableJoined.with(null, null), Materialized.absent());
     }
 
     default <VR, KO, VO> KTable<K, VR> leftJoin(
             KTable<KO, VO> table,
             BiFunction<? super K, ? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
-        return leftJoin(table, function, joiner, TableJoined.with(null, null), null);
+        return leftJoin(table, function, joiner, TableJoined.with(null, null), Materialized.absent());
     }
 
     default <VR, KO, VO> KTable<K, VR> leftJoin(
@@ -160,9 +147,9 @@ public interface KTableJoins<K, V> {
             Function<? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             TableJoined<K, KO> joined) {
-        Objects.requireNonNull(function, "function cannot be null");
+        Objects.requireNonNull(function, "foreignKeyExtractor cannot be null");
         BiFunction<K, V, KO> withKey = (key, value) -> function.apply(value);
-        return leftJoin(table, withKey, joiner, joined, null);
+        return leftJoin(table, withKey, joiner, joined, Materialized.absent());
     }
 
     default <VR, KO, VO> KTable<K, VR> leftJoin(
@@ -170,7 +157,7 @@ public interface KTableJoins<K, V> {
             BiFunction<? super K, ? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             TableJoined<K, KO> joined) {
-        return leftJoin(table, function, joiner, joined, null);
+        return leftJoin(table, function, joiner, joined, Materialized.absent());
     }
 
     default <VR, KO, VO> KTable<K, VR> leftJoin(
@@ -178,14 +165,9 @@ public interface KTableJoins<K, V> {
             Function<? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(function, "function cannot be null");
+        Objects.requireNonNull(function, "foreignKeyExtractor cannot be null");
         BiFunction<K, V, KO> withKey = (key, value) -> function.apply(value);
-        return leftJoin(
-                table,
-                withKey,
-                joiner,
-                TableJoined.with(null, null),
-                Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return leftJoin(table, withKey, joiner, TableJoined.with(null, null), materialized);
     }
 
     default <VR, KO, VO> KTable<K, VR> leftJoin(
@@ -193,12 +175,7 @@ public interface KTableJoins<K, V> {
             BiFunction<? super K, ? super V, ? extends KO> function,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        return leftJoin(
-                table,
-                function,
-                joiner,
-                TableJoined.with(null, null),
-                Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return leftJoin(table, function, joiner, TableJoined.with(null, null), materialized);
     }
 
     default <VR, KO, VO> KTable<K, VR> leftJoin(
@@ -207,10 +184,9 @@ public interface KTableJoins<K, V> {
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             TableJoined<K, KO> joined,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        Objects.requireNonNull(function, "function cannot be null");
+        Objects.requireNonNull(function, "foreignKeyExtractor cannot be null");
         BiFunction<K, V, KO> withKey = (key, value) -> function.apply(value);
-        return leftJoin(
-                table, withKey, joiner, joined, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return leftJoin(table, withKey, joiner, joined, materialized);
     }
 
     <VR, KO, VO> KTable<K, VR> leftJoin(
@@ -223,20 +199,19 @@ public interface KTableJoins<K, V> {
     /** Keeps both tables' rows without a partner, and joins them with null. */
     default <VO, VR> KTable<K, VR> outerJoin(
             KTable<K, VO> table, ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
-        return outerJoin(table, joiner, Named.GENERATED, null);
+        return outerJoin(table, joiner, Named.GENERATED, Materialized.absent());
     }
 
     default <VO, VR> KTable<K, VR> outerJoin(
             KTable<K, VO> table, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, Named named) {
-        return outerJoin(table, joiner, named, null);
+        return outerJoin(table, joiner, named, Materialized.absent());
     }
 
     default <VO, VR> KTable<K, VR> outerJoin(
             KTable<K, VO> table,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized) {
-        return outerJoin(
-                table, joiner, Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return outerJoin(table, joiner, Named.GENERATED, materialized);
     }
 
     <VO, VR> KTable<K, VR> outerJoin(

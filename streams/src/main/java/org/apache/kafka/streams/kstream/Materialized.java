@@ -22,6 +22,8 @@ import org.apache.kafka.streams.state.WindowStore;
 
 /** The options of a table's store. */
 public class Materialized<K, V, S extends StateStore> {
+    private static final Materialized<?, ?, ?> ABSENT = new Materialized<>();
+
     protected StoreSupplier<S> storeSupplier;
     protected String storeName;
     protected Serde<V> valueSerde;
@@ -46,6 +48,17 @@ public class Materialized<K, V, S extends StateStore> {
         dslStoreSuppliers = other.dslStoreSuppliers;
     }
 
+    /** What the short form of a method passes to the long form. */
+    @SuppressWarnings("unchecked") // It is only compared, never read.
+    static <K, V, S extends StateStore> Materialized<K, V, S> absent() {
+        return (Materialized<K, V, S>) ABSENT;
+    }
+
+    /** For the engine only: whether the application left the options out. */
+    protected static boolean isAbsent(Materialized<?, ?, ?> options) {
+        return options == ABSENT;
+    }
+
     public static <K, V, S extends StateStore> Materialized<K, V, S> as(String storeName) {
         Materialized<K, V, S> result = new Materialized<>();
         Named.validate(storeName);
@@ -55,7 +68,7 @@ public class Materialized<K, V, S extends StateStore> {
 
     public static <K, V, S extends StateStore> Materialized<K, V, S> as(DslStoreSuppliers dslStoreSuppliers) {
         Materialized<K, V, S> result = new Materialized<>();
-        result.dslStoreSuppliers = dslStoreSuppliers;
+        result.dslStoreSuppliers = Objects.requireNonNull(dslStoreSuppliers, "storeSuppliers cannot be null");
         return result;
     }
 
@@ -112,18 +125,15 @@ public class Materialized<K, V, S extends StateStore> {
         return this;
     }
 
-    /** How long windows stay queryable. It must cover their size and grace period. */
+    /** How long windows stay queryable. It must cover their size and grace period. A store supplier overrides it. */
     public Materialized<K, V, S> withRetention(Duration retention) {
-        if (storeSupplier != null) {
-            throw new IllegalArgumentException(
-                    "The store supplier already determines the type and retention of the store");
-        }
         Durations.nonNegative(retention, "retention");
         this.retention = retention;
         return this;
     }
 
     public Materialized<K, V, S> withStoreType(DslStoreSuppliers dslStoreSuppliers) {
+        Objects.requireNonNull(dslStoreSuppliers, "storeSuppliers cannot be null");
         if (storeSupplier != null) {
             throw new IllegalArgumentException(
                     "The store supplier already determines the type and retention of the store");

@@ -1,6 +1,5 @@
 package org.apache.kafka.streams.kstream;
 
-import java.util.Objects;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.state.SessionStore;
 
@@ -10,7 +9,7 @@ public interface SessionWindowedKStream<K, V> {
             Initializer<VOut> initializer,
             Aggregator<? super K, ? super V, VOut> aggregator,
             Merger<? super K, VOut> merger) {
-        return aggregate(initializer, aggregator, merger, Named.GENERATED, null);
+        return aggregate(initializer, aggregator, merger, Named.GENERATED, Materialized.absent());
     }
 
     default <VOut> KTable<Windowed<K>, VOut> aggregate(
@@ -18,7 +17,7 @@ public interface SessionWindowedKStream<K, V> {
             Aggregator<? super K, ? super V, VOut> aggregator,
             Merger<? super K, VOut> merger,
             Named named) {
-        return aggregate(initializer, aggregator, merger, named, null);
+        return aggregate(initializer, aggregator, merger, named, Materialized.absent());
     }
 
     default <VOut> KTable<Windowed<K>, VOut> aggregate(
@@ -26,12 +25,7 @@ public interface SessionWindowedKStream<K, V> {
             Aggregator<? super K, ? super V, VOut> aggregator,
             Merger<? super K, VOut> merger,
             Materialized<K, VOut, SessionStore<Bytes, byte[]>> materialized) {
-        return aggregate(
-                initializer,
-                aggregator,
-                merger,
-                Named.GENERATED,
-                Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return aggregate(initializer, aggregator, merger, Named.GENERATED, materialized);
     }
 
     <VOut> KTable<Windowed<K>, VOut> aggregate(
@@ -42,15 +36,15 @@ public interface SessionWindowedKStream<K, V> {
             Materialized<K, VOut, SessionStore<Bytes, byte[]>> materialized);
 
     default KTable<Windowed<K>, Long> count() {
-        return count(Named.GENERATED, null);
+        return count(Named.GENERATED, Materialized.absent());
     }
 
     default KTable<Windowed<K>, Long> count(Named named) {
-        return count(named, null);
+        return count(named, Materialized.absent());
     }
 
     default KTable<Windowed<K>, Long> count(Materialized<K, Long, SessionStore<Bytes, byte[]>> materialized) {
-        return count(Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return count(Named.GENERATED, materialized);
     }
 
     KTable<Windowed<K>, Long> count(Named named, Materialized<K, Long, SessionStore<Bytes, byte[]>> materialized);
@@ -58,16 +52,16 @@ public interface SessionWindowedKStream<K, V> {
     SessionWindowedKStream<K, V> emitStrategy(EmitStrategy strategy);
 
     default KTable<Windowed<K>, V> reduce(Reducer<V> reducer) {
-        return reduce(reducer, Named.GENERATED, null);
+        return reduce(reducer, Named.GENERATED, Materialized.absent());
     }
 
     default KTable<Windowed<K>, V> reduce(Reducer<V> reducer, Named named) {
-        return reduce(reducer, named, null);
+        return reduce(reducer, named, Materialized.absent());
     }
 
     default KTable<Windowed<K>, V> reduce(
             Reducer<V> reducer, Materialized<K, V, SessionStore<Bytes, byte[]>> materialized) {
-        return reduce(reducer, Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return reduce(reducer, Named.GENERATED, materialized);
     }
 
     KTable<Windowed<K>, V> reduce(

@@ -1,6 +1,5 @@
 package org.apache.kafka.streams.kstream;
 
-import java.util.Objects;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.state.WindowStore;
 
@@ -8,23 +7,19 @@ import org.apache.kafka.streams.state.WindowStore;
 public interface TimeWindowedKStream<K, V> {
     default <VOut> KTable<Windowed<K>, VOut> aggregate(
             Initializer<VOut> initializer, Aggregator<? super K, ? super V, VOut> aggregator) {
-        return aggregate(initializer, aggregator, Named.GENERATED, null);
+        return aggregate(initializer, aggregator, Named.GENERATED, Materialized.absent());
     }
 
     default <VOut> KTable<Windowed<K>, VOut> aggregate(
             Initializer<VOut> initializer, Aggregator<? super K, ? super V, VOut> aggregator, Named named) {
-        return aggregate(initializer, aggregator, named, null);
+        return aggregate(initializer, aggregator, named, Materialized.absent());
     }
 
     default <VOut> KTable<Windowed<K>, VOut> aggregate(
             Initializer<VOut> initializer,
             Aggregator<? super K, ? super V, VOut> aggregator,
             Materialized<K, VOut, WindowStore<Bytes, byte[]>> materialized) {
-        return aggregate(
-                initializer,
-                aggregator,
-                Named.GENERATED,
-                Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return aggregate(initializer, aggregator, Named.GENERATED, materialized);
     }
 
     <VOut> KTable<Windowed<K>, VOut> aggregate(
@@ -34,15 +29,15 @@ public interface TimeWindowedKStream<K, V> {
             Materialized<K, VOut, WindowStore<Bytes, byte[]>> materialized);
 
     default KTable<Windowed<K>, Long> count() {
-        return count(Named.GENERATED, null);
+        return count(Named.GENERATED, Materialized.absent());
     }
 
     default KTable<Windowed<K>, Long> count(Named named) {
-        return count(named, null);
+        return count(named, Materialized.absent());
     }
 
     default KTable<Windowed<K>, Long> count(Materialized<K, Long, WindowStore<Bytes, byte[]>> materialized) {
-        return count(Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return count(Named.GENERATED, materialized);
     }
 
     KTable<Windowed<K>, Long> count(Named named, Materialized<K, Long, WindowStore<Bytes, byte[]>> materialized);
@@ -50,16 +45,16 @@ public interface TimeWindowedKStream<K, V> {
     TimeWindowedKStream<K, V> emitStrategy(EmitStrategy strategy);
 
     default KTable<Windowed<K>, V> reduce(Reducer<V> reducer) {
-        return reduce(reducer, Named.GENERATED, null);
+        return reduce(reducer, Named.GENERATED, Materialized.absent());
     }
 
     default KTable<Windowed<K>, V> reduce(Reducer<V> reducer, Named named) {
-        return reduce(reducer, named, null);
+        return reduce(reducer, named, Materialized.absent());
     }
 
     default KTable<Windowed<K>, V> reduce(
             Reducer<V> reducer, Materialized<K, V, WindowStore<Bytes, byte[]>> materialized) {
-        return reduce(reducer, Named.GENERATED, Objects.requireNonNull(materialized, "materialized cannot be null"));
+        return reduce(reducer, Named.GENERATED, materialized);
     }
 
     KTable<Windowed<K>, V> reduce(
