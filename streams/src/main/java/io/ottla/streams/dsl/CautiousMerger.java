@@ -1,9 +1,11 @@
 package io.ottla.streams.dsl;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,20 +32,19 @@ final class CautiousMerger {
                         steps.stream().filter(step -> step.changesKey),
                         steps.stream().filter(step -> step.merges))
                 .forEach(step -> byCause.put(step, new ArrayList<>()));
-        for (Step step : steps) {
-            if (step.mergeable()) {
-                branch(step)
-                        .map(branch -> byCause.get(wiring.parents(branch).get(0)))
-                        .ifPresent(repartitions -> repartitions.add(step));
-            }
+        Map<Step, Step> branches = new HashMap<>();
+        for (Step step : steps.stream().filter(Step::mergeable).toList()) {
+            branch(step).ifPresent(branch -> {
+                branches.put(step, branch);
+                // A cause from an earlier build is written already.
+                byCause.getOrDefault(wiring.parents(branch).get(0), new ArrayList<>())
+                        .add(step);
+            });
         }
         byCause.values().removeIf(List::isEmpty);
         byCause.forEach((cause, replaced) -> {
             Step merged = Shuffle.merged(replaced, cause);
-            replaced.stream()
-                    .flatMap(step -> branch(step).stream())
-                    .toList()
-                    .forEach(step -> wiring.move(step, cause, merged));
+            replaced.forEach(step -> wiring.move(Objects.requireNonNull(branches.get(step)), cause, merged));
             wiring.insertBelow(cause, merged);
             replaced.forEach(step -> wiring.replace(step, wiring.parents(step).get(0)));
         });

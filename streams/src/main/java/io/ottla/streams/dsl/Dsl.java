@@ -254,6 +254,7 @@ public final class Dsl {
         SourceSpec spec = source(options, "-source", Collections.singleton(topic), null);
         String name = name(options.processorName(), "", "KTABLE-SOURCE");
         given(builder, "storeBuilder");
+        given(supplier, "stateUpdateSupplier");
         add(name, (target, from) -> target.addGlobalStore(builder, spec, name, supplier));
     }
 

@@ -27,7 +27,7 @@ final class SessionWindowed<K, V> implements SessionWindowedKStream<K, V> {
 
     @Override
     public SessionWindowedKStream<K, V> emitStrategy(EmitStrategy emit) {
-        windowing = new Windowing(windowing.windows(), emit);
+        windowing = new Windowing(windowing.windows(), Dsl.given(emit, "emitStrategy"));
         return this;
     }
 

@@ -45,15 +45,15 @@ final class StreamJoins {
         Dsl.given(table, "table");
         Dsl.given(joiner, "joiner");
         Dsl dsl = stream.dsl;
-        Step input = stream.keyedForJoin(options.name(), options.keySerde(), options.leftValueSerde());
+        Step input = stream.keyedForJoin(options.name(), options.keys(), options.leftValueSerde());
         String name = dsl.name(options.name(), "", left ? "KSTREAM-LEFTJOIN" : "KSTREAM-JOIN");
         LookupJoin join = new LookupJoin(table.lookup(), (key, value) -> key, Dsl.erased(joiner), left);
-        Serde<?> keys = Dsl.serde(options.keySerde(), stream.keys);
+        Serde<?> keys = Dsl.serde(options.keys(), stream.keys);
         Step step;
-        if (options.gracePeriod() == null) {
+        if (options.grace() == null) {
             step = dsl.operator(name, join, input);
         } else {
-            long grace = options.gracePeriod().toMillis();
+            long grace = options.grace().toMillis();
             requireHistory(table, grace);
             String buffer = name + "-Buffer";
             dsl.noteName(buffer);

@@ -25,7 +25,7 @@ final class TimeWindowed<K, V> implements TimeWindowedKStream<K, V> {
 
     @Override
     public TimeWindowedKStream<K, V> emitStrategy(EmitStrategy emit) {
-        windowing = new Windowing(windowing.windows(), emit);
+        windowing = new Windowing(windowing.windows(), Dsl.given(emit, "emitStrategy"));
         return this;
     }
 

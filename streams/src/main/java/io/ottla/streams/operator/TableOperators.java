@@ -75,15 +75,28 @@ public final class TableOperators {
         };
     }
 
+    /** Gives updates their group's key. An update within one group is one record, or two for readers of Kafka 3.4 and older. */
     public static Operator regroup(KeyValueMapper<Object, Object, KeyValue<Object, Object>> mapper, boolean versioned) {
-        return context -> record -> {
+        return context -> regroup(
+                context,
+                mapper,
+                versioned,
+                String.valueOf(context.api().appConfigs().get("upgrade.from")).matches("2[.][4-8]|3[.][0-4]"));
+    }
+
+    private static Consumer<Record<Object, Object>> regroup(
+            OperatorContext context,
+            KeyValueMapper<Object, Object, KeyValue<Object, Object>> mapper,
+            boolean versioned,
+            boolean split) {
+        return record -> {
             Change change = (Change) record.value();
             if (versioned && !change.latest()) {
                 return;
             }
             var added = pair(mapper, record.key(), change.value());
             var removed = pair(mapper, record.key(), change.old());
-            boolean same = added != null && removed != null && added.key.equals(removed.key);
+            boolean same = !split && added != null && removed != null && added.key.equals(removed.key);
             if (removed != null && !same) {
                 context.emit(record, removed.key, new Change(null, removed.value, true), record.timestamp());
             }

@@ -2,8 +2,8 @@ package io.ottla.streams.store;
 
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.streams.state.internals.BlockBasedTableConfigWithAccessibleCache;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.CompressionType;
 import org.rocksdb.InfoLogLevel;
@@ -26,7 +26,11 @@ final class RocksMemory {
 
     private RocksMemory(long bytes) {
         capacityBytes = bytes;
-        cache = new LRUCache(bytes, -1, false, 0.2);
+        cache = new LRUCache(bytes, -1, false, 0.2) {
+            /** Config setters close the cache that they replace, but other stores still use this one. */
+            @Override
+            public void close() {}
+        };
         writeBuffers = new WriteBufferManager(bytes / 2, cache);
     }
 
@@ -47,7 +51,7 @@ final class RocksMemory {
 
     Options newOptions() {
         Options options = new Options();
-        options.setTableFormatConfig(new BlockBasedTableConfig()
+        options.setTableFormatConfig(new BlockBasedTableConfigWithAccessibleCache()
                 .setBlockCache(cache)
                 .setFilterPolicy(filter)
                 .setCacheIndexAndFilterBlocks(true)

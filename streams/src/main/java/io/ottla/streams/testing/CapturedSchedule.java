@@ -21,26 +21,32 @@ public abstract class CapturedSchedule {
         this.action = action;
     }
 
+    /** The time to which the interval is anchored, or null. */
     public @Nullable Instant getStartTime() {
         return start;
     }
 
+    /** The time between two punctuations. */
     public Duration getInterval() {
         return interval;
     }
 
+    /** The clock that the schedule follows. */
     public PunctuationType getType() {
         return type;
     }
 
+    /** The action, which only the test calls. */
     public Punctuator getPunctuator() {
         return action;
     }
 
+    /** Marks the schedule as cancelled. */
     public void cancel() {
         cancelled = true;
     }
 
+    /** Whether the schedule has been cancelled. */
     public boolean cancelled() {
         return cancelled;
     }

@@ -14,12 +14,14 @@ public final class IdleInputs {
     private final List<TopicPartition> inputs;
     private final long maxIdleMs;
 
+    /** Watches partition 0 of each topic. */
     public IdleInputs(Task task, Set<String> topics, long maxIdleMs) {
         this.task = task;
         this.maxIdleMs = maxIdleMs;
         inputs = topics.stream().map(topic -> new TopicPartition(topic, 0)).toList();
     }
 
+    /** Whether the task holds records back because an input has been empty for less than the idle time. */
     public boolean mustWait(long nowMs) {
         if (maxIdleMs <= 0 || inputs.stream().allMatch(input -> task.buffered(input) == 0)) {
             return false;

@@ -35,6 +35,7 @@ public final class LocalHost implements TaskHost {
     private final Function<TaskId, File> directories;
     private final CacheBudget budget;
 
+    /** Starts at time 0. The function gives each task its folder. */
     public LocalHost(Function<TaskId, File> directories, CacheBudget budget) {
         this.directories = directories;
         this.budget = budget;
@@ -44,9 +45,8 @@ public final class LocalHost implements TaskHost {
     public static StreamsConfig config(Properties given) {
         Map<Object, Object> all = new HashMap<>(given);
         all.putIfAbsent("application.id", "dummy-topology-test-driver-app-id-" + UUID.randomUUID());
-        all.putIfAbsent(
-                "bootstrap.servers",
-                "unused.invalid:9092"); // The simulated clock may never advance, so final results must not wait for it.
+        all.putIfAbsent("bootstrap.servers", "unused.invalid:9092");
+        // The simulated clock may never advance, so final results must not wait for it.
         all.putIfAbsent("__emit.interval.ms.kstreams.outer.join.spurious.results.fix__", 0L);
         all.putIfAbsent("__emit.interval.ms.kstreams.windowed.aggregation__", 0L);
         return new StreamsConfig(all);

@@ -13,7 +13,7 @@ import org.apache.kafka.streams.state.WindowStoreIterator;
 public final class PlainValues {
     private PlainValues() {}
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // The proxy implements the type.
     public static <S> S of(Object target, Class<? super S> type) {
         return (S) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
             if (method.getName().equals("putAll")) {

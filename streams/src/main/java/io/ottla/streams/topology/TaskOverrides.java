@@ -3,12 +3,12 @@ package io.ottla.streams.topology;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.apache.kafka.streams.StreamsConfig;
-import org.apache.kafka.streams.TopologyConfig;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of tasks that a topology can override. As in Kafka, only a TopologyConfig with a name overrides them. */
-final class TaskOverrides {
+public final class TaskOverrides {
     private static final String HANDLER = "deserialization.exception.handler";
     private static final String CACHE = "statestore.cache.max.bytes";
     private static final List<String> NAMES = List.of(
@@ -23,14 +23,14 @@ final class TaskOverrides {
 
     private TaskOverrides() {}
 
-    static StreamsConfig apply(@Nullable TopologyConfig topology, StreamsConfig application) {
-        if (topology == null || !topology.isNamedTopology()) {
+    /** The application's settings with these overrides, unless the topology has no name. */
+    public static StreamsConfig apply(@Nullable String topology, Properties overrides, StreamsConfig application) {
+        if (topology == null) {
             return application;
         }
         Map<String, Object> all = new HashMap<>(application.originals());
         for (String name : NAMES) {
-            Object value = topology.topologyOverrides.getOrDefault(
-                    name, topology.topologyOverrides.get(DEPRECATED_NAMES.getOrDefault(name, name)));
+            Object value = overrides.getOrDefault(name, overrides.get(DEPRECATED_NAMES.getOrDefault(name, name)));
             if (value != null) {
                 all.put(name, value);
             }

@@ -45,7 +45,9 @@ public final class TopologyPlan {
         this.config = config;
         layout = earlier == null ? Layout.KAFKA : wanted;
         graph = earlier != null && wanted == Layout.EARLIER ? earlier : original;
-        taskConfig = TaskOverrides.apply(graph.config, config);
+        taskConfig = graph.config == null
+                ? config
+                : TaskOverrides.apply(graph.config.topologyName, graph.config.topologyOverrides, config);
         caching = new TopologyConfig(config).cacheSize > 0 && new TopologyConfig(taskConfig).cacheSize > 0;
         prefix = config.getString("application.id") + "-";
         defaults = Optional.ofNullable(graph.config)

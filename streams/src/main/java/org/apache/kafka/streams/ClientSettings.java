@@ -9,34 +9,23 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Derives the settings of each client: defaults, then the user's by prefix, then those the engine depends on. */
 final class ClientSettings {
     private static final Logger LOG = LoggerFactory.getLogger(ClientSettings.class);
-    private static final int TRANSACTION_TIMEOUT_MS = 10_000;
+    static final int TRANSACTION_TIMEOUT_MS = 10_000;
+    /** Brokers detect duplicates among this many batches of a producer. */
+    private static final int MAX_IN_FLIGHT = 5;
+
     private static final Pattern PREFIXED =
             Pattern.compile("((main[.]|restore[.]|global[.])?consumer|producer|admin)[.].*");
     private final StreamsConfig config;
 
     ClientSettings(StreamsConfig config) {
         this.config = config;
-    }
-
-    void checkTransactionTimeout() {
-        if (!exactlyOnce()) {
-            return;
-        }
-        String name = "transaction.timeout.ms";
-        Object given = given(ProducerConfig.configNames(), StreamsConfig.PRODUCER_PREFIX)
-                .getOrDefault(name, TRANSACTION_TIMEOUT_MS);
-        long timeoutMs = (Long) ConfigDef.parseType(name, given, ConfigDef.Type.LONG);
-        long intervalMs = config.getLong(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG);
-        if (timeoutMs < intervalMs) {
-            throw new IllegalArgumentException("commit.interval.ms=" + intervalMs + " exceeds " + name + "=" + timeoutMs
-                    + "; lower the first or raise the second");
-        }
     }
 
     Map<String, Object> mainConsumer(String groupId, String clientId, int threadIndex) {
@@ -68,6 +57,7 @@ final class ClientSettings {
         force(settings, "group.protocol", "classic");
         if (exactlyOnce()) {
             force(settings, "isolation.level", "read_committed");
+            settings.putIfAbsent("internal.throw.on.fetch.stable.offset.unsupported", true);
         }
         return settings;
     }
@@ -81,18 +71,24 @@ final class ClientSettings {
             force(settings, "enable.idempotence", true);
             settings.putIfAbsent("delivery.timeout.ms", Integer.MAX_VALUE);
             settings.putIfAbsent("transaction.timeout.ms", TRANSACTION_TIMEOUT_MS);
+            String name = ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;
+            if (ConfigDef.parseType(name, settings.get(name), ConfigDef.Type.INT) instanceof Integer count
+                    && count > MAX_IN_FLIGHT) {
+                throw new ConfigException(name, count, "exactly once allows at most " + MAX_IN_FLIGHT);
+            }
         }
         return settings;
     }
 
     Map<String, Object> admin(String clientId) {
         Map<String, Object> settings = given(AdminClientConfig.configNames(), StreamsConfig.ADMIN_CLIENT_PREFIX);
+        settings.putIfAbsent(StreamsConfig.ENABLE_METRICS_PUSH_CONFIG, true);
         settings.put("client.id", clientId);
         return settings;
     }
 
     /** The client's own settings and those that nobody knows, which may be meant for plug-ins. */
-    private Map<String, Object> given(Set<String> ownNames, String prefix) {
+    Map<String, Object> given(Set<String> ownNames, String prefix) {
         Set<String> known = new HashSet<>(config.values().keySet());
         known.addAll(ConsumerConfig.configNames());
         known.addAll(ProducerConfig.configNames());
@@ -112,7 +108,7 @@ final class ClientSettings {
         }
     }
 
-    private boolean exactlyOnce() {
+    boolean exactlyOnce() {
         return StreamsConfig.EXACTLY_ONCE_V2.equals(config.getString(StreamsConfig.PROCESSING_GUARANTEE_CONFIG));
     }
 }

@@ -19,7 +19,7 @@ import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.processor.TimestampExtractor;
 
 /** The settings of an application, and those of the clients inside it. */
-@SuppressWarnings("InlineMeSuggester")
+@SuppressWarnings("InlineMeSuggester") // The deprecated methods belong to the published API.
 public class StreamsConfig extends AbstractConfig {
     @Deprecated
     public static final int DUMMY_THREAD_INDEX = 1;
@@ -230,8 +230,7 @@ public class StreamsConfig extends AbstractConfig {
     @SuppressWarnings("this-escape") // The published class is not final; its values are parsed by now.
     protected StreamsConfig(Map<?, ?> props, boolean doLog) {
         super(configDef(), Hosts.configure(props), doLog);
-        verifyTopologyOptimizationConfigs(getString(TOPOLOGY_OPTIMIZATION_CONFIG));
-        new ClientSettings(this).checkTransactionTimeout();
+        new SettingChecks(this).all();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.apache.kafka.streams;
 
+import io.ottla.streams.topology.TaskOverrides;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -8,11 +9,12 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.streams.errors.DeserializationExceptionHandler;
 import org.apache.kafka.streams.errors.ProcessingExceptionHandler;
+import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.processor.TimestampExtractor;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 import org.apache.kafka.streams.state.DslStoreSuppliers;
 
-/** The settings that apply while a topology is built. */
+/** The settings that apply while a topology is built. With a name, its overrides also reach the tasks. */
 public final class TopologyConfig extends AbstractConfig {
     public final String topologyName;
     public final StreamsConfig applicationConfigs;
@@ -38,13 +40,13 @@ public final class TopologyConfig extends AbstractConfig {
         topologyName = name;
         applicationConfigs = config;
         topologyOverrides = overrides;
-        StreamsConfig merged = overrides.isEmpty() ? config : new StreamsConfig(originals());
-        eosEnabled = "exactly_once_v2".equals(getString("processing.guarantee"));
-        maxBufferedSize = getInt("buffered.records.per.partition");
-        maxTaskIdleMs = getLong("max.task.idle.ms");
-        taskTimeoutMs = getLong("task.timeout.ms");
-        cacheSize = getLong(
-                originals().containsKey("statestore.cache.max.bytes")
+        StreamsConfig merged = TaskOverrides.apply(name, overrides, config);
+        eosEnabled = "exactly_once_v2".equals(config.getString("processing.guarantee"));
+        maxBufferedSize = merged.getInt("buffered.records.per.partition");
+        maxTaskIdleMs = merged.getLong("max.task.idle.ms");
+        taskTimeoutMs = merged.getLong("task.timeout.ms");
+        cacheSize = merged.getLong(
+                merged.originals().containsKey("statestore.cache.max.bytes")
                         ? "statestore.cache.max.bytes"
                         : "cache.max.bytes.buffering");
         storeType = getString("default.dsl.store");
@@ -59,6 +61,12 @@ public final class TopologyConfig extends AbstractConfig {
         Map<Object, Object> all = new HashMap<>(config.originals());
         all.putAll(overrides);
         return all;
+    }
+
+    /** @deprecated Use {@link #resolveDslStoreSuppliers}. */
+    @Deprecated
+    public Materialized.StoreType parseStoreType() {
+        return storeType.equals("in_memory") ? Materialized.StoreType.IN_MEMORY : Materialized.StoreType.ROCKS_DB;
     }
 
     public boolean isNamedTopology() {

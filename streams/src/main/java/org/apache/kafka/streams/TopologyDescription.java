@@ -10,6 +10,7 @@ public interface TopologyDescription {
 
     Set<TopologyDescription.Subtopology> subtopologies();
 
+    /** A source and the processor that fills a global store from it. */
     interface GlobalStore {
         int id();
 
@@ -18,6 +19,7 @@ public interface TopologyDescription {
         TopologyDescription.Source source();
     }
 
+    /** A source, processor or sink with its neighbours. */
     interface Node {
         String name();
 
@@ -26,22 +28,26 @@ public interface TopologyDescription {
         Set<TopologyDescription.Node> successors();
     }
 
+    /** A node that processes records, with the stores that it may use. */
     interface Processor extends TopologyDescription.Node {
         Set<String> stores();
     }
 
+    /** A node that writes to a topic. */
     interface Sink extends TopologyDescription.Node {
         String topic();
 
         TopicNameExtractor<?, ?> topicNameExtractor();
     }
 
+    /** A node that reads topics. */
     interface Source extends TopologyDescription.Node {
         Pattern topicPattern();
 
         Set<String> topicSet();
     }
 
+    /** The nodes that run together in one kind of task. */
     interface Subtopology {
         int id();
 

@@ -129,7 +129,7 @@ public class TopologyTestDriver implements Closeable {
     }
 
     public final <K, V> TestInputTopic<K, V> createInputTopic(String topic, Serializer<K> keys, Serializer<V> values) {
-        return createInputTopic(topic, keys, values, Instant.now(), Duration.ZERO);
+        return createInputTopic(topic, keys, values, Instant.ofEpochMilli(host.now), Duration.ZERO);
     }
 
     public final <K, V> TestInputTopic<K, V> createInputTopic(
@@ -161,7 +161,7 @@ public class TopologyTestDriver implements Closeable {
     }
     /** Moves the simulated clock and runs the wall-clock punctuations that are due. */
     public void advanceWallClockTime(Duration advance) {
-        host.now += advance.toMillis();
+        host.now += Objects.requireNonNull(advance, "advance cannot be null").toMillis();
         task.punctuateWallClock();
         task.flushCaches();
         drain();

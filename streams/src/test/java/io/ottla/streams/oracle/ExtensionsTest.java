@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.streams.operator.Change;
 import io.ottla.streams.operator.ChangeSerde;
+import io.ottla.streams.store.TypedStoreBuilder;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -19,6 +23,7 @@ import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TopologyConfig;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.processor.api.FixedKeyProcessorSupplier;
 import org.apache.kafka.streams.processor.api.Processor;
 import org.apache.kafka.streams.processor.api.ProcessorContext;
@@ -27,8 +32,16 @@ import org.apache.kafka.streams.processor.api.ProcessorWrapper;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.processor.api.WrappedFixedKeyProcessorSupplier;
 import org.apache.kafka.streams.processor.api.WrappedProcessorSupplier;
+import org.apache.kafka.streams.state.RocksDBConfigSetter;
 import org.apache.kafka.streams.state.StoreBuilder;
+import org.apache.kafka.streams.state.Stores;
+import org.apache.kafka.streams.state.internals.BlockBasedTableConfigWithAccessibleCache;
+import org.apache.kafka.streams.state.internals.WindowStoreBuilder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.Cache;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
 
 /** Tests what the DSL passes to an application's wrappers and serdes. */
 public class ExtensionsTest {
@@ -117,5 +130,52 @@ public class ExtensionsTest {
                         .serialize("topic", sent, new Change("new", "old", true)))
                 .isNotEmpty();
         assertThat(sent.lastHeader("type")).isNotNull();
+    }
+
+    /** Replaces the block cache, as setters that bound their memory do. */
+    public static final class OwnCache implements RocksDBConfigSetter {
+        private final Cache cache = new LRUCache(1 << 20);
+
+        @Override
+        public void setConfig(String store, Options options, Map<String, Object> configs) {
+            var table = (BlockBasedTableConfigWithAccessibleCache) options.tableFormatConfig();
+            table.blockCache().close();
+            assertThat(table.blockCache().isOwningHandle())
+                    .as("the cache of the other stores is open")
+                    .isTrue();
+            options.setTableFormatConfig(table.setBlockCache(cache));
+        }
+
+        @Override
+        public void close(String store, Options options) {
+            cache.close();
+        }
+    }
+
+    @Test
+    void aConfigSetterReplacesTheBlockCache(@TempDir Path directory) {
+        Properties settings = new Properties();
+        settings.putAll(Map.of("state.dir", directory.toString(), "rocksdb.config.setter", OwnCache.class));
+        StreamsBuilder builder = new StreamsBuilder();
+        Serde<String> text = Serdes.String();
+        builder.table("in", Consumed.with(text, text), Materialized.as("store"));
+        try (var driver = new TopologyTestDriver(builder.build(), settings)) {
+            driver.createInputTopic("in", text.serializer(), text.serializer()).pipeInput("k", "v");
+            assertThat(driver.getKeyValueStore("store").get("k")).isEqualTo("v");
+        }
+    }
+
+    /** Kafka knows its builders by their class, so it sees through a subclass but not through a delegate. */
+    @Test
+    void aCustomBuilderGetsTheChangelogThatKafkaGivesIt() {
+        var supplier = Stores.inMemoryWindowStore("store", Duration.ofMillis(30), Duration.ofMillis(10), false);
+        StoreBuilder<?> subclass = new WindowStoreBuilder<>(supplier, Serdes.String(), Serdes.String(), null) {};
+        var delegate = (StoreBuilder<?>) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {StoreBuilder.class},
+                (proxy, method, arguments) -> method.invoke(subclass, arguments));
+        assertThat(TypedStoreBuilder.changelogDefaults(subclass, 5))
+                .isEqualTo(Map.of("cleanup.policy", "compact,delete", "retention.ms", "35"));
+        assertThat(TypedStoreBuilder.changelogDefaults(delegate, 5)).isEqualTo(Map.of("cleanup.policy", "compact"));
     }
 }

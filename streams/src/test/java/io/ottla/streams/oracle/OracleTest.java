@@ -34,6 +34,26 @@ class OracleTest {
     }
 
     @Test
+    void aWrapperSeesTheSameProcessorsAndStores(@TempDir Path directory) throws Exception {
+        compare(WrapperScenario.class, IntStream.range(0, 300), directory);
+    }
+
+    @Test
+    void wrongTopologiesFailAtTheSameMoment(@TempDir Path directory) throws Exception {
+        compare(ChecksScenario.class, IntStream.range(0, 1), directory);
+    }
+
+    @Test
+    void theSameSettingsAreRefused(@TempDir Path directory) throws Exception {
+        compare(SettingsScenario.class, IntStream.range(0, 1), directory);
+    }
+
+    @Test
+    void deadLettersAndOptionsAreKafkas(@TempDir Path directory) throws Exception {
+        compare(OptionsScenario.class, IntStream.range(0, 5), directory);
+    }
+
+    @Test
     void versionedStoresBehaveAsOnKafkaStreams(@TempDir Path directory) throws Exception {
         compare(VersionedScenario.class, IntStream.range(0, 4), directory);
     }

@@ -39,7 +39,7 @@ import org.apache.kafka.streams.state.Stores;
 
 /** Generates a topology from a seed, using only the public API. */
 final class RandomTopology {
-    final StreamsBuilder builder = new StreamsBuilder();
+    final StreamsBuilder builder;
     final List<String> topics = new ArrayList<>();
     private int stores;
     private int names;
@@ -47,6 +47,11 @@ final class RandomTopology {
     private final RandomSteps extras;
 
     RandomTopology(Random random) {
+        this(random, new StreamsBuilder());
+    }
+
+    RandomTopology(Random random, StreamsBuilder builder) {
+        this.builder = builder;
         this.random = random;
         extras = new RandomSteps(this, random);
     }

@@ -18,13 +18,8 @@ import org.junit.jupiter.api.Test;
 /** Compares public signatures with the published jars. */
 class SignaturesTest {
     /** docs/compatibility.md lists the same gaps. */
-    private static final Pattern KNOWN_GAPS = Pattern.compile(String.join(
-            "|",
-            "[.]assignment[.]",
-            "HeadersBytesStore|WithHeaders|ValueTimestampHeaders",
-            "[.]Joined .* (gracePeriod|\\w+Serde)\\(\\)",
-            " (parseStoreType|recordCollector)\\(",
-            "EmitStrategy .* log$"));
+    private static final Pattern KNOWN_GAPS = Pattern.compile(
+            String.join("|", "[.]assignment[.]", "HeadersBytesStore|WithHeaders|ValueTimestampHeaders"));
 
     @Test
     void onlyKnownGapsAreMissing() throws Exception {

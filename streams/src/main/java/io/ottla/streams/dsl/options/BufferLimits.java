@@ -13,7 +13,7 @@ public interface BufferLimits<B extends Suppressed.BufferConfig<B>> extends Supp
     @Nullable
     Map<String, String> log();
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // Each subclass is its own type argument.
     private B with(long records, long bytes, @Nullable Map<String, String> log) {
         Object copy = this instanceof Strict ? new Strict(records, bytes, log) : new Eager(records, bytes, log);
         return (B) copy;

@@ -8,6 +8,7 @@ public final class NamedView extends Named {
         super(named);
     }
 
+    /** The given name, or null to generate one. */
     public static String of(Named named) {
         return new NamedView(named).name;
     }

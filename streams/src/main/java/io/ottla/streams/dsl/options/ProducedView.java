@@ -8,22 +8,27 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the options of a sink. */
 public final class ProducedView<K, V> extends Produced<K, V> {
+    /** Copies the options. */
     public ProducedView(Produced<K, V> options) {
         super(Objects.requireNonNull(options, "produced cannot be null"));
     }
 
+    /** The serde of keys, or null to inherit one. */
     public @Nullable Serde<K> keySerde() {
         return keySerde;
     }
 
+    /** The serde of values, or null to inherit one. */
     public @Nullable Serde<V> valueSerde() {
         return valueSerde;
     }
 
+    /** The partitioner, or null to hash the key. */
     public @Nullable StreamPartitioner<? super K, ? super V> partitioner() {
         return partitioner;
     }
 
+    /** The given name, or null to generate one. */
     public @Nullable String processorName() {
         return processorName;
     }

@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.streams.StreamsConfig;
 
-/** Builds the dead-letter records of the built-in handlers. */
+/** Builds the dead-letter records of the built-in handlers: the input with its headers, and six that tell the error. */
 final class DeadLetters {
     private final String topic;
 
@@ -26,7 +26,10 @@ final class DeadLetters {
         Long timestamp = context.timestamp() < 0 ? null : Long.valueOf(context.timestamp());
         ProducerRecord<byte[], byte[]> letter =
                 new ProducerRecord<>(topic, null, timestamp, context.sourceRawKey(), context.sourceRawValue());
-        add(letter, "exception", exception);
+        if (context.headers() != null) {
+            context.headers().forEach(letter.headers()::add);
+        }
+        add(letter, "exception", exception.getClass().getName());
         add(letter, "message", exception.getMessage());
         add(letter, "stacktrace", trace);
         add(letter, "topic", context.topic());

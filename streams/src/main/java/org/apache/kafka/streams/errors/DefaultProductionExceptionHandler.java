@@ -21,7 +21,7 @@ public class DefaultProductionExceptionHandler implements ProductionExceptionHan
                 : Response.fail(deadLetters.of(context, exception));
     }
 
-    @SuppressWarnings("rawtypes")
+    @SuppressWarnings("rawtypes") // The published signature has a raw type.
     @Override
     public Response handleSerializationError(
             ErrorHandlerContext context,

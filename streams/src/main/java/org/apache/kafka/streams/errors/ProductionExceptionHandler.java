@@ -5,7 +5,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Configurable;
 
 /** Decides what happens to a result that cannot be serialized or sent. */
-@SuppressWarnings("rawtypes")
+@SuppressWarnings("rawtypes") // The published signatures have raw types.
 public interface ProductionExceptionHandler extends Configurable {
     @Deprecated
     default ProductionExceptionHandlerResponse handle(ProducerRecord<byte[], byte[]> record, Exception exception) {

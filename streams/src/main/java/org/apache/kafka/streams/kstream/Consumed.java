@@ -8,7 +8,7 @@ import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.processor.TimestampExtractor;
 
 /** The options of a source. */
-@SuppressWarnings("InlineMeSuggester")
+@SuppressWarnings("InlineMeSuggester") // The deprecated methods belong to the published API.
 public class Consumed<K, V> implements NamedOperation<Consumed<K, V>> {
     protected Serde<K> keySerde;
     protected Serde<V> valueSerde;

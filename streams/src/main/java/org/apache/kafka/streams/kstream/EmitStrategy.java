@@ -1,7 +1,13 @@
 package org.apache.kafka.streams.kstream;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** When a windowed aggregation emits results. */
 public interface EmitStrategy {
+    /** Unused; the published interface exposes it. */
+    Logger log = LoggerFactory.getLogger(EmitStrategy.class);
+
     StrategyType type();
 
     static EmitStrategy onWindowClose() {
@@ -12,6 +18,7 @@ public interface EmitStrategy {
         return () -> StrategyType.ON_WINDOW_UPDATE;
     }
 
+    /** Each update of a window, or only its final result. */
     enum StrategyType {
         ON_WINDOW_UPDATE,
         ON_WINDOW_CLOSE;

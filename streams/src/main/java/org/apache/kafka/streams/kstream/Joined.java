@@ -110,4 +110,28 @@ public class Joined<K, VLeft, VRight> implements NamedOperation<Joined<K, VLeft,
         result.leftValueSerde = leftValueSerde;
         return result;
     }
+
+    /** @deprecated For the engine only. */
+    @Deprecated
+    public Duration gracePeriod() {
+        return gracePeriod;
+    }
+
+    /** @deprecated For the engine only. */
+    @Deprecated
+    public Serde<K> keySerde() {
+        return keySerde;
+    }
+
+    /** @deprecated For the engine only. */
+    @Deprecated
+    public Serde<VLeft> valueSerde() {
+        return leftValueSerde;
+    }
+
+    /** @deprecated For the engine only. */
+    @Deprecated
+    public Serde<VRight> otherValueSerde() {
+        return rightValueSerde;
+    }
 }

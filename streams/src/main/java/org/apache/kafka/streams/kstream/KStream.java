@@ -9,7 +9,7 @@ import org.apache.kafka.streams.processor.api.ProcessorSupplier;
 import org.apache.kafka.streams.state.KeyValueStore;
 
 /** An unbounded sequence of records. */
-@SuppressWarnings("overloads")
+@SuppressWarnings("overloads") // The published API has these overloads.
 public interface KStream<K, V> extends KStreamJoins<K, V> {
     default KStream<K, V> filter(Predicate<? super K, ? super V> predicate) {
         return filter(predicate, Named.GENERATED);

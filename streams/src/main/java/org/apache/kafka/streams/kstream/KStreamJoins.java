@@ -3,7 +3,7 @@ package org.apache.kafka.streams.kstream;
 import java.util.Objects;
 
 /** The joins of a stream. Applications use them through {@link KStream}. */
-@SuppressWarnings("overloads")
+@SuppressWarnings("overloads") // The published API has these overloads.
 public interface KStreamJoins<K, V> {
     /** Looks each record up under a derived key, without repartitioning. */
     default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> join(

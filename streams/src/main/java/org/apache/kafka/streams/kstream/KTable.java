@@ -6,7 +6,7 @@ import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.state.KeyValueStore;
 
 /** The latest value of each key. */
-@SuppressWarnings("overloads")
+@SuppressWarnings("overloads") // The published API has these overloads.
 public interface KTable<K, V> extends KTableJoins<K, V> {
     /** Turns updates that fail the predicate into deletions. */
     default KTable<K, V> filter(Predicate<? super K, ? super V> predicate) {

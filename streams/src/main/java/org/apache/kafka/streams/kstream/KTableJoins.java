@@ -7,7 +7,7 @@ import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.state.KeyValueStore;
 
 /** The joins of a table. Applications use them through {@link KTable}. */
-@SuppressWarnings("overloads")
+@SuppressWarnings("overloads") // The published API has these overloads.
 public interface KTableJoins<K, V> {
     /** Joins by key, or by foreign key if an extractor is given. Updates of both tables trigger it. */
     default <VO, VR> KTable<K, VR> join(KTable<K, VO> table, ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {

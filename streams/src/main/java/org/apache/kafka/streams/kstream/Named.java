@@ -25,7 +25,7 @@ public class Named implements NamedOperation<Named> {
 
     @Override
     public Named withName(String name) {
-        return new Named(name);
+        return as(name);
     }
 
     protected static void validate(String name) {

@@ -24,6 +24,9 @@ public class Printed<K, V> implements NamedOperation<Printed<K, V>> {
     }
 
     public static <K, V> Printed<K, V> toFile(String path) {
+        if (Objects.requireNonNull(path, "filePath cannot be null").isBlank()) {
+            throw new TopologyException("filePath cannot be blank");
+        }
         Printed<K, V> result = new Printed<>();
         try {
             result.outputStream = Files.newOutputStream(Path.of(path));

@@ -9,7 +9,7 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.streams.kstream.internals.SessionWindow;
 
-/** Deserializer for keys in session windows. */
+/** Deserializer for keys in session windows: the inner key, then the end and the start of the window. */
 public class SessionWindowedDeserializer<T> implements Deserializer<Windowed<T>> {
     public static final String WINDOWED_INNER_DESERIALIZER_CLASS = "windowed.inner.deserializer.class";
     private Deserializer<T> inner;
@@ -29,10 +29,12 @@ public class SessionWindowedDeserializer<T> implements Deserializer<Windowed<T>>
 
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
-        if (inner == null) {
-            inner = WindowedSerdes.inner(configs, WINDOWED_INNER_DESERIALIZER_CLASS, Serde::deserializer);
-            inner.configure(configs, isKey);
-        }
+        inner = WindowedSerdes.inner(
+                inner,
+                configs,
+                WINDOWED_INNER_DESERIALIZER_CLASS,
+                Serde::deserializer,
+                made -> made.configure(configs, isKey));
     }
 
     @Override
@@ -42,12 +44,13 @@ public class SessionWindowedDeserializer<T> implements Deserializer<Windowed<T>>
 
     @Override
     public Windowed<T> deserialize(String topic, Headers headers, byte[] data) {
+        WindowedSerdes.ready(inner);
         if (data == null || data.length == 0) {
             return null;
         }
         ByteBuffer bytes = ByteBuffer.wrap(data);
-        int length = data.length - 16;
-        Window window = new SessionWindow(bytes.getLong(length + 8), bytes.getLong(length));
+        int length = data.length - 2 * Long.BYTES;
+        Window window = new SessionWindow(bytes.getLong(length + Long.BYTES), bytes.getLong(length));
         return new Windowed<>(inner.deserialize(topic, headers, Arrays.copyOf(data, length)), window);
     }
 }

@@ -20,10 +20,13 @@ public interface Suppressed<K> extends NamedOperation<Suppressed<K>> {
     @Override
     Suppressed<K> withName(String name);
 
+    /** A buffer that never emits early: it has no bound, or fails when it is full. */
     interface StrictBufferConfig extends BufferConfig<StrictBufferConfig> {}
 
+    /** A buffer that emits its oldest entries when it is full. */
     interface EagerBufferConfig extends BufferConfig<EagerBufferConfig> {}
 
+    /** The bounds and the changelog of the buffer. */
     interface BufferConfig<BC extends BufferConfig<BC>> {
         static StrictBufferConfig unbounded() {
             return new BufferLimits.Strict(Long.MAX_VALUE, Long.MAX_VALUE, Map.of());

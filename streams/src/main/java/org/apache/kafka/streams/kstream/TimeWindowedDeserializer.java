@@ -9,12 +9,13 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.streams.kstream.internals.TimeWindow;
 
-/** Deserializer for keys in time windows. */
+/** Deserializer for keys in time windows: the inner key, then the start of the window. */
 public class TimeWindowedDeserializer<T> implements Deserializer<Windowed<T>> {
     public static final String WINDOWED_INNER_DESERIALIZER_CLASS = "windowed.inner.deserializer.class";
     private Deserializer<T> inner;
     public static final String WINDOW_SIZE_MS_CONFIG = "window.size.ms";
     private Long windowSize;
+    private boolean sizeFromConstructor;
     private boolean changelog;
 
     public TimeWindowedDeserializer() {}
@@ -22,6 +23,7 @@ public class TimeWindowedDeserializer<T> implements Deserializer<Windowed<T>> {
     public TimeWindowedDeserializer(Deserializer<T> inner, Long windowSize) {
         this.inner = inner;
         this.windowSize = windowSize;
+        sizeFromConstructor = windowSize != null;
     }
 
     @Override
@@ -33,15 +35,17 @@ public class TimeWindowedDeserializer<T> implements Deserializer<Windowed<T>> {
 
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
-        if (inner == null) {
-            inner = WindowedSerdes.inner(configs, WINDOWED_INNER_DESERIALIZER_CLASS, Serde::deserializer);
-            inner.configure(configs, isKey);
+        inner = WindowedSerdes.inner(
+                inner,
+                configs,
+                WINDOWED_INNER_DESERIALIZER_CLASS,
+                Serde::deserializer,
+                made -> made.configure(configs, isKey));
+        Object size = configs.get(WINDOW_SIZE_MS_CONFIG);
+        if (size == null ? windowSize == null : sizeFromConstructor) {
+            throw new IllegalArgumentException("Either set window.size.ms or pass the size to the constructor");
         }
-        if (windowSize == null) {
-            Object size = configs.get(WINDOW_SIZE_MS_CONFIG);
-            if (size == null) {
-                throw new IllegalArgumentException("Set window.size.ms or pass the size to the constructor");
-            }
+        if (size != null) {
             windowSize = Long.valueOf(size.toString());
         }
     }
@@ -61,11 +65,12 @@ public class TimeWindowedDeserializer<T> implements Deserializer<Windowed<T>> {
 
     @Override
     public Windowed<T> deserialize(String topic, Headers headers, byte[] data) {
+        WindowedSerdes.ready(inner);
         if (data == null || data.length == 0) {
             return null;
         }
         ByteBuffer bytes = ByteBuffer.wrap(data);
-        int length = data.length - (changelog ? 12 : 8);
+        int length = data.length - Long.BYTES - (changelog ? Integer.BYTES : 0);
         long start = bytes.getLong(length);
         Window window = new TimeWindow(start, start + windowSize < 0 ? Long.MAX_VALUE : start + windowSize);
         return new Windowed<>(inner.deserialize(topic, headers, Arrays.copyOf(data, length)), window);

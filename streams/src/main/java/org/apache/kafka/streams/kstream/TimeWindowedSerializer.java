@@ -8,7 +8,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.streams.kstream.internals.WindowedSerializer;
 
-/** Serializer for keys in time windows. */
+/** Serializer for keys in time windows: the inner key, then the start of the window. */
 public class TimeWindowedSerializer<T> implements WindowedSerializer<T> {
     public static final String WINDOWED_INNER_SERIALIZER_CLASS = "windowed.inner.serializer.class";
     private Serializer<T> inner;
@@ -28,10 +28,12 @@ public class TimeWindowedSerializer<T> implements WindowedSerializer<T> {
 
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
-        if (inner == null) {
-            inner = WindowedSerdes.inner(configs, WINDOWED_INNER_SERIALIZER_CLASS, Serde::serializer);
-            inner.configure(configs, isKey);
-        }
+        inner = WindowedSerdes.inner(
+                inner,
+                configs,
+                WINDOWED_INNER_SERIALIZER_CLASS,
+                Serde::serializer,
+                made -> made.configure(configs, isKey));
     }
 
     @Override
@@ -41,16 +43,17 @@ public class TimeWindowedSerializer<T> implements WindowedSerializer<T> {
 
     @Override
     public byte[] serializeBaseKey(String topic, Headers headers, Windowed<T> data) {
-        return inner.serialize(topic, headers, data.key());
+        return WindowedSerdes.ready(inner).serialize(topic, headers, data.key());
     }
 
     @Override
     public byte[] serialize(String topic, Headers headers, Windowed<T> data) {
+        WindowedSerdes.ready(inner);
         if (data == null) {
             return null;
         }
         byte[] key = serializeBaseKey(topic, headers, data);
-        return ByteBuffer.allocate(key.length + 8)
+        return ByteBuffer.allocate(key.length + Long.BYTES)
                 .put(key)
                 .putLong(data.window().start())
                 .array();

@@ -23,9 +23,11 @@ public class MockProcessorContext extends MockContext implements ProcessorContex
     private Long timestamp;
     private Headers headers;
 
+    /** A pair that the processor forwarded; a null child stands for all. */
     @SuppressWarnings("rawtypes") // Existing tests assign the pair to a KeyValue of their own types.
     public record CapturedForward(KeyValue keyValue, String childName, long timestamp, Headers headers) {}
 
+    /** A punctuation that the processor scheduled. */
     public static final class CapturedPunctuator extends CapturedSchedule {
         private CapturedPunctuator(Instant start, long intervalMs, PunctuationType type, Punctuator action) {
             super(start, Duration.ofMillis(intervalMs), type, action);

@@ -26,7 +26,7 @@ public interface ProcessorContext {
 
     <K, V> void forward(K key, V value, To to);
 
-    @SuppressWarnings("TypeParameterUnusedInFormals")
+    @SuppressWarnings("TypeParameterUnusedInFormals") // The published signature.
     <S extends StateStore> S getStateStore(String name);
 
     Headers headers();

@@ -16,6 +16,7 @@ public interface StandbyUpdateListener {
             long latestOffset,
             StandbyUpdateListener.SuspendReason reason);
 
+    /** Whether the standby moved to another instance or became the active task. */
     enum SuspendReason {
         MIGRATED,
         PROMOTED

@@ -6,7 +6,7 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.streams.errors.StreamsException;
 
 /** A key, value, timestamp and headers. Each record has its own copy of the headers. */
-@SuppressWarnings("AvoidCommonTypeNames")
+@SuppressWarnings("AvoidCommonTypeNames") // The published API has this name.
 public final class FixedKeyRecord<K, V> {
     private final K key;
     private final V value;

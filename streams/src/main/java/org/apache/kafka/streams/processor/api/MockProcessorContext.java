@@ -23,12 +23,14 @@ public class MockProcessorContext<KForward, VForward> extends MockContext
     private final List<CapturedPunctuator> punctuators = new ArrayList<>();
     private RecordMetadata metadata;
 
+    /** A record that the processor forwarded, to one child or to all. */
     public record CapturedForward<K, V>(Record<K, V> record, Optional<String> childName) {
         public CapturedForward(Record<K, V> record) {
             this(record, Optional.empty());
         }
     }
 
+    /** A punctuation that the processor scheduled. */
     public static final class CapturedPunctuator extends CapturedSchedule {
         private CapturedPunctuator(Instant start, Duration interval, PunctuationType type, Punctuator action) {
             super(start, interval, type, action);

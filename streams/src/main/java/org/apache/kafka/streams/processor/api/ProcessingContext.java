@@ -30,7 +30,7 @@ public interface ProcessingContext {
     long currentSystemTimeMs();
 
     /** Returns a global store or one that is connected to this processor. */
-    @SuppressWarnings("TypeParameterUnusedInFormals")
+    @SuppressWarnings("TypeParameterUnusedInFormals") // The published signature.
     <S extends StateStore> S getStateStore(String name);
 
     Serde<?> keySerde();

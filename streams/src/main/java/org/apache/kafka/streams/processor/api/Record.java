@@ -6,7 +6,7 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.streams.errors.StreamsException;
 
 /** A key, value, timestamp and headers. Each record has its own copy of the headers. */
-@SuppressWarnings({"AvoidCommonTypeNames", "JavaLangClash"})
+@SuppressWarnings({"AvoidCommonTypeNames", "JavaLangClash"}) // The published API has this name.
 public class Record<K, V> {
     private final K key;
     private final V value;

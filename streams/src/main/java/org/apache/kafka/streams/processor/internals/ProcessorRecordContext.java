@@ -5,7 +5,7 @@ import org.apache.kafka.streams.processor.RecordContext;
 import org.apache.kafka.streams.processor.api.RecordMetadata;
 
 /** The origin of a record, as tests of topic name extractors create it. */
-@SuppressWarnings("ArrayRecordComponent")
+@SuppressWarnings("ArrayRecordComponent") // The raw bytes are passed on, never compared.
 public record ProcessorRecordContext(
         long timestamp,
         long offset,
