@@ -59,8 +59,9 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Only the jar: Kstreamplify's own dependencies are not all on Maven Central. -->
+        <!-- Kstreamplify's parent pom is not on Maven Central. This version copies a jar without reading its pom. -->
         <artifactId>maven-dependency-plugin</artifactId>
+        <version>2.8</version>
         <executions>
           <execution>
             <id>kstreamplify</id>

@@ -20,8 +20,7 @@ final class ClientSettings {
     /** Brokers detect duplicates among this many batches of a producer. */
     private static final int MAX_IN_FLIGHT = 5;
 
-    private static final Pattern PREFIXED =
-            Pattern.compile("((main[.]|restore[.]|global[.])?consumer|producer|admin)[.].*");
+    private static final Pattern PREFIXED = Pattern.compile("(consumer|producer|admin)[.].*");
     private final StreamsConfig config;
 
     ClientSettings(StreamsConfig config) {

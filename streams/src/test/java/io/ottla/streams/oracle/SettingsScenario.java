@@ -87,6 +87,7 @@ public final class SettingsScenario {
         return Arrays.asList(
                 config.getProducerConfigs("id").get("max.in.flight.requests.per.connection"),
                 config.getAdminConfigs("id").get("enable.metrics.push"),
+                config.getMainConsumerConfigs("group", "id", 1).get("main.consumer.enable.metrics.push"),
                 config.getMainConsumerConfigs("group", "id", 1)
                         .get("internal.throw.on.fetch.stable.offset.unsupported"));
     }
