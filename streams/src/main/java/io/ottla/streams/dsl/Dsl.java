@@ -70,8 +70,11 @@ public final class Dsl {
     }
 
     /** Refuses a null argument by the name that the published API gives it. */
-    static <T> T given(T argument, String parameter) {
-        return Objects.requireNonNull(argument, () -> parameter + " cannot be null");
+    static <T> T given(@Nullable T argument, String parameter) {
+        if (argument == null) {
+            throw new NullPointerException(parameter + " cannot be null");
+        }
+        return argument;
     }
 
     static List<String> storeNames(String[] names) {

@@ -137,7 +137,8 @@ final class DslStream<K, V> implements KStream<K, V> {
         Dsl.given(mapper, "mapper");
         return newKeys(
                 then(named, "MAP", context -> record -> {
-                    KeyValue<?, ?> pair = mapper.apply((K) record.key(), (V) record.value());
+                    KeyValue<?, ?> pair =
+                            Dsl.given(mapper.apply((K) record.key(), (V) record.value()), "the result of mapper");
                     context.emit(record, pair.key, pair.value, record.timestamp());
                 }),
                 null);
@@ -151,7 +152,8 @@ final class DslStream<K, V> implements KStream<K, V> {
         Dsl.given(mapper, "mapper");
         return newKeys(
                 then(named, "FLATMAP", context -> record -> {
-                    for (KeyValue<?, ?> pair : mapper.apply((K) record.key(), (V) record.value())) {
+                    for (KeyValue<?, ?> pair :
+                            Dsl.given(mapper.apply((K) record.key(), (V) record.value()), "the result of mapper")) {
                         context.emit(record, pair.key, pair.value, record.timestamp());
                     }
                 }),
@@ -172,7 +174,7 @@ final class DslStream<K, V> implements KStream<K, V> {
             ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends B>> mapper, Named named) {
         Dsl.given(mapper, "mapper");
         return newValues(then(named, "FLATMAPVALUES", context -> record -> {
-            for (Object value : mapper.apply((K) record.key(), (V) record.value())) {
+            for (Object value : Dsl.given(mapper.apply((K) record.key(), (V) record.value()), "the result of mapper")) {
                 context.emit(record, value);
             }
         }));

@@ -30,11 +30,14 @@ import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.kstream.Suppressed;
 import org.apache.kafka.streams.kstream.TableJoined;
 import org.apache.kafka.streams.kstream.ValueJoiner;
+import org.apache.kafka.streams.kstream.Windowed;
+import org.apache.kafka.streams.kstream.internals.TimeWindow;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Processor;
 import org.apache.kafka.streams.processor.api.ProcessorSupplier;
 import org.apache.kafka.streams.processor.api.Record;
+import org.apache.kafka.streams.query.PositionBound;
 import org.apache.kafka.streams.state.DslStoreSuppliers;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.Stores;
@@ -57,6 +60,7 @@ public final class ChecksScenario {
         scenario.names();
         scenario.inputsAndJoins();
         scenario.processorApi();
+        scenario.hashes();
         return scenario.seen;
     }
 
@@ -167,6 +171,14 @@ public final class ChecksScenario {
                 .addStateStore(store)));
         seen.add(failure(() -> Materialized.as((DslStoreSuppliers) null)));
         seen.add(failure(() -> Materialized.as("store").withStoreType(null)));
+    }
+
+    private void hashes() {
+        for (String key : List.of("a", "a longer key", "negative hash")) {
+            seen.add(outcome(
+                    () -> new Windowed<>(key, new TimeWindow(1_700_000_000_000L, 1_700_000_060_000L)).hashCode()));
+        }
+        seen.add(outcome(() -> PositionBound.unbounded().hashCode()));
     }
 
     private void check(String name, Consumer<StreamsBuilder> steps) {

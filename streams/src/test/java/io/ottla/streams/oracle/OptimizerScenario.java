@@ -152,7 +152,7 @@ public final class OptimizerScenario {
     }
 
     /** Marks each value, so that a repartition topic shows on which side of it the processor runs. */
-    private static final class Marker extends ContextualProcessor<String, String, String, String> {
+    static final class Marker extends ContextualProcessor<String, String, String, String> {
         @Override
         public void process(Record<String, String> record) {
             context().forward(record.withValue(record.value() + "p"));

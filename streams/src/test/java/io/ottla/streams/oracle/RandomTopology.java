@@ -108,7 +108,18 @@ final class RandomTopology {
             case 13 -> branches(stream(next));
             case 14 -> counts(stream(next).groupByKey());
             case 15 -> named(next, windows);
-            case 16 -> random.nextInt(4) == 0 ? delayedJoin(stream(next)) : stream(next);
+            case 16 ->
+                switch (random.nextInt(4)) {
+                    case 0 -> delayedJoin(stream(next));
+                    case 1 -> reduced(rekey(stream(next)).process(OptimizerScenario.Marker::new));
+                    case 2 -> {
+                        // The optimizer puts the repartition onto the first input of the merge.
+                        var rekeyed = rekey(stream(next));
+                        reduced(rekeyed).to("side-" + name());
+                        yield reduced(rekeyed.merge(stream(0)));
+                    }
+                    default -> stream(next);
+                };
             case 17 -> {
                 var self = stream(next);
                 yield self.join(self, join, windows);
@@ -186,6 +197,10 @@ final class RandomTopology {
                         .<String, String>groupBy((key, value) -> KeyValue.pair(key(value), value))
                         .reduce(RandomTopology::both, (sum, value) -> both(sum, "-" + value));
         };
+    }
+
+    private static KStream<String, String> reduced(KStream<String, String> input) {
+        return input.groupByKey().reduce(RandomTopology::both).toStream();
     }
 
     String name() {

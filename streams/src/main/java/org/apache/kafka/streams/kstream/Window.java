@@ -1,7 +1,6 @@
 package org.apache.kafka.streams.kstream;
 
 import java.time.Instant;
-import java.util.Objects;
 
 /** An interval of event time. */
 public abstract class Window {
@@ -45,7 +44,13 @@ public abstract class Window {
 
     @Override
     public int hashCode() {
-        return Objects.hash(getClass(), startMs, endMs);
+        return fold(startMs, endMs);
+    }
+
+    /** The hash of two numbers that Kafka's windows have. Partitioners use it, so it must be the same in every process. */
+    static int fold(long high, long low) {
+        long both = (high << Integer.SIZE) | low;
+        return (int) (both % 0xFFFF_FFFFL);
     }
 
     @Override

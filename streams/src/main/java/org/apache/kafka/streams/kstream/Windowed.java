@@ -29,7 +29,7 @@ public class Windowed<K> {
 
     @Override
     public int hashCode() {
-        return Objects.hash(key, window);
+        return Window.fold(Objects.hashCode(window), Objects.hashCode(key));
     }
 
     @Override

@@ -33,7 +33,7 @@ public class PositionBound {
 
     @Override
     public int hashCode() {
-        return Objects.hashCode(position);
+        throw new UnsupportedOperationException("A bound holds a position, which can change, so it cannot be hashed");
     }
 
     @Override
