@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.processor.PunctuationType;
@@ -31,7 +32,10 @@ class PunctuationTest {
                     public void process(Record<Object, Object> record) {}
                 };
         try (var driver = new TopologyTestDriver(
-                new Topology().addSource("source", "in").addProcessor("timer", supplier, "source"), Instant.EPOCH)) {
+                new Topology()
+                        .addSource("source", new StringDeserializer(), new StringDeserializer(), "in")
+                        .addProcessor("timer", supplier, "source"),
+                Instant.EPOCH)) {
             List.of(9, 26, 4, 1).forEach(ms -> driver.advanceWallClockTime(Duration.ofMillis(ms)));
         }
         assertThat(calls).containsExactly(35L, 40L);
