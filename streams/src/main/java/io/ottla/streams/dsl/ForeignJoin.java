@@ -3,6 +3,7 @@ package io.ottla.streams.dsl;
 import io.ottla.streams.dsl.options.MaterializedView;
 import io.ottla.streams.dsl.options.TableJoinedView;
 import io.ottla.streams.operator.ForeignKeyJoin;
+import io.ottla.streams.store.DslDefaults;
 import io.ottla.streams.store.TypedStoreBuilder;
 import io.ottla.streams.topology.SinkSpec;
 import java.util.List;
@@ -104,7 +105,8 @@ final class ForeignJoin {
         dsl.graph.addStore(
                 store,
                 defaults -> TypedStoreBuilder.loggingHeaders(Stores.timestampedKeyValueStoreBuilder(
-                        defaults.keyValueStore(new DslKeyValueParams(store, DslStoreFormat.TIMESTAMPED)),
+                        defaults.keyValueStore(
+                                new DslKeyValueParams(store, DslDefaults.format(defaults, DslStoreFormat.TIMESTAMPED))),
                         Serdes.Bytes(),
                         BYTES)));
     }

@@ -2,6 +2,7 @@ package io.ottla.streams.dsl;
 
 import io.ottla.streams.dsl.options.JoinedView;
 import io.ottla.streams.operator.LookupJoin;
+import io.ottla.streams.store.TypedStoreBuilder;
 import java.util.List;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -57,7 +58,7 @@ final class StreamJoins {
             requireHistory(table, grace);
             String buffer = name + "-Buffer";
             dsl.noteName(buffer);
-            dsl.graph.addStore(buffer, defaults -> bytesStore(defaults, buffer));
+            dsl.graph.addStore(buffer, defaults -> TypedStoreBuilder.loggingSendTime(bytesStore(defaults, buffer)));
             step = dsl.operator(
                             name,
                             join.delayed(name, buffer, grace, keys, Dsl.serde(options.leftValueSerde(), stream.values)),

@@ -1,6 +1,7 @@
 package io.ottla.streams.dsl;
 
 import io.ottla.streams.dsl.options.MaterializedView;
+import io.ottla.streams.store.DslDefaults;
 import io.ottla.streams.topology.Durations;
 import java.time.Duration;
 import java.util.Objects;
@@ -13,6 +14,7 @@ import org.apache.kafka.streams.state.DslKeyValueParams;
 import org.apache.kafka.streams.state.DslSessionParams;
 import org.apache.kafka.streams.state.DslStoreSuppliers;
 import org.apache.kafka.streams.state.DslWindowParams;
+import org.apache.kafka.streams.state.HeadersBytesStoreSupplier;
 import org.apache.kafka.streams.state.KeyValueBytesStoreSupplier;
 import org.apache.kafka.streams.state.SessionBytesStoreSupplier;
 import org.apache.kafka.streams.state.StoreBuilder;
@@ -78,46 +80,42 @@ final class TableStore {
         if (supplier() instanceof VersionedBytesStoreSupplier own) {
             return finish(Stores.versionedKeyValueStoreBuilder(own, keys, values), false);
         }
+        KeyValueBytesStoreSupplier bytes = supplier() instanceof KeyValueBytesStoreSupplier own
+                ? own
+                : kind(defaults)
+                        .keyValueStore(
+                                new DslKeyValueParams(name, DslDefaults.format(defaults, DslStoreFormat.TIMESTAMPED)));
         return finish(
-                Stores.timestampedKeyValueStoreBuilder(
-                        supplier() instanceof KeyValueBytesStoreSupplier own
-                                ? own
-                                : kind(defaults).keyValueStore(new DslKeyValueParams(name, DslStoreFormat.TIMESTAMPED)),
-                        keys,
-                        values),
+                bytes instanceof HeadersBytesStoreSupplier
+                        ? Stores.timestampedKeyValueStoreWithHeadersBuilder(bytes, keys, values)
+                        : Stores.timestampedKeyValueStoreBuilder(bytes, keys, values),
                 true);
     }
 
     StoreBuilder<?> window(
             DslStoreSuppliers defaults, Duration retention, long size, EmitStrategy emit, boolean sliding) {
+        DslStoreFormat format = DslDefaults.format(defaults, DslStoreFormat.TIMESTAMPED);
+        WindowBytesStoreSupplier bytes = supplier() instanceof WindowBytesStoreSupplier own
+                ? own
+                : kind(defaults)
+                        .windowStore(new DslWindowParams(
+                                name, retention, Duration.ofMillis(size), false, emit, sliding, format));
         return finish(
-                Stores.timestampedWindowStoreBuilder(
-                        supplier() instanceof WindowBytesStoreSupplier own
-                                ? own
-                                : kind(defaults)
-                                        .windowStore(new DslWindowParams(
-                                                name,
-                                                retention,
-                                                Duration.ofMillis(size),
-                                                false,
-                                                emit,
-                                                sliding,
-                                                DslStoreFormat.TIMESTAMPED)),
-                        keys,
-                        values),
+                bytes instanceof HeadersBytesStoreSupplier
+                        ? Stores.timestampedWindowStoreWithHeadersBuilder(bytes, keys, values)
+                        : Stores.timestampedWindowStoreBuilder(bytes, keys, values),
                 !(sliding && Windowing.onClose(emit)));
     }
 
     StoreBuilder<?> session(DslStoreSuppliers defaults, Duration retention, EmitStrategy emit) {
+        DslStoreFormat format = DslDefaults.format(defaults, DslStoreFormat.PLAIN);
+        SessionBytesStoreSupplier bytes = supplier() instanceof SessionBytesStoreSupplier own
+                ? own
+                : kind(defaults).sessionStore(new DslSessionParams(name, retention, emit, format));
         return finish(
-                Stores.sessionStoreBuilder(
-                        supplier() instanceof SessionBytesStoreSupplier own
-                                ? own
-                                : kind(defaults)
-                                        .sessionStore(
-                                                new DslSessionParams(name, retention, emit, DslStoreFormat.PLAIN)),
-                        keys,
-                        values),
+                bytes instanceof HeadersBytesStoreSupplier
+                        ? Stores.sessionStoreWithHeadersBuilder(bytes, keys, values)
+                        : Stores.sessionStoreBuilder(bytes, keys, values),
                 !Windowing.onClose(emit));
     }
 

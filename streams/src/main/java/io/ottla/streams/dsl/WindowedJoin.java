@@ -5,7 +5,7 @@ import io.ottla.streams.dsl.options.StreamJoinedView;
 import io.ottla.streams.operator.Operator;
 import io.ottla.streams.operator.SelfJoin;
 import io.ottla.streams.operator.StreamJoin;
-import io.ottla.streams.store.TypedStoreBuilder;
+import io.ottla.streams.store.DslDefaults;
 import io.ottla.streams.topology.Graph;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,6 @@ import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.state.DslStoreSuppliers;
 import org.apache.kafka.streams.state.DslWindowParams;
 import org.apache.kafka.streams.state.StoreBuilder;
-import org.apache.kafka.streams.state.Stores;
 import org.apache.kafka.streams.state.WindowBytesStoreSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -157,8 +156,8 @@ final class WindowedJoin {
         dsl.noteName(name);
         dsl.graph.addStore(
                 name,
-                defaults -> logged(TypedStoreBuilder.loggingHeaders(Stores.windowStoreBuilder(
-                        given == null ? supplier(name, defaults) : given, options.keySerde(), values))));
+                defaults -> logged(StreamJoin.store(
+                        given == null ? supplier(name, defaults) : given, options.keySerde(), values)));
         return name;
     }
 
@@ -171,7 +170,7 @@ final class WindowedJoin {
                         true,
                         EmitStrategy.onWindowUpdate(),
                         false,
-                        DslStoreFormat.PLAIN));
+                        DslDefaults.format(defaults, DslStoreFormat.PLAIN)));
     }
 
     private long retentionMs() {

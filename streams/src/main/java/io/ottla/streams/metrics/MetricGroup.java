@@ -105,6 +105,13 @@ public final class MetricGroup {
         return addSpread(calls(name), name + "-latency");
     }
 
+    /** The rate of a store's operation, with the average and maximum of its duration. */
+    public Sensor operation(String name) {
+        Sensor sensor = sensor(name);
+        sensor.add(name(name + "-rate"), new Rate(new WindowedCount()));
+        return addSpread(sensor, name + "-latency");
+    }
+
     /** Average and maximum. */
     public Sensor spread(String name) {
         return addSpread(sensor(name), name);

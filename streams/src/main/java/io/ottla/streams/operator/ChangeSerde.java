@@ -1,9 +1,11 @@
 package io.ottla.streams.operator;
 
+import io.ottla.streams.store.Varints;
 import io.ottla.streams.task.BaseContext;
 import io.ottla.streams.task.ByteWriter;
 import io.ottla.streams.task.NeedsDefaults;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.header.Headers;
@@ -13,10 +15,22 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
-/** The format of table updates in a repartition topic. The last byte tells which values are present. */
+/**
+ * The format of table updates in a repartition topic. The last byte tells which values are present.
+ *
+ * <pre>
+ * | old value | 0 |
+ * | new value | 1 |
+ * | length of the new value, see {@link Varints} | new value | old value | 2 |
+ * </pre>
+ */
 public record ChangeSerde(@Nullable Serde<Object> inner)
         implements Serializer<Change>, Deserializer<Change>, NeedsDefaults {
-    @SuppressWarnings("unchecked")
+    private static final int ONLY_OLD = 0;
+    private static final int ONLY_NEW = 1;
+    private static final int BOTH = 2;
+
+    @SuppressWarnings("unchecked") // The default serde takes the values of the table.
     @Override
     public Object bind(BaseContext context) {
         return inner == null ? new ChangeSerde((Serde<Object>) context.valueSerde()) : this;
@@ -40,15 +54,12 @@ public record ChangeSerde(@Nullable Serde<Object> inner)
         byte[] old = codec.write(headers, change.old());
         ByteWriter out = new ByteWriter();
         if (value != null && old != null) {
-            int zigzag = value.length << 1;
-            for (; zigzag > 127; zigzag >>>= 7) {
-                out.int8(zigzag | 128);
-            }
-            out.int8(zigzag);
+            ByteBuffer length = Varints.put(ByteBuffer.allocate(Varints.MAX_BYTES), value.length);
+            out.raw(Arrays.copyOf(length.array(), length.position()));
         }
         return out.raw(value)
                 .raw(old)
-                .int8(value == null ? 0 : old == null ? 1 : 2)
+                .int8(value == null ? ONLY_OLD : old == null ? ONLY_NEW : BOTH)
                 .toArray();
     }
 
@@ -61,20 +72,16 @@ public record ChangeSerde(@Nullable Serde<Object> inner)
     public Change deserialize(String topic, Headers headers, byte[] bytes) {
         Codec codec = codec(topic);
         ByteBuffer in = ByteBuffer.wrap(bytes, 0, bytes.length - 1);
-        int kind = Objects.checkIndex(bytes[bytes.length - 1], 3);
-        Object value = kind == 0
+        int kind = Objects.checkIndex(bytes[bytes.length - 1], BOTH + 1);
+        Object value = kind == ONLY_OLD
                 ? null
-                : codec.read(headers, ByteWriter.take(in, kind == 1 ? in.remaining() : varint(in) >>> 1));
-        return new Change(value, kind == 1 ? null : codec.read(headers, ByteWriter.take(in, in.remaining())), true);
+                : codec.read(headers, ByteWriter.take(in, kind == ONLY_NEW ? in.remaining() : Varints.get(in)));
+        return new Change(
+                value, kind == ONLY_NEW ? null : codec.read(headers, ByteWriter.take(in, in.remaining())), true);
     }
 
     private Codec codec(String topic) {
         Serde<Object> bound = Objects.requireNonNull(inner, "bind() must come first");
         return new Codec(bound.serializer(), bound.deserializer(), topic);
-    }
-
-    private static int varint(ByteBuffer in) {
-        int low = in.get();
-        return low >= 0 ? low : (low & 127) | (varint(in) << 7);
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A serde bound to a topic. Null stays null. */
 record Codec(Serializer<Object> serializer, Deserializer<Object> deserializer, String topic) {
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // The topology is untyped once it is built.
     static Codec of(@Nullable Serde<?> given, Supplier<Serde<?>> fallback, String topic) {
         Serde<Object> serde = (Serde<Object>) (given == null ? fallback.get() : given);
         return new Codec(serde.serializer(), serde.deserializer(), topic);

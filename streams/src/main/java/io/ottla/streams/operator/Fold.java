@@ -13,10 +13,12 @@ public record Fold(
         @Nullable Initializer<Object> initializer,
         Aggregator<Object, Object, Object> adder,
         @Nullable Merger<Object, Object> merger) {
+    /** Counts records. */
     public static final Fold COUNT = new Fold(
             () -> 0L, (key, value, count) -> (Long) count + 1, (key, first, second) -> (Long) first + (Long) second);
 
-    @SuppressWarnings("unchecked")
+    /** The fold of {@code aggregate()}. Only sessions have a merger. */
+    @SuppressWarnings("unchecked") // The topology is untyped once it is built.
     public static Fold of(Initializer<?> initializer, Aggregator<?, ?, ?> adder, @Nullable Merger<?, ?> merger) {
         return new Fold(
                 (Initializer<Object>) Objects.requireNonNull(initializer, "initializer cannot be null"),
@@ -24,7 +26,8 @@ public record Fold(
                 (Merger<Object, Object>) merger);
     }
 
-    @SuppressWarnings("unchecked")
+    /** The fold of {@code reduce()}. */
+    @SuppressWarnings("unchecked") // The topology is untyped once it is built.
     public static Fold reducing(Reducer<?> reducer) {
         var plain = (Reducer<Object>) Objects.requireNonNull(reducer, "reducer cannot be null");
         Merger<Object, Object> merge = (key, first, second) -> first == null ? second : plain.apply(first, second);

@@ -1,19 +1,24 @@
 package io.ottla.streams.operator;
 
-import io.ottla.streams.task.ByteWriter;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.function.BiConsumer;
+import io.ottla.streams.operator.Subscription.Instruction;
+import io.ottla.streams.store.CachedStore;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.kstream.ValueJoiner;
+import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.jspecify.annotations.Nullable;
 
-/** The five steps of a foreign-key join. Left rows subscribe to right rows, which answer each change. */
+/**
+ * The five steps of a foreign-key join, whose messages are described in {@link Subscription}.
+ *
+ * <p>A left row subscribes to the right row of its foreign key. The right side stores the subscription, and answers it
+ * at once and at each change of its row. The left side joins the answer with its row.
+ */
 public record ForeignKeyJoin(
         String requests,
         String responses,
@@ -23,158 +28,108 @@ public record ForeignKeyJoin(
         @Nullable Serde<?> leftValues,
         @Nullable Serde<?> rightKeys,
         @Nullable Serde<?> rightValues) {
-    private static final int DELETE = 0;
-    private static final int DELETE_AND_ANSWER = 1;
-    private static final int ANSWER_ALWAYS = 2;
-    private static final int ANSWER_IF_PRESENT = 3;
-    private static final int NO_HASH = 128;
     /** An encoded answer and the partition of its subscriber, if known. */
     public record Answer(Bytes bytes, @Nullable Integer partition) {}
 
+    Codec leftKeysIn(OperatorContext context) {
+        return context.keys(leftKeys, requests + "-pk");
+    }
+
+    Codec leftValuesIn(OperatorContext context) {
+        return context.values(leftValues, requests + "-vh");
+    }
+
+    Codec rightKeysIn(OperatorContext context) {
+        return context.keys(rightKeys, requests + "-fk");
+    }
+
+    Codec rightValuesIn(OperatorContext context) {
+        return context.values(rightValues, responses);
+    }
+
+    /** The first and the last step read the same table, so they are in the same task. */
+    Subscriber subscriberIn(OperatorContext context) {
+        return sibling(context, requests);
+    }
+
+    private static <T> T sibling(OperatorContext context, String name) {
+        return context.task().shared(name, () -> {
+            throw new IllegalStateException("The step that writes to " + name + " is not in this task");
+        });
+    }
+
+    /** Turns updates of the left table into subscriptions. */
     public Operator subscribe(BiFunction<Object, Object, Object> extractor, boolean versioned) {
-        return context -> {
-            Codec keys = context.keys(leftKeys, requests + "-pk");
-            Codec foreign = context.keys(rightKeys, requests + "-fk");
-            Codec values = context.values(leftValues, requests + "-vh");
-            return record -> {
-                Change change = (Change) record.value();
-                if (context.dropUpdate(record, versioned) || (change.old() == null && change.value() == null)) {
-                    return;
-                }
-                Object before = change.old() == null ? null : extractor.apply(record.key(), change.old());
-                Object after = change.value() == null ? null : extractor.apply(record.key(), change.value());
-                byte[] hash = Murmur3.hash(values.write(record.headers(), change.value()));
-                boolean moved =
-                        !Arrays.equals(foreign.write(record.headers(), before), foreign.write(record.headers(), after));
-                BiConsumer<Object, Integer> send = (key, instruction) -> context.emit(
-                        record,
-                        key,
-                        new ByteWriter()
-                                .int8(hash == null ? NO_HASH | 1 : 1)
-                                .int8(instruction)
-                                .raw(hash)
-                                .raw(keys.write(record.headers(), record.key()))
-                                .int32(context.api().taskId().partition())
-                                .toArray(),
-                        record.timestamp());
-                context.drop(!left && change.value() != null && after == null, "its foreign key is null");
-                if (before != null && moved) {
-                    send.accept(before, !left && after == null ? DELETE_AND_ANSWER : DELETE);
-                }
-                if (left) {
-                    send.accept(after, ANSWER_ALWAYS);
-                } else if (after != null) {
-                    send.accept(after, before != null && moved ? ANSWER_ALWAYS : ANSWER_IF_PRESENT);
-                }
-            };
-        };
+        return context -> context.task().shared(requests, () -> new Subscriber(context, this, extractor, versioned));
     }
 
-    private static byte[] primaryKey(byte[] request) {
-        return Arrays.copyOfRange(request, request[0] < 0 ? 2 : 18, request.length - ((request[0] & 127) == 0 ? 0 : 4));
-    }
-
-    private static Answer answerTo(byte[] request, byte @Nullable [] value) {
-        byte[] hash = request[0] < 0 ? null : Arrays.copyOfRange(request, 2, 18);
-        return new Answer(
-                Bytes.wrap(new ByteWriter()
-                        .int8(request[0] & NO_HASH)
-                        .raw(hash)
-                        .raw(value)
-                        .toArray()),
-                (request[0] & 127) == 0 ? null : ByteBuffer.wrap(request).getInt(request.length - 4));
-    }
-
+    /** Stores or deletes a subscription, and passes it on. */
     public Operator receive() {
         return context -> {
             KeyValueStore<Bytes, ValueAndTimestamp<byte[]>> subscribers =
                     context.api().getStateStore(store);
-            Codec foreign = context.keys(rightKeys, requests + "-fk");
+            Codec foreign = rightKeysIn(context);
             return record -> {
-                byte[] request = (byte[]) record.value();
+                byte[] bytes = (byte[]) record.value();
                 if (record.key() != null) {
+                    Subscription request = Subscription.decode(bytes);
                     subscribers.put(
-                            Bytes.wrap(new ByteWriter()
-                                    .sized(foreign.write(record.headers(), record.key()))
-                                    .raw(primaryKey(request))
-                                    .toArray()),
-                            request[1] <= DELETE_AND_ANSWER
-                                    ? null
-                                    : ValueAndTimestamp.make(request, record.timestamp()));
+                            request.storeKey(foreign.write(record.headers(), record.key())),
+                            request.instruction().deletes() ? null : ValueAndTimestamp.make(bytes, record.timestamp()));
                 }
                 context.forward(record);
             };
         };
     }
 
+    /** Answers a new subscription from the right table. */
     public Operator answer(Lookup right) {
         return context -> {
             Rows rows = right.open(context);
-            Codec keys = context.keys(leftKeys, requests + "-pk");
-            Codec values = context.values(rightValues, responses);
+            List<CachedStore<?, ?>> caches = new ArrayList<>();
+            for (String name : right.stores()) {
+                if (context.api().<StateStore>getStateStore(name) instanceof CachedStore<?, ?> cache) {
+                    caches.add(cache);
+                }
+            }
+            Codec keys = leftKeysIn(context);
+            Codec values = rightValuesIn(context);
             return record -> {
-                byte[] request = (byte[]) record.value();
+                Subscription request = Subscription.decode((byte[]) record.value());
+                Instruction instruction = request.instruction();
                 ValueAndTimestamp<Object> row = record.key() == null ? null : rows.get(record.key());
-                if (request[1] != DELETE && (row != null || request[1] != ANSWER_IF_PRESENT)) {
+                if (row != null && !instruction.deletes() && anyDirty(caches)) {
+                    ForeignKeyJoin.<Publisher>sibling(context, responses).watch(record, rows);
+                }
+                if (instruction != Instruction.DELETE
+                        && (row != null || instruction != Instruction.ANSWER_IF_PRESENT)) {
                     context.emit(
                             record,
-                            keys.read(record.headers(), primaryKey(request)),
-                            answerTo(
-                                    request,
-                                    request[1] == DELETE_AND_ANSWER
-                                            ? null
-                                            : values.write(record.headers(), Rows.value(row))),
+                            keys.read(record.headers(), request.leftKey()),
+                            request.answer(
+                                    instruction.deletes() ? null : values.write(record.headers(), Rows.value(row))),
                             Rows.later(row, record.timestamp()));
                 }
             };
         };
     }
 
-    public Operator publish(boolean versioned) {
-        return context -> {
-            KeyValueStore<Bytes, ValueAndTimestamp<byte[]>> subscribers =
-                    context.api().getStateStore(store);
-            Codec foreign = context.keys(rightKeys, requests + "-fk");
-            Codec keys = context.keys(leftKeys, requests + "-pk");
-            Codec values = context.values(rightValues, responses);
-            return record -> {
-                Change change = (Change) record.value();
-                if (context.dropUpdate(record, versioned)) {
-                    return;
-                }
-                byte[] value = values.write(record.headers(), change.value());
-                try (var found = subscribers.prefixScan(
-                        new ByteWriter()
-                                .sized(foreign.write(record.headers(), record.key()))
-                                .toArray(),
-                        Serdes.ByteArray().serializer())) {
-                    found.forEachRemaining(row -> context.emit(
-                            record,
-                            keys.read(record.headers(), primaryKey(row.value.value())),
-                            answerTo(row.value.value(), value),
-                            record.timestamp()));
-                }
-            };
-        };
+    private static boolean anyDirty(List<CachedStore<?, ?>> caches) {
+        for (CachedStore<?, ?> cache : caches) {
+            if (cache.dirty()) {
+                return true;
+            }
+        }
+        return false;
     }
-    /** Drops answers whose hash shows that the left row has changed since it subscribed. */
+
+    /** Answers all subscribers of a right row that has changed. */
+    public Operator publish(boolean versioned) {
+        return context -> context.task().shared(responses, () -> new Publisher(context, this, versioned));
+    }
+
+    /** Joins answers with the left table. */
     public Operator resolve(Lookup own, ValueJoiner<Object, Object, Object> joiner) {
-        return context -> {
-            Rows rows = own.open(context);
-            Codec values = context.values(leftValues, requests + "-vh");
-            Codec others = context.values(rightValues, responses);
-            return record -> {
-                ByteBuffer in = ByteBuffer.wrap((byte[]) record.value());
-                byte[] hash = ByteWriter.take(in, in.get() < 0 ? -1 : 16);
-                Object value = Rows.value(rows.get(record.key()));
-                if (!Arrays.equals(hash, Murmur3.hash(values.write(record.headers(), value)))) {
-                    context.task().dropped();
-                    return;
-                }
-                Object other =
-                        in.hasRemaining() ? others.read(record.headers(), ByteWriter.take(in, in.remaining())) : null;
-                context.emit(record, other == null && (!left || value == null) ? null : joiner.apply(value, other));
-            };
-        };
+        return context -> new AnswerResolver(context, this, own.open(context), joiner);
     }
 }

@@ -5,6 +5,7 @@ import java.util.function.Function;
 
 /** The stores behind a table, and how a task reads them. */
 public record Lookup(List<String> stores, Function<OperatorContext, Rows> reader, boolean versioned) {
+    /** The reader for one task. */
     public Rows open(OperatorContext context) {
         return reader.apply(context);
     }

@@ -1,6 +1,7 @@
 package io.ottla.streams.operator;
 
 import io.ottla.streams.task.Initializing;
+import io.ottla.streams.task.NodeContext;
 import java.util.ArrayList;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -12,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A step of the DSL. Opening it in a task gives the function that handles records. */
 public interface Operator {
+    /** Prepares the step for one task. */
     Consumer<Record<Object, Object>> open(OperatorContext context);
 
+    /** This step as a processor. */
     default ProcessorSupplier<Object, Object, Object, Object> supplier() {
         return () -> new Processor<Object, Object, Object, Object>() {
             private @Nullable OperatorContext opened;
@@ -21,7 +24,8 @@ public interface Operator {
 
             @Override
             public void init(ProcessorContext<Object, Object> context) {
-                opened = new OperatorContext(context, Initializing.taskOf(context), new ArrayList<>());
+                NodeContext node = Initializing.nodeOf(context);
+                opened = new OperatorContext(context, node.task(), node.name(), new ArrayList<>());
                 handler = open(opened);
             }
 

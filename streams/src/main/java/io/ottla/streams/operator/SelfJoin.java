@@ -1,20 +1,28 @@
 package io.ottla.streams.operator;
 
+import io.ottla.streams.store.ValueFormat;
 import java.util.function.Consumer;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.WindowStore;
 
-/** Joins a stream with itself from one store, which does not hold the current record yet. */
+/**
+ * Joins a stream with itself from one store, which does not hold the current record yet.
+ *
+ * <p>A record meets its partners first as the left side and then as the right one. It meets itself once.
+ */
 public final class SelfJoin implements Consumer<Record<Object, Object>> {
     private final OperatorContext context;
     private final StreamJoin join;
     private final WindowStore<Object, Object> store;
+    private final ValueFormat format;
     private long streamTime = -1;
 
+    /** Opens the join on the store of its one side. */
     public SelfJoin(OperatorContext context, StreamJoin join, String storeName) {
         this.context = context;
         this.join = join;
         store = context.api().getStateStore(storeName);
+        format = ValueFormat.of(store);
     }
 
     @Override
@@ -43,7 +51,7 @@ public final class SelfJoin implements Consumer<Record<Object, Object>> {
             found.forEachRemaining(other -> context.emit(
                     record,
                     record.key(),
-                    join.join(left, record.key(), record.value(), other.value),
+                    join.join(left, record.key(), record.value(), format.valueOf(other.value)),
                     Math.max(record.timestamp(), other.key)));
         }
     }

@@ -1,24 +1,34 @@
 package io.ottla.streams.operator;
 
+import io.ottla.streams.store.Cursor;
+import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.kstream.Window;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.SessionWindow;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.SessionStore;
+import org.apache.kafka.streams.state.ValueAndTimestamp;
 
-/** Aggregates in sessions and merges those that a record connects. */
+/**
+ * Aggregates in sessions.
+ *
+ * <p>A record merges all sessions of its key within the gap into one, and deletes them. It is dropped if even the merged
+ * session has closed, which is when stream time is more than gap and grace period past its end.
+ */
 public final class SessionAggregate extends WindowAggregate {
     private final long gap;
-    private final SessionStore<Object, Object> store;
+    private final SessionStore<Object, Object> sessions;
 
-    @SuppressWarnings("unchecked")
+    /** Emits final results if {@code onClose} is set, and updates otherwise. */
+    @SuppressWarnings("unchecked") // The DSL has built the store for this operator.
     public SessionAggregate(TableWriter out, Fold fold, boolean onClose, SessionWindows windows) {
         super(out, fold, onClose, windows.gracePeriodMs() + windows.inactivityGap());
         gap = windows.inactivityGap();
-        store = (SessionStore<Object, Object>) Objects.requireNonNull(out.store);
+        sessions = (SessionStore<Object, Object>) store;
     }
 
     @Override
@@ -26,9 +36,9 @@ public final class SessionAggregate extends WindowAggregate {
         long start = record.timestamp();
         long end = start;
         Object sum = fold.initial();
-        var near = list(store.findSessions(record.key(), start - gap, start + gap));
+        var near = byEnd(sessions.findSessions(record.key(), start - gap, start + gap));
         for (var row : near) {
-            sum = Objects.requireNonNull(fold.merger()).apply(record.key(), sum, row.value);
+            sum = Objects.requireNonNull(fold.merger()).apply(record.key(), sum, out.format.valueOf(row.value));
             start = Math.min(start, row.key.window().start());
             end = Math.max(end, row.key.window().end());
         }
@@ -39,31 +49,33 @@ public final class SessionAggregate extends WindowAggregate {
         Record<Object, Object> bare = record.withHeaders(new RecordHeaders());
         if (start != end) {
             for (var row : near) {
-                store.remove(row.key);
+                sessions.remove(row.key);
                 updated(
                         bare,
                         row.key.window(),
                         null,
-                        row.value,
+                        out.format.valueOf(row.value),
                         row.key.window().end());
             }
         }
         sum = fold.add(record, sum);
         Window window = new SessionWindow(start, end);
-        store.put(new Windowed<>(record.key(), window), sum);
+        sessions.put(new Windowed<>(record.key(), window), out.format.wrap(sum, end, null));
         updated(bare, window, sum, null, end);
     }
 
     @Override
-    void emitClosed(Record<Object, Object> cause, long previous, long closeTime) {
-        if (closeTime > 0) {
-            for (var row : list(store.findSessions(Math.max(0, previous), closeTime - 1))) {
-                out.context.emit(
-                        cause,
-                        row.key,
-                        new Change(row.value, null, true),
-                        row.key.window().end());
-            }
-        }
+    long firstOpen(long closeTime) {
+        return closeTime;
+    }
+
+    @Override
+    List<KeyValue<Windowed<Object>, ValueAndTimestamp<Object>>> read(long from, long to) {
+        return byEnd(Cursor.map(
+                sessions.findSessions(from, to),
+                (key, row) -> KeyValue.pair(
+                        key,
+                        ValueAndTimestamp.makeAllowNullable(
+                                out.format.valueOf(row), key.window().end()))));
     }
 }

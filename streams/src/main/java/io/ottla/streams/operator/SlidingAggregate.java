@@ -1,5 +1,6 @@
 package io.ottla.streams.operator;
 
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.apache.kafka.streams.kstream.SlidingWindows;
@@ -8,10 +9,16 @@ import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.jspecify.annotations.Nullable;
 
-/** Aggregates in sliding windows: one ends at each record and one starts just after it. */
+/**
+ * Aggregates in sliding windows (KIP-450).
+ *
+ * <p>Each record has a left window that ends at it and a right window that starts just after it. A window exists only
+ * while it contains a record. Its stored timestamp is that of its latest record, which is how neighbours are found.
+ */
 public final class SlidingAggregate extends WindowAggregate {
     private final long size;
 
+    /** Emits final results if {@code onClose} is set, and updates otherwise. */
     public SlidingAggregate(TableWriter out, Fold fold, boolean onClose, SlidingWindows windows) {
         super(out, fold, onClose, windows.gracePeriodMs());
         size = windows.timeDifferenceMs();
@@ -32,50 +39,69 @@ public final class SlidingAggregate extends WindowAggregate {
         }
         NavigableMap<Long, ValueAndTimestamp<Object>> near = new TreeMap<>();
         try (var found = windowStore().fetch(record.key(), Math.max(0, time - 2 * size), time + 1)) {
-            found.forEachRemaining(row -> near.put(row.key, row.value));
+            found.forEachRemaining(row -> near.put(row.key, stamped(row.value)));
         }
         if (time < size) {
             addEarly(record, near, closeTime);
             return;
         }
         long leftStart = time - size;
-        var containing = near.subMap(leftStart, true, time, true);
-        containing.descendingMap().forEach((start, row) -> addTo(record, start, row, closeTime));
+        addToContaining(record, near.subMap(leftStart, true, time, true).descendingMap(), closeTime);
         var left = near.get(leftStart);
-        if (left != null && left.timestamp() >= time) {
+        boolean repeatsTimestamp = left != null && left.timestamp() >= time;
+        if (repeatsTimestamp) {
             return;
         }
-        var before = near.lowerEntry(leftStart);
-        if (before == null) {
-            before = near.floorEntry(leftStart);
-        }
-        long previous = before == null ? -1 : before.getValue().timestamp();
-        if (before != null && !near.containsKey(previous + 1) && previous + 1 + size >= time) {
-            addTo(record, previous + 1, null, closeTime);
+        var before = near.lowerEntry(leftStart) == null ? near.floorEntry(leftStart) : near.lowerEntry(leftStart);
+        ValueAndTimestamp<Object> previous = before == null ? null : before.getValue();
+        if (previous != null && previous.timestamp() + 1 + size >= time) {
+            openRightOfPrevious(record, previous, near, closeTime);
         }
         if (left == null) {
-            addTo(record, leftStart, before != null && previous >= leftStart ? before.getValue() : null, closeTime);
+            openLeft(record, previous, closeTime);
         }
         openRight(record, near);
+    }
+
+    private void addToContaining(
+            Record<Object, Object> record, Map<Long, ValueAndTimestamp<Object>> containing, long closeTime) {
+        containing.forEach((start, row) -> addTo(record, start, row, closeTime));
+    }
+
+    /** The record is the first in the right window of the previous record, unless that window exists. */
+    private void openRightOfPrevious(
+            Record<Object, Object> record,
+            ValueAndTimestamp<Object> previous,
+            NavigableMap<Long, ValueAndTimestamp<Object>> near,
+            long closeTime) {
+        if (!near.containsKey(previous.timestamp() + 1)) {
+            addTo(record, previous.timestamp() + 1, null, closeTime);
+        }
+    }
+
+    /** The left window starts from the aggregate of the earlier records, if they lie in it. */
+    private void openLeft(Record<Object, Object> record, @Nullable ValueAndTimestamp<Object> previous, long closeTime) {
+        long start = record.timestamp() - size;
+        addTo(record, start, previous != null && previous.timestamp() >= start ? previous : null, closeTime);
     }
     /** Records before the first full window share the window that starts at zero. */
     private void addEarly(
             Record<Object, Object> record, NavigableMap<Long, ValueAndTimestamp<Object>> near, long closeTime) {
         var first = near.get(0L);
-        near.subMap(0L, false, record.timestamp(), true).forEach((start, row) -> addTo(record, start, row, closeTime));
+        addToContaining(record, near.subMap(0L, false, record.timestamp(), true), closeTime);
         openRight(record, near);
-        if (first != null && first.timestamp() < record.timestamp() && !near.containsKey(first.timestamp() + 1)) {
-            addTo(record, first.timestamp() + 1, null, closeTime);
+        if (first != null && first.timestamp() < record.timestamp()) {
+            openRightOfPrevious(record, first, near, closeTime);
         }
         addTo(record, 0, first, closeTime);
     }
 
+    /** A record that arrives out of order gets a right window with the later records. */
     private void openRight(Record<Object, Object> record, NavigableMap<Long, ValueAndTimestamp<Object>> near) {
         long start = record.timestamp() + 1;
         var last = near.lastEntry();
         if (last != null && last.getKey() < start && last.getValue().timestamp() >= start) {
-            windowStore().put(record.key(), last.getValue(), start);
-            updated(
+            put(
                     record,
                     new TimeWindow(start, start + size),
                     last.getValue().value(),
@@ -87,13 +113,13 @@ public final class SlidingAggregate extends WindowAggregate {
     private void addTo(
             Record<Object, Object> record, long start, @Nullable ValueAndTimestamp<Object> row, long closeTime) {
         if (!out.context.drop(start + size < closeTime, "its window has closed")) {
-            update(record, new TimeWindow(start, start + size), row, fold.orInitial(Rows.value(row)));
+            update(record, new TimeWindow(start, start + size), row);
         }
     }
 
     @Override
-    void emitClosed(Record<Object, Object> cause, long previous, long closeTime) {
-        emitStarts(cause, previous - size, closeTime - size - 1);
+    long firstOpen(long closeTime) {
+        return closeTime - size;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.ottla.streams.operator;
 import io.ottla.streams.dsl.options.BufferLimits;
 import io.ottla.streams.metrics.MetricGroup;
 import io.ottla.streams.metrics.TaskMetrics;
+import io.ottla.streams.store.ValueFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -19,7 +20,12 @@ import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.jspecify.annotations.Nullable;
 
-/** Holds table updates back for a time or until their window closes. It also builds its buffer. */
+/**
+ * Holds table updates back for a time or until their window closes. It also builds its buffer.
+ *
+ * <p>A newer update of a key replaces the waiting one and keeps its time. The oldest leaves when stream time is the
+ * wait past it, or when the buffer is full; a strict buffer fails instead. Final results omit deletions.
+ */
 public record Suppress(
         String name,
         long waitMs,
@@ -37,42 +43,48 @@ public record Suppress(
         MetricGroup stored = meters.store("in-memory-suppression", name, Sensor.RecordingLevel.DEBUG);
         Sensor count = stored.spread("suppression-buffer-count");
         Sensor size = stored.spread("suppression-buffer-size");
+        Sensor emitted = context.nodeMetrics().calls("suppression-emit");
         return record -> {
             buffer.streamTime = Math.max(buffer.streamTime, record.timestamp());
-            Change change = (Change) record.value();
-            var source = Objects.requireNonNull(context.task().recordContext());
-            Headers headers = source.headers();
-            Bytes key = Bytes.wrap(keys.write(headers, record.key()));
-            Held before = buffer.held.get(key);
-            byte[] old = values.write(headers, change.old());
-            long time = finalResults ? ((Windowed<?>) record.key()).window().end() : record.timestamp();
-            buffer.put(
-                    key,
-                    new Held(
-                            source,
-                            before == null ? old : before.prior(),
-                            old,
-                            values.write(headers, change.value()),
-                            before == null ? time : before.time()));
+            hold(context, buffer, record, keys, values);
             count.record(buffer.held.size());
             size.record((double) buffer.bytes);
             while (mustEmit(buffer)) {
                 Bytes first = buffer.byTime.first();
-                Held held = Objects.requireNonNull(buffer.held.get(first));
+                BufferedUpdate held = Objects.requireNonNull(buffer.held.get(first));
                 buffer.put(first, null);
                 if (held.value() != null || !finalResults) {
-                    context.task()
-                            .runWith(
-                                    held.source(),
-                                    () -> context.forward(held.toRecord(
-                                            keys.read(held.source().headers(), first.get()),
-                                            new Change(
-                                                    values.read(held.source().headers(), held.value()),
-                                                    values.read(held.source().headers(), held.old()),
-                                                    true))));
+                    context.task().runWith(held.source(), () -> context.forward(released(first, held, keys, values)));
+                    emitted.record();
                 }
             }
         };
+    }
+
+    private void hold(
+            OperatorContext context, SuppressBuffer buffer, Record<Object, Object> record, Codec keys, Codec values) {
+        Change change = (Change) record.value();
+        var source = Objects.requireNonNull(context.task().recordContext());
+        Headers headers = source.headers();
+        Bytes key = Bytes.wrap(keys.write(headers, record.key()));
+        BufferedUpdate before = buffer.held.get(key);
+        byte[] old = values.write(headers, change.old());
+        long time = finalResults ? ((Windowed<?>) record.key()).window().end() : record.timestamp();
+        buffer.put(
+                key,
+                new BufferedUpdate(
+                        source,
+                        before == null ? old : before.prior(),
+                        old,
+                        values.write(headers, change.value()),
+                        before == null ? time : before.time()));
+    }
+
+    private static Record<Object, Object> released(Bytes key, BufferedUpdate held, Codec keys, Codec values) {
+        Headers headers = held.source().headers();
+        return held.toRecord(
+                keys.read(headers, key.get()),
+                new Change(values.read(headers, held.value()), values.read(headers, held.old()), true));
     }
 
     private boolean mustEmit(SuppressBuffer buffer) {
@@ -94,10 +106,11 @@ public record Suppress(
         Codec keys = context.keys(keySerde, name + "-changelog");
         Codec values = context.values(valueSerde, name + "-changelog");
         return (key, time) -> {
-            Held held = buffer.held.get(Bytes.wrap(keys.write(new RecordHeaders(), key)));
+            BufferedUpdate held = buffer.held.get(Bytes.wrap(keys.write(new RecordHeaders(), key)));
             return held == null
                     ? parent.get(key)
-                    : ValueAndTimestamp.make(values.read(held.source().headers(), held.prior()), -1);
+                    : ValueAndTimestamp.make(
+                            values.read(held.source().headers(), held.prior()), ValueFormat.NO_TIMESTAMP);
         };
     }
 

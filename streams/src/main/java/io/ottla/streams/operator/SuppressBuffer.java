@@ -1,6 +1,7 @@
 package io.ottla.streams.operator;
 
 import io.ottla.streams.store.CachedStore;
+import io.ottla.streams.store.FlushListener;
 import io.ottla.streams.task.TaskContext;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,15 +11,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.StateStoreContext;
 import org.jspecify.annotations.Nullable;
 
-/** The suppressed updates, in memory. Changes reach the changelog at each commit. */
+/** The suppressed updates, in memory. Changes reach the changelog at each commit, as {@link BufferedUpdate} under the table's key. */
 final class SuppressBuffer implements StateStore, CachedStore<Object, Object> {
-    final Map<Bytes, Held> held = new HashMap<>();
+    final Map<Bytes, BufferedUpdate> held = new HashMap<>();
     final TreeSet<Bytes> byTime = new TreeSet<>(Comparator.comparingLong(
                     (Bytes key) -> Objects.requireNonNull(held.get(key)).time())
             .thenComparing(Comparator.<Bytes>naturalOrder()));
@@ -32,12 +32,12 @@ final class SuppressBuffer implements StateStore, CachedStore<Object, Object> {
         this.name = name;
     }
 
-    void put(Bytes key, @Nullable Held update) {
+    void put(Bytes key, @Nullable BufferedUpdate update) {
         apply(key, update);
         dirty.add(key);
     }
 
-    private void apply(Bytes key, @Nullable Held update) {
+    private void apply(Bytes key, @Nullable BufferedUpdate update) {
         if (held.containsKey(key)) {
             byTime.remove(key);
             bytes -= Objects.requireNonNull(held.remove(key)).size() + key.get().length;
@@ -52,12 +52,12 @@ final class SuppressBuffer implements StateStore, CachedStore<Object, Object> {
     @Override
     public void init(StateStoreContext context, StateStore root) {
         task = (TaskContext) context;
-        context.register(root, (key, value) -> apply(Bytes.wrap(key), value == null ? null : Held.decode(value)));
+        context.register(
+                root, (key, value) -> apply(Bytes.wrap(key), value == null ? null : BufferedUpdate.decode(value)));
     }
 
     @Override
-    public boolean setFlushListener(
-            io.ottla.streams.store.FlushListener<Object, Object> listener, boolean sendOldValues) {
+    public boolean setFlushListener(FlushListener<Object, Object> listener, boolean sendOldValues) {
         return false;
     }
 
@@ -66,14 +66,14 @@ final class SuppressBuffer implements StateStore, CachedStore<Object, Object> {
         String topic = Objects.requireNonNull(task).changelogTopic(name);
         if (topic != null) {
             for (Bytes key : dirty) {
-                Held update = held.get(key);
+                BufferedUpdate update = held.get(key);
                 task.send(
                         new ProducerRecord<byte[], byte[]>(
                                 topic,
                                 task.taskId().partition(),
                                 key.get(),
                                 update == null ? null : update.encode(),
-                                update == null ? null : new RecordHeaders().add("v", new byte[] {3})),
+                                update == null ? null : BufferedUpdate.versionHeaders()),
                         name);
             }
         }

@@ -6,8 +6,14 @@ import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.jspecify.annotations.Nullable;
 
-/** One side of a join of two tables by their key. */
+/**
+ * One side of a join of two tables by their key.
+ *
+ * <p>An update of this side is joined with the current row of the other, and has the later of the two timestamps.
+ * The result is a deletion if a side that the join needs is missing. Nothing is emitted if there was no result before.
+ */
 public record TableJoin(ValueJoiner<Object, Object, Object> joiner, boolean needsOwn, boolean needsOther) {
+    /** The other side of the same join. */
     public TableJoin reversed() {
         return new TableJoin((own, other) -> joiner.apply(other, own), needsOther, needsOwn);
     }
@@ -18,6 +24,7 @@ public record TableJoin(ValueJoiner<Object, Object, Object> joiner, boolean need
                 : joiner.apply(own, other);
     }
 
+    /** Reads the result without a store, by joining at each look-up. */
     public Rows rows(Rows own, Rows other) {
         return (key, time) -> {
             var first = own.get(key);
@@ -27,6 +34,7 @@ public record TableJoin(ValueJoiner<Object, Object, Object> joiner, boolean need
         };
     }
 
+    /** Handles the updates of this side in one task; the lookup reads the other side. */
     public Consumer<Record<Object, Object>> open(
             OperatorContext context, Lookup lookup, boolean versioned, boolean sendOld) {
         Rows others = lookup.open(context);

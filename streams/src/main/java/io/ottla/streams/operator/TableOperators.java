@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class TableOperators {
     private TableOperators() {}
 
+    /** Makes each record the row of its key; a null value deletes. A record without a key is dropped. */
     public static Consumer<Record<Object, Object>> source(TableWriter out) {
         return record -> {
             if (!out.context.drop(record.key() == null, "its key is null")) {
@@ -24,6 +25,7 @@ public final class TableOperators {
         };
     }
 
+    /** Adds each record to the aggregate of its key, which takes the later timestamp. Nulls are dropped. */
     public static Consumer<Record<Object, Object>> aggregate(TableWriter out, Fold fold) {
         return record -> {
             if (out.context.drop(record.key() == null || record.value() == null, "its key or value is null")) {
@@ -35,6 +37,7 @@ public final class TableOperators {
         };
     }
 
+    /** Subtracts the old value of an update from the aggregate of its group, and then adds the new one. */
     public static Consumer<Record<Object, Object>> aggregateChanges(TableWriter out, Fold add, Fold subtract) {
         return record -> {
             Change change = (Change) record.value();
@@ -68,6 +71,7 @@ public final class TableOperators {
         };
     }
 
+    /** Stores and forwards the updates from both sides of a table join as they are. */
     public static Consumer<Record<Object, Object>> merge(TableWriter out) {
         return record -> {
             Change change = (Change) record.value();

@@ -1,13 +1,14 @@
 package io.ottla.streams.operator;
 
 import io.ottla.streams.store.CachedStore;
+import io.ottla.streams.store.ValueFormat;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.processor.RecordContext;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.SessionStore;
-import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.apache.kafka.streams.state.VersionedKeyValueStore;
 import org.jspecify.annotations.Nullable;
 
@@ -15,15 +16,18 @@ import org.jspecify.annotations.Nullable;
 public final class TableWriter {
     final OperatorContext context;
     final @Nullable StateStore store;
+    final ValueFormat format;
     final Rows rows;
     final boolean sendOld;
     private final boolean cached;
 
-    @SuppressWarnings("unchecked")
+    /** Without a name the table has no store. A table of final results does not listen to its cache. */
+    @SuppressWarnings("unchecked") // The DSL has built the store for this operator.
     public TableWriter(OperatorContext context, @Nullable String name, boolean sendOld, boolean emitsUpdates) {
         this.context = context;
         this.sendOld = sendOld;
         store = name == null ? null : context.api().<StateStore>getStateStore(name);
+        format = ValueFormat.of(store);
         rows = store == null ? (key, time) -> null : Rows.of(store);
         cached = emitsUpdates
                 && store instanceof CachedStore
@@ -33,20 +37,21 @@ public final class TableWriter {
     private void flushed(Object key, @Nullable Object value, @Nullable Object old, long time) {
         long at = store instanceof SessionStore
                 ? ((Windowed<?>) key).window().end()
-                : value instanceof ValueAndTimestamp<?> row ? row.timestamp() : time;
+                : value == null ? time : format.timestampOf(value);
+        Change change = new Change(format.valueOf(value), format.valueOf(old), true);
+        context.forward(new Record<>(key, change, Math.max(0, at), flushedHeaders(value)));
+    }
+
+    /** An update from a session store with headers carries the stored ones, as in Kafka. */
+    private @Nullable Headers flushedHeaders(@Nullable Object value) {
+        if (format == ValueFormat.SESSION_HEADERS) {
+            return value == null ? null : format.headersOf(value);
+        }
         RecordContext source = context.task().recordContext();
-        context.forward(new Record<>(
-                key,
-                new Change(plain(value), plain(old), true),
-                Math.max(0, at),
-                source == null ? null : source.headers()));
+        return source == null ? null : source.headers();
     }
 
-    private static @Nullable Object plain(@Nullable Object value) {
-        return value instanceof ValueAndTimestamp<?> row ? row.value() : value;
-    }
-
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // The DSL has built the store for this operator.
     void put(Record<Object, Object> cause, @Nullable Object value, @Nullable Object old, long time, boolean latest) {
         boolean newest = latest || store != null;
         if (store instanceof VersionedKeyValueStore) {
@@ -56,7 +61,7 @@ public final class TableWriter {
             }
             newest = validTo == VersionedKeyValueStore.PUT_RETURN_CODE_VALID_TO_UNDEFINED;
         } else if (store != null) {
-            ((KeyValueStore<Object, Object>) store).put(cause.key(), ValueAndTimestamp.make(value, time));
+            ((KeyValueStore<Object, Object>) store).put(cause.key(), format.wrap(value, time, null));
         }
         announce(cause, cause.key(), value, old, time, newest);
     }

@@ -4,10 +4,16 @@ import org.apache.kafka.streams.kstream.Window;
 import org.apache.kafka.streams.kstream.Windows;
 import org.apache.kafka.streams.processor.api.Record;
 
-/** Aggregates in tumbling, hopping and unlimited windows. */
+/**
+ * Aggregates in tumbling, hopping and unlimited windows.
+ *
+ * <p>A record is added to each window that contains it. A window closes when stream time is the grace period past its
+ * end; a record counts as dropped once for each closed window.
+ */
 public final class TimeAggregate extends WindowAggregate {
     private final Windows<?> windows;
 
+    /** Emits final results if {@code onClose} is set, and updates otherwise. */
     public TimeAggregate(TableWriter out, Fold fold, boolean onClose, Windows<?> windows) {
         super(out, fold, onClose, windows.gracePeriodMs());
         this.windows = windows;
@@ -17,14 +23,13 @@ public final class TimeAggregate extends WindowAggregate {
     void add(Record<Object, Object> record, long closeTime) {
         for (Window window : windows.windowsFor(record.timestamp()).values()) {
             if (!out.context.drop(window.end() <= closeTime, "its window has closed")) {
-                var row = windowStore().fetch(record.key(), window.start());
-                update(record, window, row, fold.orInitial(Rows.value(row)));
+                update(record, window, stamped(windowStore().fetch(record.key(), window.start())));
             }
         }
     }
 
     @Override
-    void emitClosed(Record<Object, Object> cause, long previous, long closeTime) {
-        emitStarts(cause, previous - windows.size() + 1, closeTime - windows.size());
+    long firstOpen(long closeTime) {
+        return closeTime - windows.size() + 1;
     }
 }

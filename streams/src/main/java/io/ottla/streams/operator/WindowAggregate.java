@@ -1,41 +1,63 @@
 package io.ottla.streams.operator;
 
+import io.ottla.streams.store.Cursor;
+import io.ottla.streams.store.ExpiryHold;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Window;
 import org.apache.kafka.streams.kstream.Windowed;
+import org.apache.kafka.streams.processor.RecordContext;
+import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.apache.kafka.streams.state.WindowStore;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the time of a windowed aggregation and decides when results are emitted. */
+/**
+ * Tracks the time of a windowed aggregation and decides when results are emitted.
+ *
+ * <p>Updates are emitted at once or from the cache. Final results are searched for at most once in each interval, and
+ * the store keeps closed windows until then. They are also emitted before a commit if a restored store would lack them.
+ */
 abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
+    private static final long NEVER = -1;
+
     final TableWriter out;
     final Fold fold;
-    private final boolean onClose;
+    final StateStore store;
     private final long delay;
-    private final long interval;
+    private final @Nullable Finals finals;
     private long streamTime = -1;
-    private long nextEmit;
 
+    @SuppressWarnings("this-escape") // Finals calls back only once records arrive.
     WindowAggregate(TableWriter out, Fold fold, boolean onClose, long delay) {
         this.out = out;
         this.fold = fold;
-        this.onClose = onClose;
         this.delay = delay;
-        interval = out.context.emitInterval("windowed.aggregation");
+        store = Objects.requireNonNull(out.store);
+        finals = onClose ? new Finals() : null;
     }
 
     abstract void add(Record<Object, Object> record, long closeTime);
-    /** Emits the windows that closed after the previous close time, which is -1 at first. */
-    abstract void emitClosed(Record<Object, Object> cause, long previous, long closeTime);
+
+    /** The smallest time by which the store files a window that is still open at this close time. */
+    abstract long firstOpen(long closeTime);
+
+    /** Reads the windows that the store files under these times, both included, in the order of their end. */
+    List<KeyValue<Windowed<Object>, ValueAndTimestamp<Object>>> read(long from, long to) {
+        return byEnd(Cursor.map(windowStore().fetchAll(from, to), (key, row) -> KeyValue.pair(key, stamped(row))));
+    }
+
+    /** Whether a record of this time starts a search for closed windows. */
+    boolean triggersEmit(long time, long closeTime) {
+        return true;
+    }
 
     @Override
     public void accept(Record<Object, Object> record) {
@@ -43,29 +65,20 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
             return;
         }
         streamTime = Math.max(streamTime, record.timestamp());
-        long closeTime = streamTime - delay;
-        add(record, closeTime);
-        if (!onClose
-                || !triggersEmit(record.timestamp(), closeTime)
-                || out.context.api().currentSystemTimeMs() < nextEmit) {
-            return;
-        }
-        nextEmit = out.context.api().currentSystemTimeMs() + interval;
-        Map<String, Long> progress = out.context.task().progress();
-        long previous = progress.getOrDefault(Objects.requireNonNull(out.store).name(), -1L);
-        if (previous < closeTime) {
-            emitClosed(record, previous, closeTime);
-            progress.put(out.store.name(), closeTime);
+        if (finals == null) {
+            add(record, streamTime - delay);
+        } else {
+            finals.accept(record);
         }
     }
 
     void updated(Record<Object, Object> cause, Window window, @Nullable Object value, @Nullable Object old, long time) {
-        if (!onClose) {
+        if (finals == null) {
             out.announce(cause, new Windowed<>(cause.key(), window), value, old, time, true);
         }
     }
-    /** Reads the windows in the order of their end. */
-    static <V> List<KeyValue<Windowed<Object>, V>> list(KeyValueIterator<Windowed<Object>, V> found) {
+
+    static <V> List<KeyValue<Windowed<Object>, V>> byEnd(KeyValueIterator<Windowed<Object>, V> found) {
         try (found) {
             List<KeyValue<Windowed<Object>, V>> rows = new ArrayList<>();
             found.forEachRemaining(rows::add);
@@ -74,32 +87,94 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
         }
     }
 
-    @SuppressWarnings("unchecked")
-    WindowStore<Object, ValueAndTimestamp<Object>> windowStore() {
-        return (WindowStore<Object, ValueAndTimestamp<Object>>) Objects.requireNonNull(out.store);
+    @SuppressWarnings("unchecked") // The DSL has built the store for this operator.
+    WindowStore<Object, Object> windowStore() {
+        return (WindowStore<Object, Object>) store;
     }
 
-    void emitStarts(Record<Object, Object> cause, long from, long to) {
-        if (to >= 0) {
-            for (var row : list(windowStore().fetchAll(Math.max(0, from), to))) {
-                out.context.emit(cause, row.key, new Change(row.value.value(), null, true), row.value.timestamp());
+    /** Value and timestamp of what the window store returned. */
+    @Nullable
+    ValueAndTimestamp<Object> stamped(@Nullable Object row) {
+        return Rows.stamped(out.format, row);
+    }
+
+    /** Stores the aggregate of a time window and announces it. */
+    void put(Record<Object, Object> cause, Window window, Object value, @Nullable Object old, long time) {
+        windowStore().put(cause.key(), out.format.wrap(value, time, null), window.start());
+        updated(cause, window, value, old, time);
+    }
+
+    /** Adds a record to the aggregate of a time window, or to a new one. */
+    void update(Record<Object, Object> record, Window window, @Nullable ValueAndTimestamp<Object> row) {
+        Object old = fold.orInitial(Rows.value(row));
+        put(record, window, fold.add(record, fold.orInitial(old)), old, Rows.later(row, record.timestamp()));
+    }
+
+    /** Emits one result for each closed window (KIP-825). The close time of the last search is committed with the offsets. */
+    private final class Finals {
+        private final OperatorContext context = out.context;
+        private final ExpiryHold hold = ExpiryHold.on(store);
+        private final long interval = context.emitInterval("windowed.aggregation");
+        private final Sensor emitted = context.nodeMetrics().amounts("window-aggregate-final-emit");
+        private final Sensor latency = context.nodeMetrics().spread("window-aggregate-final-emit-latency");
+        private @Nullable Record<Object, Object> last;
+        private @Nullable RecordContext lastSource;
+        private long nextEmit;
+
+        Finals() {
+            context.closers().add(hold::release);
+            context.beforeCommit(this::emitOverdue);
+        }
+
+        void accept(Record<Object, Object> record) {
+            if (last == null) {
+                keepFrom(emittedUntil());
+            }
+            last = record;
+            lastSource = context.task().recordContext();
+            add(record, streamTime - delay);
+            long now = context.api().currentSystemTimeMs();
+            if (triggersEmit(record.timestamp(), streamTime - delay) && now >= nextEmit) {
+                nextEmit = now + interval;
+                emitClosed(record);
             }
         }
-    }
 
-    void update(
-            Record<Object, Object> record,
-            Window window,
-            @Nullable ValueAndTimestamp<Object> row,
-            @Nullable Object old) {
-        Object value = fold.add(record, fold.orInitial(old));
-        long time = Rows.later(row, record.timestamp());
-        windowStore().put(record.key(), ValueAndTimestamp.make(value, time), window.start());
-        updated(record, window, value, old, time);
-    }
+        private long emittedUntil() {
+            return context.task().progress().getOrDefault(store.name(), NEVER);
+        }
 
-    /** Whether a record of this time starts a search for closed windows. */
-    boolean triggersEmit(long time, long closeTime) {
-        return true;
+        private void keepFrom(long closeTime) {
+            hold.keepFrom(firstOpen(closeTime));
+        }
+
+        private boolean emitOverdue() {
+            Record<Object, Object> cause = last;
+            if (cause == null || emittedUntil() >= streamTime - delay || !hold.overdue()) {
+                return false;
+            }
+            context.task().runWith(lastSource, () -> emitClosed(cause));
+            return true;
+        }
+
+        private void emitClosed(Record<Object, Object> cause) {
+            long closeTime = streamTime - delay;
+            long previous = emittedUntil();
+            if (previous >= closeTime) {
+                return;
+            }
+            long from = Math.max(0, firstOpen(previous));
+            long to = firstOpen(closeTime) - 1;
+            if (from <= to) {
+                long began = context.api().currentSystemTimeMs();
+                var closed = hold.reveal(() -> read(from, to));
+                closed.forEach(row ->
+                        context.emit(cause, row.key, new Change(row.value.value(), null, true), row.value.timestamp()));
+                emitted.record(closed.size());
+                latency.record((double) (context.api().currentSystemTimeMs() - began));
+            }
+            context.task().progress().put(store.name(), closeTime);
+            keepFrom(closeTime);
+        }
     }
 }

@@ -14,7 +14,6 @@ final class IgnoredSettings {
     private static final Set<String> NAMES = Set.of(
             "allow.os.group.write.access",
             "built.in.metrics.version",
-            "dsl.store.format",
             "log.summary.interval.ms",
             "state.cleanup.dir.max.age.ms",
             "task.assignor.class",

@@ -1,9 +1,11 @@
 package io.ottla.streams.store;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
+import org.apache.kafka.streams.state.HeadersBytesStore;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.TimestampedBytesStore;
@@ -11,14 +13,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The built-in key-value store of bytes. */
 class ByteKeyValueStore extends ByteStore implements KeyValueStore<Bytes, byte[]> {
-    private java.util.function.Consumer<Bytes> evictions = key -> {};
+    private Consumer<Bytes> evictions = key -> {};
 
     ByteKeyValueStore(String name, SortedBytes data) {
         super(name, data);
     }
 
-    void onEviction(java.util.function.Consumer<Bytes> listener) {
+    void onEviction(Consumer<Bytes> listener) {
         evictions = listener;
+    }
+
+    @Override
+    StoreLayout.Kind kind() {
+        return StoreLayout.Kind.KEY_VALUE;
     }
 
     /** Does not evict: the changelog holds the evictions, which also depended on reads. */
@@ -108,6 +115,21 @@ class ByteKeyValueStore extends ByteStore implements KeyValueStore<Bytes, byte[]
     static final class Timestamped extends ByteKeyValueStore implements TimestampedBytesStore {
         Timestamped(String name) {
             super(name, new RocksBytes());
+        }
+    }
+
+    static final class WithHeaders extends ByteKeyValueStore implements HeadersBytesStore {
+        private final @Nullable ValueFormat unrecorded;
+
+        WithHeaders(String name, @Nullable ValueFormat unrecorded) {
+            super(name, new RocksBytes());
+            this.unrecorded = unrecorded;
+        }
+
+        @Override
+        @Nullable
+        ValueFormat unrecordedFormat(ValueFormat wanted) {
+            return unrecorded;
         }
     }
 }

@@ -1,40 +1,36 @@
 package io.ottla.streams.store;
 
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Comparator;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.SessionWindow;
+import org.apache.kafka.streams.state.HeadersBytesStore;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.SessionStore;
 import org.jspecify.annotations.Nullable;
 
 /** The built-in session store of bytes. Sessions expire by their end. */
-final class ByteSessionStore extends SegmentedStore implements SessionStore<Bytes, byte[]> {
-    private static final int SUFFIX_BYTES = 2 * Long.BYTES;
+class ByteSessionStore extends SegmentedStore implements SessionStore<Bytes, byte[]> {
 
     ByteSessionStore(String name, boolean persistent, long retentionMs) {
         super(name, persistent, retentionMs);
     }
 
-    static byte[] changelogKey(Windowed<Bytes> session) {
-        byte[] key = session.key().get();
-        return ByteBuffer.allocate(key.length + SUFFIX_BYTES)
-                .put(key)
-                .putLong(session.window().end())
-                .putLong(session.window().start())
-                .array();
+    @Override
+    StoreLayout.Kind kind() {
+        return StoreLayout.Kind.SESSION;
+    }
+
+    @Override
+    ValueFormat unrecordedFormat(ValueFormat wanted) {
+        return ValueFormat.PLAIN;
     }
 
     @Override
     void restore(byte[] key, byte @Nullable [] value, long timestamp) {
-        write(
-                Bytes.wrap(Arrays.copyOf(key, key.length - SUFFIX_BYTES)),
-                OrderedKeys.longFromEnd(key, SUFFIX_BYTES),
-                OrderedKeys.longFromEnd(key, Long.BYTES),
-                value);
+        Slot slot = ChangelogKeys.session(key);
+        write(slot.key(), slot.time(), slot.second(), value);
     }
 
     @Override
@@ -119,5 +115,11 @@ final class ByteSessionStore extends SegmentedStore implements SessionStore<Byte
                         ? null
                         : KeyValue.pair(
                                 new Windowed<>(slot.key(), new SessionWindow(slot.second(), slot.time())), value));
+    }
+
+    static final class WithHeaders extends ByteSessionStore implements HeadersBytesStore {
+        WithHeaders(String name, long retentionMs) {
+            super(name, true, retentionMs);
+        }
     }
 }

@@ -13,6 +13,11 @@ abstract class ByteStore implements StateStore {
     private final String name;
     private volatile boolean open;
 
+    /** The typed store above, unless this store is used by itself. */
+    private @Nullable TypedStore<?, ?> owner;
+
+    private boolean restoring;
+
     ByteStore(String name, boolean persistent) {
         this(name, persistent ? new RocksBytes() : new MemoryBytes(MemoryBytes.UNLIMITED));
     }
@@ -22,7 +27,22 @@ abstract class ByteStore implements StateStore {
         this.data = data instanceof RocksBytes ? new StagedBytes(data) : data;
     }
 
+    abstract StoreLayout.Kind kind();
+
     abstract void restore(byte[] key, byte @Nullable [] value, long timestamp);
+
+    /** The format of files from versions that did not record it, given the format that is wanted now. */
+    @Nullable
+    ValueFormat unrecordedFormat(ValueFormat wanted) {
+        return wanted;
+    }
+
+    /** Reports a write that is older than the retention. Expired records of a changelog are no loss. */
+    void droppedExpired(long time) {
+        if (owner != null && !restoring) {
+            owner.droppedExpired(time);
+        }
+    }
 
     /** Reads what {@link #save} wrote. */
     void load() {}
@@ -42,10 +62,25 @@ abstract class ByteStore implements StateStore {
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        data.open(name, context);
+        owner = context instanceof ByteStoreContext below ? below.owner() : null;
+        ValueFormat format = owner != null && owner.inner.equals(this) ? owner.stored : ValueFormat.announcedBy(this);
+        if (owner != null) {
+            owner.meters.debug().ifPresent(data::reportTo);
+        }
+        data.open(name, context, new StoreLayout(kind(), format, unrecordedFormat(format)));
         open = true;
         load();
-        context.register(root, (RecordRestoreCallback) this::restore);
+        if (owner != null && persistent() && owner.name().equals(name)) {
+            owner.position.keepIn(RocksBytes.folder(name, context));
+        }
+        context.register(root, (RecordRestoreCallback) (key, value, timestamp, headers) -> {
+            restoring = true;
+            try {
+                restore(key, value, timestamp);
+            } finally {
+                restoring = false;
+            }
+        });
     }
 
     @Override
@@ -68,7 +103,7 @@ abstract class ByteStore implements StateStore {
         flush();
     }
 
-    @SuppressWarnings("deprecation")
+    @SuppressWarnings("deprecation") // Applications still call it.
     @Override
     public void flush() {
         save();

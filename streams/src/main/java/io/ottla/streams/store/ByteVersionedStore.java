@@ -1,6 +1,12 @@
 package io.ottla.streams.store;
 
-import java.nio.ByteBuffer;
+import static io.ottla.streams.store.VersionFormat.isDeletion;
+import static io.ottla.streams.store.VersionFormat.isRetractable;
+import static io.ottla.streams.store.VersionFormat.slot;
+import static io.ottla.streams.store.VersionFormat.stored;
+import static io.ottla.streams.store.VersionFormat.timeOf;
+import static io.ottla.streams.store.VersionFormat.timestamped;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -13,17 +19,15 @@ import org.apache.kafka.streams.state.VersionedRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The built-in versioned store. The versions of a key sort newest first; an empty value is a deletion.
+ * The built-in versioned store. Its stream time starts anew whenever it opens.
  *
  * <p>A value written after the whole history of an absent key is retractable: a deletion with the same timestamp removes
  * it and leaves no tombstone, so an older write can still become the latest version. It stays retractable until a
  * version is written after it or directly before it. Kafka's store behaves this way, and join results depend on it.
  */
 final class ByteVersionedStore extends ByteKeyValueStore implements VersionedBytesStore {
-    private static final long STREAM_TIME = -1;
+
     private static final int PUTS_PER_SWEEP = 1024;
-    /** Stored in place of a retractable value's timestamp, which its slot also holds. */
-    private static final long RETRACTABLE = -1;
 
     private final long historyMs;
     private volatile long streamTime = -1;
@@ -37,12 +41,12 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
 
     @Override
     void load() {
-        streamTime = counter(STREAM_TIME, -1);
+        streamTime = -1;
     }
 
     @Override
-    void save() {
-        saveCounter(STREAM_TIME, streamTime);
+    StoreLayout.Kind kind() {
+        return StoreLayout.Kind.VERSIONED;
     }
 
     @Override
@@ -50,25 +54,18 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
         put(Bytes.wrap(key), value, timestamp);
     }
 
-    private static byte[] slot(Bytes key, long timestamp) {
-        return OrderedKeys.encode(0, key, Long.MAX_VALUE - timestamp);
-    }
-
-    private static long timeOf(byte[] slot) {
-        return Long.MAX_VALUE - OrderedKeys.longFromEnd(slot, Long.BYTES);
-    }
-
     private boolean expired(long timestamp) {
         return timestamp < streamTime - historyMs;
     }
 
     private KeyValueIterator<byte[], byte[]> notAfter(Bytes key, long timestamp) {
-        return data.scan(slot(key, timestamp), OrderedKeys.afterPrefix(OrderedKeys.encode(0, key)), false);
+        return data.scan(slot(key, timestamp), OrderedKeys.afterPrefix(VersionFormat.prefix(key)), false);
     }
 
     @Override
     public long put(Bytes key, byte @Nullable [] value, long timestamp) {
         if (expired(timestamp)) {
+            droppedExpired(timestamp);
             return VersionedKeyValueStore.PUT_RETURN_CODE_NOT_PUT;
         }
         streamTime = Math.max(streamTime, timestamp);
@@ -80,11 +77,11 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
             return putLate(key, value, timestamp, newest);
         }
         boolean replaces = newest != null && timestamp == timeOf(newest.key);
-        boolean retractable = newest == null || (replaces ? isRetractable(newest.value) : newest.value.length == 0);
+        boolean retractable = newest == null || (replaces ? isRetractable(newest.value) : isDeletion(newest.value));
         if (value == null && replaces && retractable) {
             data.put(slot(key, timestamp), null);
         } else {
-            data.put(slot(key, timestamp), stored(retractable ? RETRACTABLE : timestamp, value));
+            data.put(slot(key, timestamp), stored(value, timestamp, retractable));
         }
         return VersionedKeyValueStore.PUT_RETURN_CODE_VALID_TO_UNDEFINED;
     }
@@ -92,13 +89,13 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
     /** Returns the timestamp of the next version. */
     private long putLate(Bytes key, byte @Nullable [] value, long timestamp, KeyValue<byte[], byte[]> newest) {
         long validTo;
-        try (var newer = data.scan(OrderedKeys.encode(0, key), slot(key, timestamp), true)) {
+        try (var newer = data.scan(VersionFormat.prefix(key), slot(key, timestamp), true)) {
             validTo = timeOf(newer.peekNextKey());
         }
         if (validTo == timeOf(newest.key) && isRetractable(newest.value)) {
             data.put(newest.key, timestamped(newest));
         }
-        data.put(slot(key, timestamp), stored(timestamp, value));
+        data.put(slot(key, timestamp), stored(value, timestamp, false));
         return validTo;
     }
 
@@ -106,22 +103,6 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
         try (var versions = notAfter(key, timestamp)) {
             return versions.hasNext() ? versions.next() : null;
         }
-    }
-
-    private static byte @Nullable [] stored(long header, byte @Nullable [] value) {
-        return value == null ? new byte[0] : TimestampedValues.join(header, value);
-    }
-
-    private static boolean isRetractable(byte[] stored) {
-        return stored.length > 0 && TimestampedValues.timestamp(stored) == RETRACTABLE;
-    }
-
-    private static byte[] timestamped(KeyValue<byte[], byte[]> version) {
-        return isRetractable(version.value)
-                ? ByteBuffer.wrap(version.value.clone())
-                        .putLong(timeOf(version.key))
-                        .array()
-                : version.value;
     }
 
     @Override
@@ -138,7 +119,7 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
     @Override
     public byte @Nullable [] get(Bytes key, long asOf) {
         KeyValue<byte[], byte[]> version = versionAt(key, expired(asOf) ? Long.MAX_VALUE : asOf);
-        return version == null || version.value.length == 0 || timeOf(version.key) > asOf ? null : timestamped(version);
+        return version == null || isDeletion(version.value) || timeOf(version.key) > asOf ? null : timestamped(version);
     }
 
     @Override
@@ -161,7 +142,7 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
             while (versions.hasNext() && (validTo == null || (validTo > from && !expired(to)))) {
                 var version = versions.next();
                 long time = timeOf(version.key);
-                if (version.value.length > 0 && time <= to) {
+                if (!isDeletion(version.value) && time <= to) {
                     V value = decode.apply(timestamped(version));
                     found.add(
                             validTo == null
@@ -176,12 +157,12 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
 
     /** Deletes versions that no read can reach. Each call visits more entries than were written since the last. */
     private void sweep() {
-        try (var entries = data.scan(sweepFrom, OrderedKeys.bytesOf(1), false)) {
+        try (var entries = data.scan(sweepFrom, VersionFormat.end(), false)) {
             int visited = 0;
             while (entries.hasNext() && visited < 2 * PUTS_PER_SWEEP) {
                 visited += sweepKey(entries);
             }
-            sweepFrom = entries.hasNext() ? OrderedKeys.encode(0, OrderedKeys.key(entries.peekNextKey())) : new byte[0];
+            sweepFrom = entries.hasNext() ? VersionFormat.prefix(OrderedKeys.key(entries.peekNextKey())) : new byte[0];
         }
     }
 
@@ -198,7 +179,7 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
             }
         }
         // A deletion goes last, or a concurrent query could see the value that it hid.
-        if (newestExpired != null && newestExpired.value.length == 0) {
+        if (newestExpired != null && isDeletion(newestExpired.value)) {
             data.put(newestExpired.key, null);
         }
         return visited;

@@ -1,11 +1,10 @@
 package io.ottla.streams.store;
 
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.TimeWindow;
+import org.apache.kafka.streams.state.HeadersBytesStore;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.TimestampedBytesStore;
 import org.apache.kafka.streams.state.WindowStore;
@@ -14,22 +13,28 @@ import org.jspecify.annotations.Nullable;
 
 /** The built-in window store of bytes. */
 class ByteWindowStore extends SegmentedStore implements WindowStore<Bytes, byte[]> {
-    private static final int SUFFIX_BYTES = Long.BYTES + Integer.BYTES;
+
     private static final long SEQUENCE = -2;
-    private final StoreSuppliers.ForWindows shape;
+    private final StoreSuppliers.WindowShape shape;
+    private final @Nullable ValueFormat unrecorded;
     private int sequence;
 
-    ByteWindowStore(StoreSuppliers.ForWindows shape) {
-        super(shape.name(), shape.persistent(), shape.retentionPeriod());
+    /** The second argument matters only to a store with headers; see {@link StoreLayout#unrecorded}. */
+    ByteWindowStore(StoreSuppliers.WindowShape shape, @Nullable ValueFormat unrecorded) {
+        super(shape.name(), shape.persistent(), shape.retentionMs());
         this.shape = shape;
+        this.unrecorded = unrecorded;
     }
 
-    static byte[] changelogKey(Bytes key, long start, int sequence) {
-        return ByteBuffer.allocate(key.get().length + SUFFIX_BYTES)
-                .put(key.get())
-                .putLong(start)
-                .putInt(sequence)
-                .array();
+    @Override
+    StoreLayout.Kind kind() {
+        return StoreLayout.Kind.WINDOW;
+    }
+
+    @Override
+    @Nullable
+    ValueFormat unrecordedFormat(ValueFormat wanted) {
+        return wanted.hasHeaders ? unrecorded : wanted;
     }
 
     static Windowed<Bytes> windowed(Bytes key, long start, long size) {
@@ -50,19 +55,15 @@ class ByteWindowStore extends SegmentedStore implements WindowStore<Bytes, byte[
 
     @Override
     void save() {
-        super.save();
+
         saveCounter(SEQUENCE, sequence);
     }
 
     @Override
     void restore(byte[] key, byte @Nullable [] value, long timestamp) {
-        int number = ByteBuffer.wrap(key).getInt(key.length - Integer.BYTES);
-        sequence = Math.max(sequence, number);
-        write(
-                Bytes.wrap(Arrays.copyOf(key, key.length - SUFFIX_BYTES)),
-                OrderedKeys.longFromEnd(key, SUFFIX_BYTES),
-                number,
-                value);
+        Slot slot = ChangelogKeys.window(key);
+        sequence = Math.max(sequence, (int) slot.second());
+        write(slot.key(), slot.time(), slot.second(), value);
     }
 
     @Override
@@ -123,10 +124,10 @@ class ByteWindowStore extends SegmentedStore implements WindowStore<Bytes, byte[
         return windows(null, null, 0, Long.MAX_VALUE, true);
     }
 
-    /** Stores for final results keep a window 1 ms longer, until it is emitted. */
+    /** Stores for final results keep a window 1 ms longer, as in Kafka. */
     @Override
-    long oldestLiveTime() {
-        return super.oldestLiveTime() - (shape.timeOrdered() ? 1 : 0);
+    long extraRetentionMs() {
+        return shape.timeOrdered() ? 1 : 0;
     }
 
     private WindowStoreIterator<byte[]> ofKey(Bytes key, long from, long to, boolean reverse) {
@@ -140,12 +141,18 @@ class ByteWindowStore extends SegmentedStore implements WindowStore<Bytes, byte[
         var found = slots(keyFrom, keyTo, Math.max(from, oldestLiveTime()), to, reverse);
         return Cursor.map(
                 shape.timeOrdered() ? sortedByTime(found, reverse) : found,
-                (slot, value) -> KeyValue.pair(windowed(slot.key(), slot.time(), shape.windowSize()), value));
+                (slot, value) -> KeyValue.pair(windowed(slot.key(), slot.time(), shape.sizeMs()), value));
     }
 
     static final class Timestamped extends ByteWindowStore implements TimestampedBytesStore {
-        Timestamped(StoreSuppliers.ForWindows shape) {
-            super(shape);
+        Timestamped(StoreSuppliers.WindowShape shape) {
+            super(shape, null);
+        }
+    }
+
+    static final class WithHeaders extends ByteWindowStore implements TimestampedBytesStore, HeadersBytesStore {
+        WithHeaders(StoreSuppliers.WindowShape shape, @Nullable ValueFormat unrecorded) {
+            super(shape, unrecorded);
         }
     }
 }

@@ -7,14 +7,17 @@ import org.apache.kafka.streams.processor.RecordContext;
 /** The bytes that the write caches of one thread may hold together. */
 public final class CacheBudget {
     private final AtomicLong used = new AtomicLong();
+    private final AtomicLong windowBytes = new AtomicLong();
     private volatile long limit;
 
     private UnaryOperator<RecordContext> trim = UnaryOperator.identity();
 
+    /** Starts with a limit in bytes. */
     public CacheBudget(long bytes) {
         limit = bytes;
     }
 
+    /** Sets the limit in bytes. Caches shrink with their next write. */
     public void resize(long bytes) {
         limit = bytes;
     }
@@ -25,6 +28,11 @@ public final class CacheBudget {
 
     void add(long bytes) {
         used.addAndGet(bytes);
+    }
+
+    /** Counts bytes that left a cache for a window or session store, and returns the total so far. */
+    long countWindowBytes(long bytes) {
+        return windowBytes.addAndGet(bytes);
     }
 
     boolean exceeded() {

@@ -5,6 +5,7 @@ public interface CachedStore<K, V> {
     /** Returns false if the store has no cache; the listener is then never called. */
     boolean setFlushListener(FlushListener<K, V> listener, boolean sendOldValues);
 
+    /** Writes, logs and reports all updates that are held back. */
     void flushCache();
 
     /** Whether a flush may forward records. */

@@ -1,52 +1,51 @@
 package io.ottla.streams.store;
 
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.processor.RecordContext;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.StateStoreContext;
+import org.apache.kafka.streams.processor.internals.ProcessorRecordContext;
 import org.apache.kafka.streams.state.KeyValueIterator;
-import org.apache.kafka.streams.state.TimestampedBytesStore;
-import org.apache.kafka.streams.state.TimestampedKeyValueStore;
-import org.apache.kafka.streams.state.TimestampedWindowStore;
-import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A typed store with an optional write cache and optional timestamps.
+ * A typed store with an optional write cache, whose values may have timestamps and headers.
  *
  * @param <R> the serialized address of an entry
  * @param <F> the typed address, which flush listeners receive
  */
 abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore<S, K>
         implements CachedStore<F, V>, WriteCache.Backing<R> {
-    final boolean timestamped;
-
-    /** A persistent store without the marker interface holds plain values, which are read with timestamp -1. */
-    private final boolean dropsTimestamps;
-
     private @Nullable WriteCache<R> cache;
+    /** Only for a cache above a custom byte store. */
+    private @Nullable Overlay<S, R> overlay;
+
     private @Nullable FlushListener<F, V> listener;
     private boolean sendOldValues;
 
     CachingStore(S inner, StoreOptions options) {
         super(inner, options);
-        timestamped = this instanceof TimestampedKeyValueStore<?, ?> || this instanceof TimestampedWindowStore<?, ?>;
-        dropsTimestamps = timestamped && inner.persistent() && !(inner instanceof TimestampedBytesStore);
     }
+
+    abstract byte @Nullable [] getFromInner(R address);
+
+    abstract void putInto(S store, R address, byte @Nullable [] value);
+
+    /** An empty byte store of the same kind on the heap, in which nothing expires. */
+    abstract S newIndex();
 
     abstract byte[] changelogKey(R address);
 
-    abstract F typedAddress(R address);
-
-    @Override
-    StateStoreContext innerContext(StateStoreContext context) {
-        return timestamped && !dropsTimestamps ? new TimestampingContext(context) : context;
-    }
+    abstract F typedAddress(R address, Headers headers);
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
@@ -60,28 +59,55 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
                             Sensor.RecordingLevel.DEBUG)
                     .range("hit-ratio");
             cache = new WriteCache<>(this, task.cacheBudget(), task.meters().cachedBytes, hits);
+            overlay = inner instanceof ByteStore ? null : new Overlay<>(inner, this::newIndex, this::putInto);
         }
     }
 
-    byte @Nullable [] toInner(byte @Nullable [] value) {
-        return dropsTimestamps ? TimestampedValues.value(value) : value;
+    @Override
+    boolean cached() {
+        return cache != null;
+    }
+
+    @Override
+    public byte @Nullable [] read(R address) {
+        return fromInner(overlay == null ? getFromInner(address) : overlay.get(address, () -> getFromInner(address)));
+    }
+
+    @Override
+    public void write(R address, byte @Nullable [] value) {
+        if (overlay == null) {
+            putInto(inner, address, format.convert(value, stored));
+        } else {
+            overlay.put(address, format.convert(value, stored));
+        }
     }
 
     byte @Nullable [] fromInner(byte @Nullable [] value) {
-        return dropsTimestamps ? TimestampedValues.join(-1, value) : value;
+        return stored.convert(value, format);
     }
 
-    @SuppressWarnings("unchecked")
+    /** The headers for the serializers of a write. Those of a deletion in a store with headers go only to its changelog. */
+    Headers headersFor(@Nullable V value) {
+        if (!format.hasHeaders) {
+            return headers();
+        }
+        return value == null ? new RecordHeaders(headers()) : Objects.requireNonNull(format.headersOf(value));
+    }
+
+    /** The headers for the deserializers of an entry. */
+    private Headers headersIn(byte @Nullable [] raw) {
+        Headers own = raw == null ? null : format.headers(raw);
+        return own == null ? headers() : own;
+    }
+
     @Nullable
     V decode(byte @Nullable [] raw) {
-        if (raw == null) {
-            return null;
-        }
-        return (V)
-                (timestamped
-                        ? ValueAndTimestamp.make(
-                                deserialize(TimestampedValues.value(raw)), TimestampedValues.timestamp(raw))
-                        : deserialize(raw));
+        return raw == null ? null : decode(raw, headersIn(raw));
+    }
+
+    @SuppressWarnings("unchecked") // V is the type that the format wraps values in.
+    private @Nullable V decode(byte[] raw, Headers headers) {
+        return (V) format.wrap(deserialize(format.value(raw), headers), format.timestamp(raw), headers);
     }
 
     @Nullable
@@ -96,50 +122,82 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
         return cache == null ? read(address) : cache.get(address);
     }
 
-    void update(String operation, R address, Bytes key, @Nullable V value) {
-        long began = meters.start();
-
-        byte[] raw = timestamped && value instanceof ValueAndTimestamp<?> pair
-                ? TimestampedValues.join(pair.timestamp(), serialize(pair.value()))
-                : serialize(value);
+    /** Writes a value, or deletes for null. The key was serialized with the headers from {@link #headersFor}. */
+    void update(R address, Bytes key, @Nullable V value, Headers headers) {
+        byte[] raw = value == null
+                ? null
+                : format.encode(serialize(format.valueOf(value), headers), format.timestampOf(value), headers);
         if (cache == null) {
             write(address, raw);
-            logUpdate(address, raw);
-        } else { // Set here and not in init(), so that restored windows expire without delay.
-            if (task != null && inner instanceof SegmentedStore segmented) {
-                segmented.delayExpiry(task.cacheBudget().limit());
-            }
-            cache.put(address, key.get().length, raw, currentRecord());
+            written(headers);
+            logUpdate(address, raw, headers);
+            return;
         }
-        advancePosition();
-        meters.stop(operation, began);
+        // Set here and not in init(), so that restored windows expire without delay.
+        if (task != null && inner instanceof SegmentedStore segmented) {
+            segmented.delayExpiry(task.cacheBudget());
+        }
+        RecordContext origin = currentRecord();
+        cache.put(
+                address,
+                key.get().length,
+                raw,
+                value == null && format.hasHeaders ? withHeaders(origin, headers) : origin);
+        written(headers);
     }
 
-    private void logUpdate(R address, byte @Nullable [] raw) {
+    private static @Nullable RecordContext withHeaders(@Nullable RecordContext record, Headers headers) {
+        return record == null
+                ? null
+                : new ProcessorRecordContext(
+                        record.timestamp(), record.offset(), record.partition(), record.topic(), headers);
+    }
+
+    private void logUpdate(R address, byte @Nullable [] raw, Headers headers) {
         log(
                 changelogKey(address),
-                timestamped ? TimestampedValues.value(raw) : raw,
-                timestamped && raw != null ? TimestampedValues.timestamp(raw) : currentTimestamp());
+                format.value(raw),
+                format.hasTimestamp && raw != null ? format.timestamp(raw) : currentTimestamp(),
+                format.hasHeaders ? headers : null);
     }
 
-    /** The byte store with all cached values in it, for range reads. */
-    S current() {
+    /** Runs a range read that also sees the cached updates. Values come as the byte store holds them. */
+    <A> KeyValueIterator<A, byte[]> scan(Function<S, KeyValueIterator<A, byte[]>> read, Comparator<A> order) {
+        spill();
+        return overlay == null ? read.apply(inner) : overlay.scan(read, order);
+    }
+
+    /** Makes the cached updates visible below the cache. Returns how many values the byte store does not count. */
+    long spillAndCount() {
+        spill();
+        return overlay == null ? 0 : overlay.stagedValues();
+    }
+
+    private void spill() {
         serdes();
         if (cache != null) {
             cache.spill();
         }
-        return inner;
     }
 
-    KeyValueIterator<F, V> typed(String operation, KeyValueIterator<R, byte[]> entries) {
-        return Cursor.map(
-                meters.track(operation, entries),
-                (address, raw) -> KeyValue.pair(typedAddress(address), decode(fromInner(raw))));
+    KeyValueIterator<F, V> typed(String operation, Comparator<R> order, Function<S, KeyValueIterator<R, byte[]>> read) {
+        return Cursor.map(meters.track(operation, scan(read, order)), (address, value) -> {
+            byte[] raw = fromInner(value);
+            Headers headers = headersIn(raw);
+            return KeyValue.pair(typedAddress(address, headers), raw == null ? null : decode(raw, headers));
+        });
+    }
+
+    /** The entries with their values in a poorer format, for queries. */
+    <A> KeyValueIterator<A, Object> shownAs(ValueFormat target, KeyValueIterator<A, V> entries) {
+        return Cursor.map(entries, (key, value) -> KeyValue.pair(key, format.rewrap(value, target)));
     }
 
     @Override
     public void stage(Runnable writes) {
-        if (inner instanceof ByteStore builtIn && builtIn.data instanceof StagedBytes data) {
+        if (overlay != null) {
+            overlay.stage(writes);
+        } else if (inner instanceof ByteStore builtIn && builtIn.data instanceof StagedBytes data) {
             data.stage(writes);
         } else {
             writes.run();
@@ -148,7 +206,9 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
 
     @Override
     public void persistStaged() {
-        if (inner instanceof ByteStore builtIn && builtIn.data instanceof StagedBytes data) {
+        if (overlay != null) {
+            overlay.persist();
+        } else if (inner instanceof ByteStore builtIn && builtIn.data instanceof StagedBytes data) {
             data.persist();
         }
     }
@@ -161,15 +221,17 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
     @Override
     public void publish(
             R address, byte @Nullable [] value, byte @Nullable [] oldValue, @Nullable RecordContext origin) {
+        StorePosition.advance(position.published, origin);
         if (listener != null && value == null && oldValue == null) {
             return;
         }
         Objects.requireNonNull(task).runWith(origin, () -> {
-            logUpdate(address, value);
+            Headers headers = headersIn(value);
+            logUpdate(address, value, headers);
             if (listener != null) {
                 listener.apply(
-                        typedAddress(address),
-                        decode(value),
+                        typedAddress(address, headers),
+                        value == null ? null : decode(value, headers),
                         sendOldValues ? decode(oldValue) : null,
                         currentTimestamp());
             }

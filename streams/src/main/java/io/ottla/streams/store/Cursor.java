@@ -44,6 +44,7 @@ public class Cursor<K, V> implements KeyValueIterator<K, V> {
         return new Cursor<K, V>(() -> null, () -> {});
     }
 
+    /** Converts entries as they are read. Closing the result closes the source. */
     public static <A, B, K, V> KeyValueIterator<K, V> map(KeyValueIterator<A, B> entries, Step<A, B, K, V> step) {
         return new Cursor<K, V>(
                 () -> {
@@ -85,6 +86,7 @@ public class Cursor<K, V> implements KeyValueIterator<K, V> {
         }
     }
 
+    /** The same entries with the type that window stores return. */
     public static <V> WindowStoreIterator<V> byTime(KeyValueIterator<Long, V> entries) {
         return new ByTime<>(entries);
     }

@@ -3,8 +3,8 @@ package io.ottla.streams.store;
 /**
  * The time by which a store expires its windows. It trails stream time by a number of written bytes.
  *
- * <p>Kafka's cache keeps recent writes readable after their retention. Late session merges and final window results
- * depend on that, so a cached store delays expiry instead.
+ * <p>Kafka's cache keeps recent writes readable after their retention. Late records and queries find
+ * them, so a cached store delays expiry instead.
  */
 final class ExpiryTime {
     private volatile long time = -1;

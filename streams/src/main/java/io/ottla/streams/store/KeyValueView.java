@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads all local partitions of a key-value store. */
 public final class KeyValueView<K, V> extends PartitionsView<ReadOnlyKeyValueStore<K, V>, V>
         implements ReadOnlyKeyValueStore<K, V> {
-    public KeyValueView(Supplier<List<ReadOnlyKeyValueStore<K, V>>> partitions, boolean stripTimestamps) {
-        super(partitions, stripTimestamps);
+    /** Shows the values of the partitions in the given format, which must not be richer than theirs. */
+    public KeyValueView(Supplier<List<ReadOnlyKeyValueStore<K, V>>> partitions, ValueFormat shown) {
+        super(partitions, shown);
     }
 
     @Override

@@ -26,7 +26,7 @@ final class MemoryBytes implements SortedBytes {
     }
 
     @Override
-    public void open(String name, StateStoreContext context) {
+    public void open(String name, StateStoreContext context, StoreLayout layout) {
         closed = false;
     }
 

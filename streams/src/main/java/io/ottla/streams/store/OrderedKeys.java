@@ -5,11 +5,16 @@ import java.util.Arrays;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes keys so that they keep their order when more bytes are appended. */
+/**
+ * Encodes keys so that they keep their order when more bytes are appended.
+ *
+ * <pre>
+ * | prefix: 8 | key, each 0 written as 0 1 | end mark 0 0 | suffix: 8 | ... |
+ * </pre>
+ */
 final class OrderedKeys {
     private OrderedKeys() {}
 
-    /** Writes the prefix, the key with each 0 as 0 1, the end mark 0 0, and the suffixes. */
     static byte[] encode(long prefix, Bytes key, long... suffixes) {
         ByteBuffer out = ByteBuffer.allocate(Long.BYTES * (1 + suffixes.length) + 2 * key.get().length + 2)
                 .putLong(prefix);

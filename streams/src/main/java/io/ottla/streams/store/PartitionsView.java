@@ -6,19 +6,16 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.state.KeyValueIterator;
-import org.apache.kafka.streams.state.TimestampedKeyValueStore;
-import org.apache.kafka.streams.state.TimestampedWindowStore;
-import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only view of the local partitions of a store. It looks them up for each read, because tasks move. */
 abstract class PartitionsView<S, V> {
     private final Supplier<List<S>> partitions;
-    private final boolean stripTimestamps;
+    private final ValueFormat shown;
 
-    PartitionsView(Supplier<List<S>> partitions, boolean stripTimestamps) {
+    PartitionsView(Supplier<List<S>> partitions, ValueFormat shown) {
         this.partitions = partitions;
-        this.stripTimestamps = stripTimestamps;
+        this.shown = shown;
     }
 
     @Nullable
@@ -42,10 +39,8 @@ abstract class PartitionsView<S, V> {
         return partitions.get().stream().mapToLong(read).sum();
     }
 
-    @SuppressWarnings("unchecked")
-    private V presented(S store, V value) {
-        boolean timestamped =
-                store instanceof TimestampedKeyValueStore<?, ?> || store instanceof TimestampedWindowStore<?, ?>;
-        return stripTimestamps && timestamped ? ValueAndTimestamp.getValueOrNull((ValueAndTimestamp<V>) value) : value;
+    @SuppressWarnings("unchecked") // V is the type that the shown format wraps values in.
+    private @Nullable V presented(S store, V value) {
+        return (V) ValueFormat.of(store).rewrap(value, shown);
     }
 }

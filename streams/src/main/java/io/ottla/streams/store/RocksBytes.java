@@ -29,6 +29,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.WriteOptions;
+import org.slf4j.LoggerFactory;
 
 /** Sorted bytes in RocksDB. The changelog replaces the write-ahead log. The lock keeps queries off closed native handles. */
 final class RocksBytes implements SortedBytes {
@@ -38,6 +39,9 @@ final class RocksBytes implements SortedBytes {
         T on(Handles handles) throws RocksDBException;
     }
 
+    private static final int ENTRY_OVERHEAD_BYTES = 32;
+    private static final int REPORT_EVERY_BYTES = 32 << 10;
+
     private final Set<Scan> scans = new HashSet<>();
     private final ArrayDeque<Runnable> releases = new ArrayDeque<>();
     private @Nullable Handles handles;
@@ -45,6 +49,16 @@ final class RocksBytes implements SortedBytes {
     private @Nullable MetricGroup group;
     private @Nullable RocksMetrics metrics;
     private Path directory = Path.of("");
+    /** Null if the store is closed, or its config setter manages the write buffers. */
+    private volatile @Nullable RocksMemory budget;
+    /** An estimate of the active write buffer. */
+    private volatile long bufferedBytes;
+
+    private long reportedBytes;
+
+    static Path folder(String name, StateStoreContext context) {
+        return context.stateDir().toPath().resolve("rocksdb").resolve(name);
+    }
 
     @Override
     public synchronized void reportTo(MetricGroup debug) {
@@ -52,11 +66,12 @@ final class RocksBytes implements SortedBytes {
     }
 
     @Override
-    public synchronized void open(String name, StateStoreContext context) {
-        directory = context.stateDir().toPath().resolve("rocksdb").resolve(name);
+    public synchronized void open(String name, StateStoreContext context, StoreLayout layout) {
+        directory = folder(name, context);
         task = context.taskId();
         Map<String, Object> configs = context.appConfigs();
-        Options options = RocksMemory.shared(configs).newOptions();
+        RocksMemory memory = RocksMemory.shared(configs);
+        Options options = memory.newOptions();
         releases.push(options::close);
         try {
             String setting = StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG;
@@ -66,15 +81,25 @@ final class RocksBytes implements SortedBytes {
                 releases.push(() -> setter.close(name, options));
             }
             Files.createDirectories(directory);
+            ValueFormat found = layout.formatIn(directory);
+            if (!Files.exists(directory.resolve("CURRENT"))) {
+                layout.recordIn(directory);
+            }
             metrics = group == null ? null : new RocksMetrics(group, options);
             RocksDB db = RocksDB.open(options, directory.toString());
             releases.push(db::close);
+            new FormatUpgrade(directory, layout, db, options).from(found);
             if (metrics != null) {
                 metrics.register(db);
             }
             WriteOptions writes = new WriteOptions().setDisableWAL(true);
             releases.push(writes::close);
             handles = new Handles(db, writes);
+            if (memory.manages(options)) {
+                budget = memory;
+                memory.add(this);
+                releases.push(() -> memory.remove(this));
+            }
         } catch (RocksDBException | IOException e) {
             throw failure(e);
         } finally {
@@ -84,12 +109,16 @@ final class RocksBytes implements SortedBytes {
         }
     }
 
-    private synchronized <T> T call(Call<T> call) {
+    private Handles requireOpen() {
         if (handles == null) {
             throw new InvalidStateStoreException("The store in " + directory + " is closed");
         }
+        return handles;
+    }
+
+    private synchronized <T> T call(Call<T> call) {
         try {
-            return call.on(handles);
+            return call.on(requireOpen());
         } catch (RocksDBException e) {
             throw failure(e);
         }
@@ -115,14 +144,62 @@ final class RocksBytes implements SortedBytes {
 
     @Override
     public void put(byte[] key, byte @Nullable [] value) {
-        call(open -> {
+        boolean grown = write(key, value);
+        RocksMemory memory = budget;
+        // Outside the lock, because it may flush another store.
+        if (grown && memory != null) {
+            memory.enforce();
+        }
+    }
+
+    /** Returns whether the write buffer has grown enough to check the budget again. */
+    private synchronized boolean write(byte[] key, byte @Nullable [] value) {
+        Handles open = requireOpen();
+        try {
             if (value == null) {
                 open.db().delete(open.writes(), key);
             } else {
                 open.db().put(open.writes(), key, value);
             }
-            return open;
-        });
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+        long bytes = bufferedBytes + ENTRY_OVERHEAD_BYTES + key.length + (value == null ? 0 : value.length);
+        bufferedBytes = bytes;
+        if (bytes - reportedBytes < REPORT_EVERY_BYTES) {
+            return false;
+        }
+        reportedBytes = bytes;
+        return true;
+    }
+
+    long bufferedBytes() {
+        return bufferedBytes;
+    }
+
+    /** Starts to flush the write buffer, unless RocksDB has done so since the estimate was last right. */
+    synchronized void shrinkBuffer() {
+        long estimate = bufferedBytes;
+        setBuffered(0);
+        if (handles == null) {
+            return;
+        }
+        try (FlushOptions options = new FlushOptions()) {
+            long actual = handles.db().getLongProperty("rocksdb.cur-size-active-mem-table");
+            if (actual < estimate / 2) {
+                setBuffered(actual);
+            } else {
+                handles.db().flush(options.setWaitForFlush(false));
+            }
+        } catch (RocksDBException e) {
+            // The caller may work for another task. The store's own next write or commit fails for the same cause.
+            LoggerFactory.getLogger(RocksBytes.class).warn("Cannot flush {}: {}", directory, e.getMessage());
+        }
+    }
+
+    private void setBuffered(long bytes) {
+        bufferedBytes = bytes;
+        reportedBytes = bytes;
     }
 
     @Override
@@ -170,6 +247,7 @@ final class RocksBytes implements SortedBytes {
             try (FlushOptions options = new FlushOptions()) {
                 open.db().flush(options.setWaitForFlush(true));
             }
+            setBuffered(0);
             return open;
         });
     }
@@ -177,6 +255,8 @@ final class RocksBytes implements SortedBytes {
     @Override
     public synchronized void close() {
         handles = null;
+        budget = null;
+        setBuffered(0);
         if (metrics != null) {
             metrics.close();
         }

@@ -79,6 +79,7 @@ final class RocksMetrics implements AutoCloseable {
         durations("compaction-time", HistogramType.COMPACTION_TIME);
         durations("write-stall-duration", HistogramType.WRITE_STALL);
         group.gauge("write-stall-duration-total", () -> count(TickerType.STALL_MICROS) / 1000.0);
+        group.gauge("number-open-files", this::tableFiles);
         group.gauge("number-file-errors-total", () -> (double) count(TickerType.NO_FILE_ERRORS));
     }
 
@@ -95,6 +96,11 @@ final class RocksMetrics implements AutoCloseable {
     private synchronized double millis(HistogramType type, ToDoubleFunction<HistogramData> micros) {
         HistogramData data = statistics == null ? null : statistics.getHistogramData(type);
         return data == null || data.getCount() == 0 ? 0 : micros.applyAsDouble(data) / 1000;
+    }
+
+    /** RocksDB keeps every table file open unless a config setter limits them. */
+    private synchronized double tableFiles() {
+        return database == null ? 0 : database.getLiveFilesMetaData().size();
     }
 
     private synchronized long count(TickerType ticker) {

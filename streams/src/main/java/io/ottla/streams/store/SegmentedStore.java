@@ -8,19 +8,28 @@ import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
+import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.processor.StateStoreContext;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.jspecify.annotations.Nullable;
 
-/** Entries that expire by time. They sort by segment, key, time and a second number, so a segment expires with one range deletion. */
+/**
+ * Entries that expire by time. They sort by segment, so a segment expires with one range deletion. Stream time starts
+ * anew whenever the store opens, so a restart ends the effect of a timestamp far ahead.
+ *
+ * <pre>
+ * | time / segment length: 8 | key, see {@link OrderedKeys} | time: 8 | second number: 8 |
+ * </pre>
+ */
 abstract class SegmentedStore extends ByteStore {
     /** Window start and sequence number, or session end and start. */
     record Slot(Bytes key, long time, long second) {}
 
-    private static final long STREAM_TIME = -1;
-    private static final long MAX_DELAY_BYTES = 1 << 20;
     private static final long ENTRY_OVERHEAD_BYTES = 96;
     private final ExpiryTime expiry = new ExpiryTime();
-    private long delayBytes;
+    private ExpiryHold hold = new ExpiryHold();
+    private @Nullable CacheBudget cacheAbove;
+    private long threadBytesSeen;
     private final NavigableSet<Long> segments = new ConcurrentSkipListSet<>();
     private final long retentionMs;
     private final long segmentMs;
@@ -37,8 +46,20 @@ abstract class SegmentedStore extends ByteStore {
     }
 
     @Override
+    public void init(StateStoreContext context, StateStore root) {
+        if (context instanceof ByteStoreContext below) {
+            hold = below.owner().hold;
+            hold.overdueWhen(() -> {
+                Long oldestKept = segments.ceiling(hold.keptFrom() / segmentMs);
+                return oldestKept != null && oldestKept < oldestSegment(streamTime);
+            });
+        }
+        super.init(context, root);
+    }
+
+    @Override
     void load() {
-        streamTime = counter(STREAM_TIME, -1);
+        streamTime = -1;
         expiry.reset(streamTime);
         segments.clear();
         for (long next = 0; next >= 0; next = segments.last() + 1) {
@@ -51,13 +72,12 @@ abstract class SegmentedStore extends ByteStore {
         }
     }
 
-    @Override
-    void save() {
-        saveCounter(STREAM_TIME, streamTime);
-    }
-
-    void delayExpiry(long cacheBytes) {
-        delayBytes = Math.min(cacheBytes, MAX_DELAY_BYTES);
+    /** From now on, entries stay readable for as long as a cache of this budget would hold them. */
+    void delayExpiry(CacheBudget budget) {
+        if (cacheAbove == null) {
+            threadBytesSeen = budget.countWindowBytes(0);
+        }
+        cacheAbove = budget;
     }
 
     /** Whether a time is past the retention, even if its entries are still readable. */
@@ -65,15 +85,24 @@ abstract class SegmentedStore extends ByteStore {
         return time <= streamTime - retentionMs;
     }
 
+    /** How many milliseconds beyond the retention entries stay readable. */
+    long extraRetentionMs() {
+        return 0;
+    }
+
     long oldestLiveTime() {
-        return expiry.get() - retentionMs + 1;
+        return Math.min(expiry.get() - retentionMs + 1 - extraRetentionMs(), hold.readableFrom());
+    }
+
+    private long oldestSegment(long now) {
+        long oldestTime = Math.max(0, now - retentionMs + 1);
+        return Math.max(0, oldestTime - extraRetentionMs() - (persistent() ? 1 : 0)) / segmentMs;
     }
 
     void write(Bytes key, long time, long second, byte @Nullable [] value) {
         streamTime = Math.max(streamTime, time);
-        expiry.written(
-                streamTime, ENTRY_OVERHEAD_BYTES + key.get().length + (value == null ? 0 : value.length), delayBytes);
-        long oldest = Math.max(0, oldestLiveTime() - (persistent() ? 1 : 0)) / segmentMs;
+        advanceExpiry(ENTRY_OVERHEAD_BYTES + key.get().length + (value == null ? 0 : value.length));
+        long oldest = Math.min(oldestSegment(expiry.get()), hold.keptFrom() / segmentMs);
         if (!segments.isEmpty() && segments.first() < oldest) {
             data.deleteRange(OrderedKeys.bytesOf(segments.first()), OrderedKeys.bytesOf(oldest));
             segments.headSet(oldest).clear();
@@ -82,7 +111,21 @@ abstract class SegmentedStore extends ByteStore {
         if (segment >= oldest) {
             segments.add(segment);
             data.put(OrderedKeys.encode(segment, key, time, second), value);
+        } else if (value != null) {
+            droppedExpired(time);
         }
+    }
+
+    /** The caches of a thread share their budget, so the writes to all its window stores count. */
+    private void advanceExpiry(long bytes) {
+        if (cacheAbove == null) {
+            expiry.written(streamTime, bytes, 0);
+            return;
+        }
+        long threadBytes = cacheAbove.countWindowBytes(bytes);
+        // The expiry trails by at least half of its delay.
+        expiry.written(streamTime, threadBytes - threadBytesSeen, 2 * Math.min(cacheAbove.limit(), Long.MAX_VALUE / 2));
+        threadBytesSeen = threadBytes;
     }
 
     byte @Nullable [] read(Bytes key, long time, long second) {

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads all local partitions of a session store. */
 public final class SessionView<K, V> extends PartitionsView<ReadOnlySessionStore<K, V>, V>
         implements ReadOnlySessionStore<K, V> {
-    public SessionView(Supplier<List<ReadOnlySessionStore<K, V>>> partitions, boolean stripTimestamps) {
-        super(partitions, stripTimestamps);
+    /** Shows the values of the partitions in the given format, which must not be richer than theirs. */
+    public SessionView(Supplier<List<ReadOnlySessionStore<K, V>>> partitions, ValueFormat shown) {
+        super(partitions, shown);
     }
 
     @Override

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A thread-safe sorted map of bytes, on which every built-in store rests. */
 interface SortedBytes {
-    default void open(String name, StateStoreContext context) {}
+    default void open(String name, StateStoreContext context, StoreLayout layout) {}
 
     byte @Nullable [] get(byte[] key);
 

@@ -45,8 +45,8 @@ final class StagedBytes implements SortedBytes {
     }
 
     @Override
-    public void open(String name, StateStoreContext context) {
-        disk.open(name, context);
+    public void open(String name, StateStoreContext context, StoreLayout layout) {
+        disk.open(name, context, layout);
     }
 
     @Override

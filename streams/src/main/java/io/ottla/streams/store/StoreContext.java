@@ -8,19 +8,24 @@ import org.jspecify.annotations.Nullable;
 
 /** What a task offers its stores beyond the public context. */
 public interface StoreContext extends StateStoreContext {
+    /** The changelog of a store, if it has one. */
     @Nullable
     String changelogTopic(String store);
 
-    void logChange(String store, byte[] key, byte @Nullable [] value, long timestamp, @Nullable Headers headers);
+    /** Sends a record to the changelog of a store, if it has one. A null timestamp is the time of sending. */
+    void logChange(
+            String store, byte[] key, byte @Nullable [] value, @Nullable Long timestamp, @Nullable Headers headers);
 
-    /** The record being processed, if any. */
+    /** The record that the calling thread is processing in this task, if any. */
     @Nullable
     RecordContext recordContext();
 
     /** Runs an action as if the given record were being processed. */
     void runWith(@Nullable RecordContext record, Runnable action);
 
+    /** The budget that the caches of this thread share. */
     CacheBudget cacheBudget();
 
+    /** The metrics of the task. */
     TaskMetrics meters();
 }

@@ -9,5 +9,15 @@ record StoreOptions(
         @Nullable Serde<?> valueSerde,
         boolean caching,
         boolean logging,
-        boolean logsHeaders,
-        String metricsScope) {}
+        Stamp stamp,
+        String metricsScope) {
+    /** What a changelog record carries besides key and value. */
+    enum Stamp {
+        /** The timestamp and headers of the value; a value without a timestamp gets that of the current record. */
+        OF_VALUE,
+        /** Also the headers of the current record, if the value has none. */
+        RECORD_HEADERS,
+        /** The time of sending. */
+        SEND_TIME
+    }
+}

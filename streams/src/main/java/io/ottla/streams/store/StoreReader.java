@@ -1,7 +1,6 @@
 package io.ottla.streams.store;
 
-import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
@@ -31,6 +30,7 @@ public final class StoreReader {
         serdes = typed.serdes();
     }
 
+    /** The serdes of the store. */
     public StateSerdes<?, ?> serdes() {
         return serdes;
     }
@@ -38,62 +38,56 @@ public final class StoreReader {
     /** The entries within these inclusive bounds. A null key is no bound. Key-value stores ignore the times. */
     public KeyValueIterator<Bytes, Row> read(@Nullable Bytes from, @Nullable Bytes to, long sinceMs, long untilMs) {
         if (store instanceof TypedWindowStore<?, ?> windows) {
-            return windowed(windows, windows.current().fetch(from, to, sinceMs, untilMs));
+            return windowed(
+                    windows, windows.scan(bytes -> bytes.fetch(from, to, sinceMs, untilMs), TypedWindowStore.FORWARD));
         }
         if (store instanceof TypedSessionStore<?, ?> sessions) {
-            return windowed(sessions, sessions.current().findSessions(from, to, sinceMs, untilMs));
+            return windowed(
+                    sessions,
+                    sessions.scan(bytes -> bytes.findSessions(from, to, sinceMs, untilMs), TypedSessionStore.FORWARD));
         }
         if (store instanceof TypedKeyValueStore<?, ?> table) {
             if (from != null && from.equals(to)) {
-                return one(from, table.lookUpBytes(from), table.timestamped);
+                return one(from, table.lookUpBytes(from), table.format);
             }
             return Cursor.map(
-                    table.current().range(from, to),
-                    (key, value) -> row(key, null, table.fromInner(value), table.timestamped));
+                    table.scan(bytes -> bytes.range(from, to), Comparator.<Bytes>naturalOrder()),
+                    (key, value) -> row(key, null, value, table.stored));
         }
         if (store instanceof TypedVersionedStore<?, ?> versions && from != null && from.equals(to)) {
-            return one(from, versions.inner.get(from, untilMs), true);
+            return one(from, versions.inner.get(from, untilMs), ValueFormat.TIMESTAMPED);
         }
         throw new UnsupportedOperationException("Store " + store.name() + " has no ranges; ask for one key");
     }
 
     /** Decodes a record of the store's changelog. This also works after the store has closed. */
     public Row change(byte[] key, byte @Nullable [] value, long timestamp) {
-        int length = key.length;
-        Window window = null;
         if (store instanceof TypedWindowStore<?, ?> windows) {
-            length -= Long.BYTES + Integer.BYTES;
-            long start = ByteBuffer.wrap(key).getLong(length);
-            window = ByteWindowStore.windowed(Bytes.wrap(key), start, windows.shape.windowSize())
+            SegmentedStore.Slot slot = ChangelogKeys.window(key);
+            Window window = ByteWindowStore.windowed(slot.key(), slot.time(), windows.shape.windowSize())
                     .window();
-        } else if (store instanceof TypedSessionStore<?, ?>) {
-            length -= 2 * Long.BYTES;
-            window = new SessionWindow(
-                    OrderedKeys.longFromEnd(key, Long.BYTES),
-                    ByteBuffer.wrap(key).getLong(length));
+            return new Row(slot.key(), window, wrap(value), timestamp);
         }
-        return new Row(Bytes.wrap(Arrays.copyOf(key, length)), window, wrap(value), timestamp);
+        if (store instanceof TypedSessionStore<?, ?>) {
+            SegmentedStore.Slot slot = ChangelogKeys.session(key);
+            return new Row(slot.key(), new SessionWindow(slot.second(), slot.time()), wrap(value), timestamp);
+        }
+        return new Row(Bytes.wrap(key), null, wrap(value), timestamp);
     }
 
     private static KeyValueIterator<Bytes, Row> windowed(
             CachingStore<?, ?, ?, ?, ?> source, KeyValueIterator<Windowed<Bytes>, byte[]> entries) {
-        return Cursor.map(
-                entries, (key, value) -> row(key.key(), key.window(), source.fromInner(value), source.timestamped));
+        return Cursor.map(entries, (key, value) -> row(key.key(), key.window(), value, source.stored));
     }
 
-    private static KeyValueIterator<Bytes, Row> one(Bytes key, byte @Nullable [] value, boolean timestamped) {
+    private static KeyValueIterator<Bytes, Row> one(Bytes key, byte @Nullable [] value, ValueFormat format) {
         return value == null
                 ? Cursor.empty()
-                : Cursor.of(List.of(row(key, null, value, timestamped)).iterator());
+                : Cursor.of(List.of(row(key, null, value, format)).iterator());
     }
 
-    private static KeyValue<Bytes, Row> row(
-            Bytes key, @Nullable Window window, byte @Nullable [] value, boolean timestamped) {
-        return KeyValue.pair(
-                key,
-                timestamped && value != null
-                        ? new Row(key, window, wrap(TimestampedValues.value(value)), TimestampedValues.timestamp(value))
-                        : new Row(key, window, wrap(value), -1));
+    private static KeyValue<Bytes, Row> row(Bytes key, @Nullable Window window, byte[] value, ValueFormat format) {
+        return KeyValue.pair(key, new Row(key, window, wrap(format.value(value)), format.timestamp(value)));
     }
 
     private static @Nullable Bytes wrap(byte @Nullable [] value) {

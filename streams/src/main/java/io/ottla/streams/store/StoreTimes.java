@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreTimes {
     private StoreTimes() {}
 
+    /** Throws IllegalArgumentException for null and for a time that does not fit. */
     public static long millis(@Nullable Instant time) {
         if (time == null) {
             throw new IllegalArgumentException("A time bound cannot be null");
@@ -19,6 +20,7 @@ public final class StoreTimes {
         }
     }
 
+    /** Throws IllegalArgumentException with the name for null, and for a duration that is negative or does not fit. */
     public static long millis(@Nullable Duration duration, String name) {
         if (duration == null || duration.isNegative()) {
             throw new IllegalArgumentException(name + " cannot be " + (duration == null ? "null" : "negative"));

@@ -1,10 +1,12 @@
 package io.ottla.streams.store;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
@@ -18,12 +20,17 @@ import org.apache.kafka.streams.query.TimestampedRangeQuery;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.TimestampedKeyValueStore;
+import org.apache.kafka.streams.state.TimestampedKeyValueStoreWithHeaders;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
+import org.apache.kafka.streams.state.ValueTimestampHeaders;
 import org.jspecify.annotations.Nullable;
 
 /** The key-value store that processors see. */
 class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>, K, V, Bytes, K>
         implements KeyValueStore<K, V> {
+    private static final Comparator<Bytes> FORWARD = Comparator.naturalOrder();
+    private static final Comparator<Bytes> BACKWARD = Comparator.reverseOrder();
+
     private final Queue<Bytes> evicted = new ConcurrentLinkedQueue<>();
 
     TypedKeyValueStore(KeyValueStore<Bytes, byte[]> inner, StoreOptions options) {
@@ -35,21 +42,26 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
 
     /** Logs evictions with the next write, because a query thread can cause them and must not send. */
     @Override
-    void log(byte[] key, byte @Nullable [] value, long timestamp) {
+    void log(byte[] key, byte @Nullable [] value, long timestamp, @Nullable Headers headers) {
         for (Bytes gone = evicted.poll(); gone != null; gone = evicted.poll()) {
-            super.log(gone.get(), null, currentTimestamp());
+            super.log(gone.get(), null, currentTimestamp(), null);
         }
-        super.log(key, value, timestamp);
+        super.log(key, value, timestamp, headers);
     }
 
     @Override
-    public byte @Nullable [] read(Bytes key) {
-        return fromInner(inner.get(key));
+    byte @Nullable [] getFromInner(Bytes key) {
+        return inner.get(key);
     }
 
     @Override
-    public void write(Bytes key, byte @Nullable [] value) {
-        inner.put(key, toInner(value));
+    void putInto(KeyValueStore<Bytes, byte[]> store, Bytes key, byte @Nullable [] value) {
+        store.put(key, value);
+    }
+
+    @Override
+    KeyValueStore<Bytes, byte[]> newIndex() {
+        return new ByteKeyValueStore(name(), new MemoryBytes(MemoryBytes.UNLIMITED));
     }
 
     @Override
@@ -58,8 +70,8 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
     }
 
     @Override
-    K typedAddress(Bytes key) {
-        return keyFrom(key);
+    K typedAddress(Bytes key, Headers headers) {
+        return keyFrom(key, headers);
     }
 
     @Override
@@ -69,67 +81,81 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
 
     @Override
     public void put(K key, @Nullable V value) {
-        Bytes raw = rawKey(key);
-        update("put", raw, raw, value);
+        long began = meters.start();
+        Headers headers = headersFor(value);
+        Bytes raw = rawKey(key, headers);
+        update(raw, raw, value, headers);
+        meters.stop("put", began);
     }
 
     @Override
-    public @Nullable V putIfAbsent(K key, V value) {
+    public @Nullable V putIfAbsent(K key, @Nullable V value) {
         long began = meters.start();
-        V old = get(key);
+        Headers headers = headersFor(value);
+        Bytes raw = rawKey(key, headers);
+        V old = decode(lookUpBytes(raw));
         if (old == null) {
-            put(key, value);
+            update(raw, raw, value, headers);
         }
         meters.stop("put-if-absent", began);
-
         return old;
     }
 
     @Override
     public void putAll(List<KeyValue<K, V>> entries) {
         long began = meters.start();
+        entries.forEach(entry -> Objects.requireNonNull(entry.key, "key cannot be null"));
         entries.forEach(entry -> put(entry.key, entry.value));
         meters.stop("put-all", began);
     }
 
     @Override
     public @Nullable V delete(K key) {
-        Bytes raw = rawKey(key);
+        long began = meters.start();
+        Headers headers = headersFor(null);
+        Bytes raw = rawKey(key, headers);
         V old = decode(lookUpBytes(raw));
-        update("delete", raw, raw, null);
+        update(raw, raw, null, headers);
+        meters.stop("delete", began);
         return old;
     }
 
     @Override
     public KeyValueIterator<K, V> range(K from, K to) {
-        return typed("range", current().range(rawBound(from), rawBound(to)));
+        return between(rawBound(from), rawBound(to), false);
     }
 
     @Override
     public KeyValueIterator<K, V> reverseRange(K from, K to) {
-        return typed("range", current().reverseRange(rawBound(from), rawBound(to)));
+        return between(rawBound(from), rawBound(to), true);
+    }
+
+    private KeyValueIterator<K, V> between(@Nullable Bytes from, @Nullable Bytes to, boolean reverse) {
+        return reverse
+                ? typed("range", BACKWARD, store -> store.reverseRange(from, to))
+                : typed("range", FORWARD, store -> store.range(from, to));
     }
 
     @Override
     public KeyValueIterator<K, V> all() {
-        return typed("all", current().all());
+        return typed("all", FORWARD, store -> store.all());
     }
 
     @Override
     public KeyValueIterator<K, V> reverseAll() {
-        return typed("all", current().reverseAll());
+        return typed("all", BACKWARD, store -> store.reverseAll());
     }
 
     @Override
     public <S extends Serializer<P>, P> KeyValueIterator<K, V> prefixScan(P prefix, S serializer) {
-        return typed(
-                "prefix-scan",
-                current().prefixScan(Objects.requireNonNull(prefix, "prefix cannot be null"), serializer));
+        Objects.requireNonNull(prefix, "prefix cannot be null");
+        Objects.requireNonNull(serializer, "prefixKeySerializer cannot be null");
+        return typed("prefix-scan", FORWARD, store -> store.prefixScan(prefix, serializer));
     }
 
     @Override
     public long approximateNumEntries() {
-        return current().approximateNumEntries();
+        return spillAndCount() + inner.approximateNumEntries();
     }
 
     @Override
@@ -141,18 +167,16 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
     @Nullable
     QueryResult<?> answer(Query<?> query) {
         if (query instanceof KeyQuery<?, ?> one) {
-            return QueryResult.forResult(plain(find(one.getKey(), one.isSkipCache())));
+            return QueryResult.forResult(format.valueOf(find(one.getKey(), one.isSkipCache())));
         }
         if (query instanceof RangeQuery<?, ?> range) {
-            return QueryResult.forResult(Cursor.map(
-                    scan(range.getLowerBound(), range.getUpperBound(), range.resultOrder()),
-                    (key, value) -> KeyValue.pair(key, plain(value))));
+            return found(range.getLowerBound(), range.getUpperBound(), range.resultOrder(), ValueFormat.PLAIN);
         }
-        if (timestamped && query instanceof TimestampedKeyQuery<?, ?> one) {
-            return QueryResult.forResult(find(one.key(), one.isSkipCache()));
+        if (format.hasTimestamp && query instanceof TimestampedKeyQuery<?, ?> one) {
+            return QueryResult.forResult(format.rewrap(find(one.key(), one.isSkipCache()), ValueFormat.TIMESTAMPED));
         }
-        if (timestamped && query instanceof TimestampedRangeQuery<?, ?> range) {
-            return QueryResult.forResult(scan(range.lowerBound(), range.upperBound(), range.resultOrder()));
+        if (format.hasTimestamp && query instanceof TimestampedRangeQuery<?, ?> range) {
+            return found(range.lowerBound(), range.upperBound(), range.resultOrder(), ValueFormat.TIMESTAMPED);
         }
         return null;
     }
@@ -161,23 +185,22 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
         return skipCache ? decode(read(rawKey(key))) : lookUp("get", rawKey(key));
     }
 
-    private @Nullable Object plain(@Nullable V value) {
-        return timestamped && value instanceof ValueAndTimestamp<?> pair ? pair.value() : value;
-    }
-
-    private KeyValueIterator<K, V> scan(Optional<?> lower, Optional<?> upper, ResultOrder order) {
+    private QueryResult<?> found(Optional<?> lower, Optional<?> upper, ResultOrder order, ValueFormat shown) {
         Bytes from = rawBound(lower.orElse(null));
         Bytes to = rawBound(upper.orElse(null));
-        return typed(
-                "range",
-                order == ResultOrder.DESCENDING
-                        ? current().reverseRange(from, to)
-                        : current().range(from, to));
+        return QueryResult.forResult(shownAs(shown, between(from, to, order == ResultOrder.DESCENDING)));
     }
 
     static final class Timestamped<K, V> extends TypedKeyValueStore<K, ValueAndTimestamp<V>>
             implements TimestampedKeyValueStore<K, V> {
         Timestamped(KeyValueStore<Bytes, byte[]> inner, StoreOptions options) {
+            super(inner, options);
+        }
+    }
+
+    static final class WithHeaders<K, V> extends TypedKeyValueStore<K, ValueTimestampHeaders<V>>
+            implements TimestampedKeyValueStoreWithHeaders<K, V> {
+        WithHeaders(KeyValueStore<Bytes, byte[]> inner, StoreOptions options) {
             super(inner, options);
         }
     }

@@ -1,26 +1,36 @@
 package io.ottla.streams.store;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.streams.kstream.Window;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.SessionWindow;
 import org.apache.kafka.streams.query.Query;
 import org.apache.kafka.streams.query.QueryResult;
 import org.apache.kafka.streams.query.WindowRangeQuery;
+import org.apache.kafka.streams.state.AggregationWithHeaders;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.SessionStore;
+import org.apache.kafka.streams.state.SessionStoreWithHeaders;
 import org.jspecify.annotations.Nullable;
 
 /** The session store that processors see. */
-final class TypedSessionStore<K, V>
-        extends CachingStore<SessionStore<Bytes, byte[]>, K, V, Windowed<Bytes>, Windowed<K>>
+class TypedSessionStore<K, V> extends CachingStore<SessionStore<Bytes, byte[]>, K, V, Windowed<Bytes>, Windowed<K>>
         implements SessionStore<K, V> {
+    static final Comparator<Windowed<Bytes>> FORWARD = Comparator.<Windowed<Bytes>, Bytes>comparing(Windowed::key)
+            .thenComparingLong(session -> session.window().end())
+            .thenComparingLong(session -> session.window().start());
+    private static final Comparator<Windowed<Bytes>> BACKWARD = FORWARD.reversed();
+
     TypedSessionStore(SessionStore<Bytes, byte[]> inner, StoreOptions options) {
         super(inner, options);
     }
 
     @Override
-    public byte @Nullable [] read(Windowed<Bytes> session) {
+    byte @Nullable [] getFromInner(Windowed<Bytes> session) {
         return inner.fetchSession(
                 session.key(), session.window().start(), session.window().end());
     }
@@ -32,35 +42,39 @@ final class TypedSessionStore<K, V>
     }
 
     @Override
-    public void write(Windowed<Bytes> session, byte @Nullable [] value) {
+    void putInto(SessionStore<Bytes, byte[]> store, Windowed<Bytes> session, byte @Nullable [] value) {
         if (value == null) {
-            inner.remove(session);
+            store.remove(session);
         } else {
-            inner.put(session, value);
+            store.put(session, value);
         }
     }
 
     @Override
-    byte[] changelogKey(Windowed<Bytes> session) {
-        return ByteSessionStore.changelogKey(session);
+    SessionStore<Bytes, byte[]> newIndex() {
+        return new ByteSessionStore(name(), false, Long.MAX_VALUE);
     }
 
     @Override
-    Windowed<K> typedAddress(Windowed<Bytes> session) {
-        return new Windowed<>(keyFrom(session.key()), session.window());
+    byte[] changelogKey(Windowed<Bytes> session) {
+        return ChangelogKeys.ofSession(session);
+    }
+
+    @Override
+    Windowed<K> typedAddress(Windowed<Bytes> session, Headers headers) {
+        return new Windowed<>(keyFrom(session.key(), headers), session.window());
     }
 
     @Override
     public void put(Windowed<K> session, @Nullable V value) {
-        Bytes raw = rawKey(session.key());
-        update(
-                value == null ? "remove" : "put",
-                new Windowed<>(
-                        raw,
-                        new SessionWindow(
-                                session.window().start(), session.window().end())),
-                raw,
-                value);
+        Objects.requireNonNull(session, "sessionKey cannot be null");
+        long began = meters.start();
+        Headers headers = headersFor(value);
+        Bytes raw = rawKey(session.key(), headers);
+        Window window =
+                new SessionWindow(session.window().start(), session.window().end());
+        update(new Windowed<>(raw, window), raw, value, headers);
+        meters.stop(value == null ? "remove" : "put", began);
     }
 
     @Override
@@ -77,49 +91,54 @@ final class TypedSessionStore<K, V>
 
     @Override
     public KeyValueIterator<Windowed<K>, V> fetch(K key) {
-        return typed("fetch", current().fetch(rawKey(key)));
+        return typed("fetch", FORWARD, store -> store.fetch(rawKey(key)));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> fetch(K keyFrom, K keyTo) {
-        return typed("fetch", current().fetch(rawBound(keyFrom), rawBound(keyTo)));
+        return typed("fetch", FORWARD, store -> store.fetch(rawBound(keyFrom), rawBound(keyTo)));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> backwardFetch(K key) {
-        return typed("fetch", current().backwardFetch(rawKey(key)));
+        return typed("fetch", BACKWARD, store -> store.backwardFetch(rawKey(key)));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> backwardFetch(K keyFrom, K keyTo) {
-        return typed("fetch", current().backwardFetch(rawBound(keyFrom), rawBound(keyTo)));
+        return typed("fetch", BACKWARD, store -> store.backwardFetch(rawBound(keyFrom), rawBound(keyTo)));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> findSessions(K key, long earliestEnd, long latestStart) {
-        return typed("fetch", current().findSessions(rawKey(key), earliestEnd, latestStart));
+        return typed("fetch", FORWARD, store -> store.findSessions(rawKey(key), earliestEnd, latestStart));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> findSessions(K keyFrom, K keyTo, long earliestEnd, long latestStart) {
-        return typed("fetch", current().findSessions(rawBound(keyFrom), rawBound(keyTo), earliestEnd, latestStart));
+        return typed(
+                "fetch",
+                FORWARD,
+                store -> store.findSessions(rawBound(keyFrom), rawBound(keyTo), earliestEnd, latestStart));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> backwardFindSessions(K key, long earliestEnd, long latestStart) {
-        return typed("fetch", current().backwardFindSessions(rawKey(key), earliestEnd, latestStart));
+        return typed("fetch", BACKWARD, store -> store.backwardFindSessions(rawKey(key), earliestEnd, latestStart));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> backwardFindSessions(
             K keyFrom, K keyTo, long earliestEnd, long latestStart) {
         return typed(
-                "fetch", current().backwardFindSessions(rawBound(keyFrom), rawBound(keyTo), earliestEnd, latestStart));
+                "fetch",
+                BACKWARD,
+                store -> store.backwardFindSessions(rawBound(keyFrom), rawBound(keyTo), earliestEnd, latestStart));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> findSessions(long earliestEnd, long latestEnd) {
-        return typed("fetch", current().findSessions(earliestEnd, latestEnd));
+        return typed("fetch", FORWARD, store -> store.findSessions(earliestEnd, latestEnd));
     }
 
     @Override
@@ -131,9 +150,17 @@ final class TypedSessionStore<K, V>
     @Nullable
     QueryResult<?> answer(Query<?> query) {
         if (query instanceof WindowRangeQuery<?, ?> range && range.getKey().isPresent()) {
+            Bytes key = rawKey(range.getKey().get());
             return QueryResult.forResult(
-                    typed("fetch", current().fetch(rawKey(range.getKey().get()))));
+                    shownAs(ValueFormat.PLAIN, typed("fetch", FORWARD, store -> store.fetch(key))));
         }
         return null;
+    }
+
+    static final class WithHeaders<K, V> extends TypedSessionStore<K, AggregationWithHeaders<V>>
+            implements SessionStoreWithHeaders<K, V> {
+        WithHeaders(SessionStore<Bytes, byte[]> inner, StoreOptions options) {
+            super(inner, options);
+        }
     }
 }

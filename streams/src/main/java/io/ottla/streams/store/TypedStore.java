@@ -1,80 +1,114 @@
 package io.ottla.streams.store;
 
-import io.ottla.streams.metrics.MetricGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
 import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.processor.RecordContext;
+import org.apache.kafka.streams.processor.StateRestoreCallback;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.StateStoreContext;
+import org.apache.kafka.streams.query.KeyQuery;
 import org.apache.kafka.streams.query.Position;
 import org.apache.kafka.streams.query.PositionBound;
 import org.apache.kafka.streams.query.Query;
 import org.apache.kafka.streams.query.QueryConfig;
 import org.apache.kafka.streams.query.QueryResult;
+import org.apache.kafka.streams.query.TimestampedKeyQuery;
 import org.apache.kafka.streams.state.StateSerdes;
+import org.apache.kafka.streams.state.VersionedBytesStore;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Adds serdes, a changelog and a position to a byte store, built in or the user's own. */
+/** Adds serdes, a changelog, metrics and a position to a byte store, built in or the user's own. */
 abstract class TypedStore<S extends StateStore, K> implements StateStore {
+    private static final Logger LOG = LoggerFactory.getLogger(TypedStore.class);
+    private static final Header[] NO_HEADERS = {};
+
     final S inner;
     final StoreOptions options;
+    /** The format of the values that processors see. */
+    final ValueFormat format = ValueFormat.of(this);
+    /** The format of the values in the byte store. */
+    final ValueFormat stored;
+
     final StoreMetrics meters = new StoreMetrics();
+    final StorePosition position = new StorePosition();
+    final ExpiryHold hold = new ExpiryHold();
 
     @Nullable
     StoreContext task;
 
-    private final Position position = Position.emptyPosition();
     private @Nullable StateSerdes<K, Object> serdes;
+    private volatile Header[] lastWritten = NO_HEADERS;
+    private boolean logsPosition;
     private int partition;
 
     TypedStore(S inner, StoreOptions options) {
         this.inner = inner;
         this.options = options;
+        stored = inner instanceof VersionedBytesStore ? format : format.storedIn(inner);
     }
 
     /** Answers a query, or returns null if it is not of a built-in kind for this store. */
     abstract @Nullable QueryResult<?> answer(Query<?> query);
 
-    /** The operations that this kind of store times, besides put and commit. */
+    /** The operations that this kind of store times, besides put, commit and restore. */
     abstract List<String> timedOperations();
 
-    StateStoreContext innerContext(StateStoreContext context) {
-        return context;
-    }
-
-    @SuppressWarnings("unchecked")
     @Override
     public void init(StateStoreContext context, StateStore root) {
         task = context instanceof StoreContext full ? full : null;
         partition = context.taskId().partition();
+        serdes = serdesIn(context);
+        if (task != null) {
+            logsPosition = Boolean.parseBoolean(String.valueOf(
+                    context.appConfigs().get(StreamsConfig.InternalConfig.IQ_CONSISTENCY_OFFSET_VECTOR_ENABLED)));
+            meters.register(
+                    task.meters().store(options.metricsScope(), name(), Sensor.RecordingLevel.DEBUG),
+                    timedOperations(),
+                    inner);
+        }
+        inner.init(new ByteStoreContext(context, this), root);
+    }
+
+    @SuppressWarnings("unchecked") // The builder's type parameters are those of its serdes.
+    private StateSerdes<K, Object> serdesIn(StateStoreContext context) {
         String topic = task == null ? null : task.changelogTopic(name());
         try {
             Serde<?> keys = options.keySerde() == null ? context.keySerde() : options.keySerde();
             Serde<?> values = options.valueSerde() == null ? context.valueSerde() : options.valueSerde();
-            serdes = new StateSerdes<>(
+            return new StateSerdes<>(
                     topic == null ? context.applicationId() + "-" + name() + "-changelog" : topic,
                     (Serde<K>) keys,
                     (Serde<Object>) values);
         } catch (ConfigException e) {
-            throw new StreamsException("Cannot open store " + name() + ". " + e.getMessage(), e);
+            throw new StreamsException("Cannot open store " + name() + ". " + e.getMessage(), e, context.taskId());
         }
-        if (task != null) {
-            MetricGroup debug = task.meters().store(options.metricsScope(), name(), Sensor.RecordingLevel.DEBUG);
-            meters.register(debug, timedOperations());
-            if (inner instanceof ByteStore builtIn) {
-                builtIn.data.reportTo(debug);
+    }
+
+    /** Turns changelog records into entries of the byte store. */
+    RecordRestoreCallback restoring(StateRestoreCallback callback) {
+        return (key, value, timestamp, headers) -> {
+            long began = meters.start();
+            RecordRestoreCallback.restoreInto(
+                    callback, key, stored.encode(value, timestamp, headers), timestamp, headers);
+            if (logsPosition) {
+                position.restore(PositionFormat.positionIn(headers));
             }
-        }
-        inner.init(innerContext(context), root);
+            meters.restored(began);
+        };
     }
 
     StateSerdes<K, Object> serdes() {
@@ -84,9 +118,20 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
         return serdes;
     }
 
-    @SuppressWarnings("unchecked")
+    /** The headers for serdes: those of the current record. A query has none, and gets a copy of the last write's. */
+    Headers headers() {
+        RecordContext record = currentRecord();
+        return record == null ? new RecordHeaders(lastWritten) : record.headers();
+    }
+
     Bytes rawKey(Object key) {
-        return Bytes.wrap(serdes().rawKey((K) Objects.requireNonNull(key, "key cannot be null"), new RecordHeaders()));
+        return rawKey(key, headers());
+    }
+
+    @SuppressWarnings("unchecked") // Queries carry keys of the store's type.
+    Bytes rawKey(Object key, Headers headers) {
+        Objects.requireNonNull(key, "key cannot be null");
+        return Bytes.wrap(serdes().rawKey((K) key, headers));
     }
 
     @Nullable
@@ -94,16 +139,16 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
         return key == null ? null : rawKey(key);
     }
 
-    K keyFrom(Bytes raw) {
-        return serdes().keyFrom(raw.get(), new RecordHeaders());
+    K keyFrom(Bytes raw, Headers headers) {
+        return serdes().keyFrom(raw.get(), headers);
     }
 
-    byte @Nullable [] serialize(@Nullable Object value) {
-        return value == null ? null : serdes().rawValue(value, new RecordHeaders());
+    byte @Nullable [] serialize(@Nullable Object value, Headers headers) {
+        return value == null ? null : serdes().rawValue(value, headers);
     }
 
-    Object deserialize(byte @Nullable [] raw) {
-        return serdes().valueFrom(raw, new RecordHeaders());
+    Object deserialize(byte @Nullable [] raw, Headers headers) {
+        return serdes().valueFrom(raw, headers);
     }
 
     @Nullable
@@ -116,24 +161,60 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
         return record == null ? 0 : record.timestamp();
     }
 
-    void advancePosition() {
+    /** Notes a write whose serializers got these headers. */
+    void written(Headers headers) {
         RecordContext record = currentRecord();
-        if (record != null && record.topic() != null && record.offset() >= 0) {
-            position.withComponent(record.topic(), record.partition(), record.offset());
+        StorePosition.advance(position.reached, record);
+        if (record != null) {
+            meters.recordAge(record.timestamp());
+        }
+        Header[] all = headers.toArray();
+        if (all.length > 0) {
+            lastWritten = all;
         }
     }
 
-    void log(byte[] key, byte @Nullable [] value, long timestamp) {
-        if (task != null && options.logging()) {
-            RecordContext source = options.logsHeaders() ? task.recordContext() : null;
-            task.logChange(name(), key, value, timestamp, source == null ? null : source.headers());
+    /** Counts and logs a write that the byte store refused because it is older than the retention. */
+    void droppedExpired(long time) {
+        if (task != null) {
+            LOG.warn(
+                    "Store {} of task {} dropped a write for time {}, which is past its retention",
+                    name(),
+                    task.taskId(),
+                    time);
+            task.meters().dropped.record();
         }
     }
 
-    @SuppressWarnings("unchecked")
+    /** Whether updates wait in a cache before they are logged. */
+    boolean cached() {
+        return false;
+    }
+
+    private Position positionBelowCache() {
+        return cached() ? position.published : position.reached;
+    }
+
+    void log(byte[] key, byte @Nullable [] value, long timestamp, @Nullable Headers headers) {
+        if (task == null || !options.logging()) {
+            return;
+        }
+        Headers sent = headers == null && options.stamp() == StoreOptions.Stamp.RECORD_HEADERS ? headers() : headers;
+        task.logChange(
+                name(),
+                key,
+                value,
+                options.stamp() == StoreOptions.Stamp.SEND_TIME ? null : Math.max(0, timestamp),
+                logsPosition ? PositionFormat.withPosition(sent, positionBelowCache()) : sent);
+    }
+
+    @SuppressWarnings("unchecked") // Each kind of query is answered with its own type of result.
     @Override
     public <T> QueryResult<T> query(Query<T> query, PositionBound bound, QueryConfig config) {
-        Position reached = position.copy();
+        boolean skipsCache = (query instanceof KeyQuery<?, ?> plain && plain.isSkipCache())
+                || (query instanceof TimestampedKeyQuery<?, ?> stamped && stamped.isSkipCache());
+        Position reached =
+                (skipsCache ? positionBelowCache() : position.reached).copy().merge(customPosition());
         QueryResult<T> result = satisfies(reached, bound.position())
                 ? (QueryResult<T>) answer(query)
                 : QueryResult.notUpToBound(reached, bound, partition);
@@ -148,6 +229,15 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
         return result;
     }
 
+    /** A custom byte store may keep a position across restarts. */
+    private @Nullable Position customPosition() {
+        try {
+            return inner instanceof ByteStore ? null : inner.getPosition();
+        } catch (UnsupportedOperationException keepsNone) {
+            return null;
+        }
+    }
+
     private boolean satisfies(Position reached, Position bound) {
         return bound.getTopics().stream()
                 .allMatch(topic -> reached.getPartitionPositions(topic).getOrDefault(partition, -1L)
@@ -156,7 +246,7 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
 
     @Override
     public Position getPosition() {
-        return position;
+        return position.reached.merge(customPosition());
     }
 
     @Override
@@ -168,11 +258,22 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
     public void commit(Map<TopicPartition, Long> changelogOffsets) {
         long start = meters.start();
         inner.commit(changelogOffsets);
-        meters.stop("commit", start);
-        meters.stop("flush", start);
+        position.save();
+        meters.committed(start);
     }
 
-    @SuppressWarnings("deprecation")
+    @SuppressWarnings("deprecation") // Custom stores still use it.
+    @Override
+    public boolean managesOffsets() {
+        return inner.managesOffsets();
+    }
+
+    @Override
+    public Long committedOffset(TopicPartition changelog) {
+        return inner.committedOffset(changelog);
+    }
+
+    @SuppressWarnings("deprecation") // Applications still call it.
     @Override
     public void flush() {
         commit(Map.of());

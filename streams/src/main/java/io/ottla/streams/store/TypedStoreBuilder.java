@@ -13,10 +13,13 @@ import org.apache.kafka.streams.state.KeyValueBytesStoreSupplier;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.SessionBytesStoreSupplier;
 import org.apache.kafka.streams.state.SessionStore;
+import org.apache.kafka.streams.state.SessionStoreWithHeaders;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.StoreSupplier;
 import org.apache.kafka.streams.state.TimestampedKeyValueStore;
+import org.apache.kafka.streams.state.TimestampedKeyValueStoreWithHeaders;
 import org.apache.kafka.streams.state.TimestampedWindowStore;
+import org.apache.kafka.streams.state.TimestampedWindowStoreWithHeaders;
 import org.apache.kafka.streams.state.VersionedBytesStore;
 import org.apache.kafka.streams.state.VersionedBytesStoreSupplier;
 import org.apache.kafka.streams.state.VersionedKeyValueStore;
@@ -29,7 +32,7 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
     private static final long COMPACTION_MARGIN_MS = Duration.ofDays(1).toMillis();
     private Map<String, String> logConfig = new HashMap<>();
     private boolean caching;
-    private boolean logsHeaders;
+    private StoreOptions.Stamp stamp = StoreOptions.Stamp.OF_VALUE;
     private boolean logging = true;
     private final StoreSupplier<?> supplier;
     private final @Nullable Serde<?> keys;
@@ -56,18 +59,21 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
         factory = model.factory;
     }
 
+    /** A builder of key-value stores. */
     public static <K, V> StoreBuilder<KeyValueStore<K, V>> keyValue(
             KeyValueBytesStoreSupplier supplier, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
         return new TypedStoreBuilder<>(
                 supplier, keys, values, options -> new TypedKeyValueStore<K, V>(supplier.get(), options));
     }
 
+    /** A builder of timestamped key-value stores. */
     public static <K, V> StoreBuilder<TimestampedKeyValueStore<K, V>> timestampedKeyValue(
             KeyValueBytesStoreSupplier supplier, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
         return new TypedStoreBuilder<>(
                 supplier, keys, values, options -> new TypedKeyValueStore.Timestamped<K, V>(supplier.get(), options));
     }
 
+    /** A builder of versioned stores. */
     public static <K, V> StoreBuilder<VersionedKeyValueStore<K, V>> versionedKeyValue(
             VersionedBytesStoreSupplier supplier, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
         return new TypedStoreBuilder<>(
@@ -77,22 +83,46 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
                 options -> new TypedVersionedStore<K, V>((VersionedBytesStore) supplier.get(), options));
     }
 
+    /** A builder of window stores. */
     public static <K, V> StoreBuilder<WindowStore<K, V>> window(
             WindowBytesStoreSupplier supplier, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
         return new TypedStoreBuilder<>(
                 supplier, keys, values, options -> new TypedWindowStore<K, V>(supplier, options));
     }
 
+    /** A builder of timestamped window stores. */
     public static <K, V> StoreBuilder<TimestampedWindowStore<K, V>> timestampedWindow(
             WindowBytesStoreSupplier supplier, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
         return new TypedStoreBuilder<>(
                 supplier, keys, values, options -> new TypedWindowStore.Timestamped<K, V>(supplier, options));
     }
 
+    /** A builder of session stores. */
     public static <K, V> StoreBuilder<SessionStore<K, V>> session(
             SessionBytesStoreSupplier supplier, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
         return new TypedStoreBuilder<>(
                 supplier, keys, values, options -> new TypedSessionStore<K, V>(supplier.get(), options));
+    }
+
+    /** A builder of key-value stores with headers. */
+    public static <K, V> StoreBuilder<TimestampedKeyValueStoreWithHeaders<K, V>> keyValueWithHeaders(
+            KeyValueBytesStoreSupplier supplier, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
+        return new TypedStoreBuilder<>(
+                supplier, keys, values, options -> new TypedKeyValueStore.WithHeaders<K, V>(supplier.get(), options));
+    }
+
+    /** A builder of window stores with headers. */
+    public static <K, V> StoreBuilder<TimestampedWindowStoreWithHeaders<K, V>> windowWithHeaders(
+            WindowBytesStoreSupplier supplier, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
+        return new TypedStoreBuilder<>(
+                supplier, keys, values, options -> new TypedWindowStore.WithHeaders<K, V>(supplier, options));
+    }
+
+    /** A builder of session stores with headers. */
+    public static <K, V> StoreBuilder<SessionStoreWithHeaders<K, V>> sessionWithHeaders(
+            SessionBytesStoreSupplier supplier, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
+        return new TypedStoreBuilder<>(
+                supplier, keys, values, options -> new TypedSessionStore.WithHeaders<K, V>(supplier.get(), options));
     }
 
     /** How many bytes follow the store's key in its changelog's keys. Empty unless that key is known to be windowed. */
@@ -103,9 +133,10 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
             return Optional.empty();
         }
         if (typed.supplier instanceof WindowBytesStoreSupplier) {
-            return Optional.of(Long.BYTES + Integer.BYTES);
+            return Optional.of(ChangelogKeys.WINDOW_SUFFIX_BYTES);
         }
-        return Optional.of(typed.supplier instanceof SessionBytesStoreSupplier ? 2 * Long.BYTES : 0);
+        return Optional.of(
+                typed.supplier instanceof SessionBytesStoreSupplier ? ChangelogKeys.SESSION_SUFFIX_BYTES : 0);
     }
 
     /** The topic settings that follow from the kind of store, before the user's own. */
@@ -137,7 +168,13 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
 
     /** Makes the changelog records of a built-in store carry the headers of the record being processed. */
     public static StoreBuilder<?> loggingHeaders(StoreBuilder<?> builtIn) {
-        ((TypedStoreBuilder<?>) builtIn).logsHeaders = true;
+        ((TypedStoreBuilder<?>) builtIn).stamp = StoreOptions.Stamp.RECORD_HEADERS;
+        return builtIn;
+    }
+
+    /** Makes the changelog records of a built-in store carry the time at which they are sent. */
+    public static StoreBuilder<?> loggingSendTime(StoreBuilder<?> builtIn) {
+        ((TypedStoreBuilder<?>) builtIn).stamp = StoreOptions.Stamp.SEND_TIME;
         return builtIn;
     }
 
@@ -176,7 +213,7 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
 
     @Override
     public T build() {
-        return factory.apply(new StoreOptions(keys, values, caching, logging, logsHeaders, supplier.metricsScope()));
+        return factory.apply(new StoreOptions(keys, values, caching, logging, stamp, supplier.metricsScope()));
     }
 
     @Override

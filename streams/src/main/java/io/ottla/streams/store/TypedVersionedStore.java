@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.query.MultiVersionedKeyQuery;
 import org.apache.kafka.streams.query.Query;
@@ -25,12 +26,13 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
 
     @Override
     public long put(K key, @Nullable V value, long timestamp) {
-        Bytes raw = rawKey(key);
-        byte[] rawValue = serialize(value);
+        Headers headers = headers();
+        Bytes raw = rawKey(key, headers);
+        byte[] rawValue = serialize(value, headers);
         long began = meters.start();
         long validTo = inner.put(raw, rawValue, timestamp);
-        log(raw.get(), rawValue, timestamp);
-        advancePosition();
+        written(headers);
+        log(raw.get(), rawValue, timestamp, null);
         meters.stop("put", began);
 
         return validTo;
@@ -38,11 +40,12 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
 
     @Override
     public @Nullable VersionedRecord<V> delete(K key, long timestamp) {
-        Bytes raw = rawKey(key);
+        Headers headers = headers();
+        Bytes raw = rawKey(key, headers);
         long began = meters.start();
         byte[] old = inner.delete(raw, timestamp);
-        log(raw.get(), null, timestamp);
-        advancePosition();
+        written(headers);
+        log(raw.get(), null, timestamp, null);
         meters.stop("delete", began);
 
         return version(old);
@@ -65,12 +68,12 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
     }
 
     private @Nullable VersionedRecord<V> version(byte @Nullable [] raw) {
-        return raw == null ? null : new VersionedRecord<>(value(raw), TimestampedValues.timestamp(raw));
+        return raw == null ? null : new VersionedRecord<>(value(raw), ValueFormat.TIMESTAMPED.timestamp(raw));
     }
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // The value serde gives a V.
     private V value(byte[] raw) {
-        return (V) deserialize(TimestampedValues.value(raw));
+        return (V) deserialize(ValueFormat.TIMESTAMPED.value(raw), headers());
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.ottla.streams.store;
 
+import java.util.Comparator;
 import java.util.List;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Windowed;
@@ -10,7 +12,9 @@ import org.apache.kafka.streams.query.WindowKeyQuery;
 import org.apache.kafka.streams.query.WindowRangeQuery;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.TimestampedWindowStore;
+import org.apache.kafka.streams.state.TimestampedWindowStoreWithHeaders;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
+import org.apache.kafka.streams.state.ValueTimestampHeaders;
 import org.apache.kafka.streams.state.WindowBytesStoreSupplier;
 import org.apache.kafka.streams.state.WindowStore;
 import org.apache.kafka.streams.state.WindowStoreIterator;
@@ -19,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** The window store that processors see. */
 class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K, V, Windowed<Bytes>, Windowed<K>>
         implements WindowStore<K, V> {
+    static final Comparator<Windowed<Bytes>> FORWARD = Comparator.<Windowed<Bytes>, Bytes>comparing(Windowed::key)
+            .thenComparingLong(address -> address.window().start());
+    private static final Comparator<Windowed<Bytes>> BACKWARD = FORWARD.reversed();
+
     final WindowBytesStoreSupplier shape;
     private int sequence;
 
@@ -28,8 +36,8 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
     }
 
     @Override
-    public byte @Nullable [] read(Windowed<Bytes> address) {
-        return fromInner(inner.fetch(address.key(), address.window().start()));
+    byte @Nullable [] getFromInner(Windowed<Bytes> address) {
+        return inner.fetch(address.key(), address.window().start());
     }
 
     @Override
@@ -39,8 +47,14 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
     }
 
     @Override
-    public void write(Windowed<Bytes> address, byte @Nullable [] value) {
-        inner.put(address.key(), toInner(value), address.window().start());
+    void putInto(WindowStore<Bytes, byte[]> store, Windowed<Bytes> address, byte @Nullable [] value) {
+        store.put(address.key(), value, address.window().start());
+    }
+
+    @Override
+    WindowStore<Bytes, byte[]> newIndex() {
+        return new ByteWindowStore(
+                new StoreSuppliers.WindowShape(name(), Long.MAX_VALUE, shape.windowSize(), false, false, false), null);
     }
 
     @Override
@@ -49,18 +63,21 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
             sequence =
                     inner instanceof ByteWindowStore builtIn ? builtIn.sequence() : (sequence + 1) & Integer.MAX_VALUE;
         }
-        return ByteWindowStore.changelogKey(address.key(), address.window().start(), sequence);
+        return ChangelogKeys.ofWindow(address.key(), address.window().start(), sequence);
     }
 
     @Override
-    Windowed<K> typedAddress(Windowed<Bytes> address) {
-        return new Windowed<>(keyFrom(address.key()), address.window());
+    Windowed<K> typedAddress(Windowed<Bytes> address, Headers headers) {
+        return new Windowed<>(keyFrom(address.key(), headers), address.window());
     }
 
     @Override
     public void put(K key, @Nullable V value, long start) {
-        Bytes raw = rawKey(key);
-        update("put", ByteWindowStore.windowed(raw, start, shape.windowSize()), raw, value);
+        long began = meters.start();
+        Headers headers = headersFor(value);
+        Bytes raw = rawKey(key, headers);
+        update(ByteWindowStore.windowed(raw, start, shape.windowSize()), raw, value, headers);
+        meters.stop("put", began);
     }
 
     @Override
@@ -70,45 +87,48 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
 
     @Override
     public WindowStoreIterator<V> fetch(K key, long from, long to) {
-        return values(current().fetch(rawKey(key), from, to));
+        return ofKey(rawKey(key), from, to, false);
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> fetch(K keyFrom, K keyTo, long from, long to) {
-        return typed("fetch", current().fetch(rawBound(keyFrom), rawBound(keyTo), from, to));
+        return typed("fetch", FORWARD, store -> store.fetch(rawBound(keyFrom), rawBound(keyTo), from, to));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> fetchAll(long from, long to) {
-        return typed("fetch", current().fetchAll(from, to));
+        return typed("fetch", FORWARD, store -> store.fetchAll(from, to));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> all() {
-        return typed("fetch", current().all());
+        return typed("fetch", FORWARD, store -> store.all());
     }
 
     @Override
     public WindowStoreIterator<V> backwardFetch(K key, long from, long to) {
-        return values(current().backwardFetch(rawKey(key), from, to));
+        return ofKey(rawKey(key), from, to, true);
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> backwardFetch(K keyFrom, K keyTo, long from, long to) {
-        return typed("fetch", current().backwardFetch(rawBound(keyFrom), rawBound(keyTo), from, to));
+        return typed("fetch", BACKWARD, store -> store.backwardFetch(rawBound(keyFrom), rawBound(keyTo), from, to));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> backwardFetchAll(long from, long to) {
-        return typed("fetch", current().backwardFetchAll(from, to));
+        return typed("fetch", BACKWARD, store -> store.backwardFetchAll(from, to));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, V> backwardAll() {
-        return typed("fetch", current().backwardAll());
+        return typed("fetch", BACKWARD, store -> store.backwardAll());
     }
 
-    private WindowStoreIterator<V> values(WindowStoreIterator<byte[]> windows) {
+    private WindowStoreIterator<V> ofKey(Bytes key, long from, long to, boolean reverse) {
+        KeyValueIterator<Long, byte[]> windows = reverse
+                ? scan(store -> store.backwardFetch(key, from, to), Comparator.<Long>reverseOrder())
+                : scan(store -> store.fetch(key, from, to), Comparator.<Long>naturalOrder());
         return Cursor.byTime(Cursor.map(
                 meters.track("fetch", windows), (start, raw) -> KeyValue.pair(start, decode(fromInner(raw)))));
     }
@@ -121,16 +141,19 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
     @Override
     @Nullable
     QueryResult<?> answer(Query<?> query) {
+        // Headers never show, and neither does the timestamp of a store with headers whose files have none.
+        ValueFormat shown =
+                !format.hasHeaders ? format : stored.hasTimestamp ? ValueFormat.TIMESTAMPED : ValueFormat.PLAIN;
         if (query instanceof WindowKeyQuery<?, ?> one) {
-            return QueryResult.forResult(values(current()
-                    .fetch(
-                            rawKey(one.getKey()),
-                            one.getTimeFrom().orElseThrow(),
-                            one.getTimeTo().orElseThrow())));
+            long from = StoreTimes.millis(one.getTimeFrom().orElseThrow());
+            long to = StoreTimes.millis(one.getTimeTo().orElseThrow());
+            return QueryResult.forResult(Cursor.byTime(shownAs(shown, ofKey(rawKey(one.getKey()), from, to, false))));
         }
         if (query instanceof WindowRangeQuery<?, ?> range && range.getKey().isEmpty()) {
-            return QueryResult.forResult(fetchAll(
-                    range.getTimeFrom().orElseThrow(), range.getTimeTo().orElseThrow()));
+            return QueryResult.forResult(shownAs(
+                    shown,
+                    fetchAll(
+                            range.getTimeFrom().orElseThrow(), range.getTimeTo().orElseThrow())));
         }
         return null;
     }
@@ -138,6 +161,13 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
     static final class Timestamped<K, V> extends TypedWindowStore<K, ValueAndTimestamp<V>>
             implements TimestampedWindowStore<K, V> {
         Timestamped(WindowBytesStoreSupplier shape, StoreOptions options) {
+            super(shape, options);
+        }
+    }
+
+    static final class WithHeaders<K, V> extends TypedWindowStore<K, ValueTimestampHeaders<V>>
+            implements TimestampedWindowStoreWithHeaders<K, V> {
+        WithHeaders(WindowBytesStoreSupplier shape, StoreOptions options) {
             super(shape, options);
         }
     }

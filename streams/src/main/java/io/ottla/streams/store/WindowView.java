@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads all local partitions of a window store. */
 public final class WindowView<K, V> extends PartitionsView<ReadOnlyWindowStore<K, V>, V>
         implements ReadOnlyWindowStore<K, V> {
-    public WindowView(Supplier<List<ReadOnlyWindowStore<K, V>>> partitions, boolean stripTimestamps) {
-        super(partitions, stripTimestamps);
+    /** Shows the values of the partitions in the given format, which must not be richer than theirs. */
+    public WindowView(Supplier<List<ReadOnlyWindowStore<K, V>>> partitions, ValueFormat shown) {
+        super(partitions, shown);
     }
 
     @Override

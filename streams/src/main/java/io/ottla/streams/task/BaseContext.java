@@ -24,40 +24,49 @@ public abstract class BaseContext {
         this(other.taskId, other.config, other.host);
     }
 
+    /** The id of the task. */
     public TaskId taskId() {
         return taskId;
     }
 
+    /** The value of {@code application.id}. */
     public String applicationId() {
         return config.getString("application.id");
     }
 
+    /** A copy of all settings, with the parsed values of the known ones. */
     public Map<String, Object> appConfigs() {
         Map<String, Object> all = new HashMap<>(config.originals());
         all.putAll(config.values());
         return all;
     }
 
+    /** The given settings that have this prefix, without it. */
     public Map<String, Object> appConfigsWithPrefix(String prefix) {
         return config.originalsWithPrefix(prefix);
     }
 
+    /** The default serde for keys. Throws ConfigException if none is set. */
     public Serde<?> keySerde() {
         return config.defaultKeySerde();
     }
 
+    /** The default serde for values. Throws ConfigException if none is set. */
     public Serde<?> valueSerde() {
         return config.defaultValueSerde();
     }
 
+    /** The folder of the task. */
     public File stateDir() {
         return host.stateDir(taskId);
     }
 
+    /** The registry for the application's own sensors. */
     public StreamsMetrics metrics() {
         return host.metrics();
     }
 
+    /** The wall clock of the host. */
     public long currentSystemTimeMs() {
         return host.wallClockMs();
     }

@@ -15,21 +15,25 @@ public final class ByteWriter {
         return buffer;
     }
 
+    /** Appends the lowest byte of a number. */
     public ByteWriter int8(int value) {
-        room(1).put((byte) value);
+        room(Byte.BYTES).put((byte) value);
         return this;
     }
 
+    /** Appends 4 bytes. */
     public ByteWriter int32(int value) {
-        room(4).putInt(value);
+        room(Integer.BYTES).putInt(value);
         return this;
     }
 
+    /** Appends 8 bytes. */
     public ByteWriter int64(long value) {
-        room(8).putLong(value);
+        room(Long.BYTES).putLong(value);
         return this;
     }
 
+    /** Appends bytes as they are, and nothing for null. */
     public ByteWriter raw(byte @Nullable [] bytes) {
         if (bytes != null) {
             room(bytes.length).put(bytes);
@@ -37,10 +41,12 @@ public final class ByteWriter {
         return this;
     }
 
+    /** Appends the length in 4 bytes, -1 for null, and then the bytes. */
     public ByteWriter sized(byte @Nullable [] bytes) {
         return int32(bytes == null ? -1 : bytes.length).raw(bytes);
     }
 
+    /** A copy of all that was appended. */
     public byte[] toArray() {
         byte[] bytes = new byte[buffer.position()];
         buffer.get(0, bytes);

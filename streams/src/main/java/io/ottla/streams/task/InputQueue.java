@@ -105,6 +105,7 @@ final class InputQueue {
         ConsumerRecord<byte[], byte[]> raw = records.element();
         partitionTime = Math.max(partitionTime, head.timestamp());
         task.streamTime = Math.max(task.streamTime, partitionTime);
+        task.worker.claim();
         task.current = Origin.of(raw, head.timestamp());
         consumed.record(raw.key(), raw.value(), raw.headers());
         age.record(task.currentSystemTimeMs(), head.timestamp());

@@ -34,10 +34,12 @@ public final class NodeContext extends BaseContext
         this.stores = stores;
     }
 
+    /** The task of this node. */
     public TaskContext task() {
         return task;
     }
 
+    /** The name of this node in the topology. */
     public String name() {
         return name;
     }
@@ -66,11 +68,12 @@ public final class NodeContext extends BaseContext
         forward(new Record<>(record.key(), record.value(), record.timestamp(), record.headers()), child);
     }
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // The topology is untyped once it is built.
     @Override
     public <K, V> void forward(Record<K, V> record, @Nullable String childName) {
         RecordContext previous = task.current;
         if (previous == null) {
+            task.worker.claim();
             task.current = Origin.at(record.timestamp());
         } else if (previous.timestamp() != record.timestamp()
                 || !previous.headers().equals(record.headers())) {
@@ -98,7 +101,7 @@ public final class NodeContext extends BaseContext
         throw new StreamsException("Processor " + name + " has no child " + childName);
     }
 
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Kafka's signature.
     @Override
     public <S extends StateStore> S getStateStore(String store) {
         StateStore found = stores.contains(store) ? task.stores.get(store) : host.globalStore(store);

@@ -32,7 +32,7 @@ final class ProcessorNode implements Receiver {
         age = context.terminal() ? context.task().meters.endToEnd(name()) : null;
         try {
             if (processor != null) {
-                Initializing.run(context.task(), () -> processor.init(context));
+                Initializing.run(context, () -> processor.init(context));
             } else {
                 Objects.requireNonNull(fixedKey).init(context);
             }

@@ -69,7 +69,8 @@ public final class Task {
                             Objects.requireNonNull(context.restorers.get(store)),
                             record.key(),
                             record.value(),
-                            record.timestamp()));
+                            record.timestamp(),
+                            record.headers()));
         }
     }
     /** Continues from the metadata of a committed offset. */
@@ -203,8 +204,15 @@ public final class Task {
     public boolean commitRequested() {
         return context.commitRequested;
     }
-    /** Repeats until a pass has begun with clean caches, because a flush can write to a store that came earlier. */
+    /** Prepares a commit: empties the caches, and lets operators finish what a restart would lose. */
     public void flushCaches() {
+        do {
+            emptyCaches();
+        } while (context.prepareCommit());
+    }
+
+    /** Repeats until a pass has begun with clean caches, because a flush can write to a store that came earlier. */
+    public void emptyCaches() {
         boolean again;
         do {
             again = false;

@@ -3,6 +3,7 @@ package io.ottla.streams.task;
 import io.ottla.streams.metrics.TaskMetrics;
 import io.ottla.streams.store.CacheBudget;
 import io.ottla.streams.store.StoreContext;
+import io.ottla.streams.store.WorkingThread;
 import io.ottla.streams.topology.Subtopology;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
@@ -30,6 +32,7 @@ public class TaskContext extends BaseContext implements StoreContext {
     final Map<String, StateStore> stores = new LinkedHashMap<>();
     final Map<String, StateRestoreCallback> restorers = new HashMap<>();
     final List<CommitCallback> commitCallbacks = new ArrayList<>();
+    final WorkingThread worker = new WorkingThread();
     final Map<String, Long> progress = new HashMap<>();
     final Schedule byStreamTime = new Schedule();
     final Schedule byWallClock = new Schedule();
@@ -40,7 +43,9 @@ public class TaskContext extends BaseContext implements StoreContext {
     long streamTime = -1;
     boolean commitRequested;
     private final Map<String, Object> shared = new HashMap<>();
+    private final List<BooleanSupplier> beforeCommit = new ArrayList<>();
 
+    /** Registers the metrics of the task; its stores and nodes come later. */
     @SuppressWarnings("this-escape") // Failures reads only the topology, which is set.
     public TaskContext(TaskId id, Subtopology topology, StreamsConfig config, TaskHost host) {
         super(id, config, host);
@@ -54,11 +59,27 @@ public class TaskContext extends BaseContext implements StoreContext {
     }
 
     /** One object for all processors of this task that ask for the name. */
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // Each name has one type.
     public <T> T shared(String name, Supplier<T> initial) {
         return (T) shared.computeIfAbsent(name, unused -> initial.get());
     }
 
+    /** Actions that run before each commit, when the caches are clean. Each returns whether it forwarded records. */
+    public List<BooleanSupplier> beforeCommit() {
+        return beforeCommit;
+    }
+
+    /** Runs the actions until one forwards records, which may fill the caches again. Returns whether one did. */
+    boolean prepareCommit() {
+        for (BooleanSupplier action : beforeCommit) {
+            if (action.getAsBoolean()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Counts a dropped record. The caller logs it. */
     public void dropped() {
         meters.dropped.record();
     }
@@ -71,6 +92,7 @@ public class TaskContext extends BaseContext implements StoreContext {
         }
     }
 
+    /** Sends a record for a node or store. No processing handler can skip a failure. */
     public void send(ProducerRecord<byte[], byte[]> record, String node) {
         try {
             host.send(record, node, current);
@@ -108,20 +130,21 @@ public class TaskContext extends BaseContext implements StoreContext {
 
     @Override
     public void logChange(
-            String store, byte[] key, byte @Nullable [] value, long timestamp, @Nullable Headers headers) {
+            String store, byte[] key, byte @Nullable [] value, @Nullable Long timestamp, @Nullable Headers headers) {
         String topic = changelogTopic(store);
         if (topic != null) {
-            send(new ProducerRecord<>(topic, taskId().partition(), Math.max(0, timestamp), key, value, headers), store);
+            send(new ProducerRecord<>(topic, taskId().partition(), timestamp, key, value, headers), store);
         }
     }
 
     @Override
     public @Nullable RecordContext recordContext() {
-        return current;
+        return worker.isCaller() ? current : null;
     }
 
     @Override
     public void runWith(@Nullable RecordContext context, Runnable action) {
+        worker.claim();
         RecordContext previous = current;
         current = context;
         try {

@@ -1,5 +1,6 @@
 package io.ottla.streams.topology;
 
+import io.ottla.streams.store.DslDefaults;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -212,7 +213,9 @@ public final class Graph {
             addSupplied(name, supplier, supplier, from);
             return;
         }
-        DslStoreSuppliers defaults = config.resolveDslStoreSuppliers().orElse(BuiltInDslStoreSuppliers.ROCKS_DB);
+        DslStoreSuppliers defaults = DslDefaults.of(
+                config.resolveDslStoreSuppliers().orElse(BuiltInDslStoreSuppliers.ROCKS_DB),
+                config.applicationConfigs.getString(StreamsConfig.DSL_STORE_FORMAT_CONFIG));
         Set<StoreBuilder<?>> shown = new LinkedHashSet<>();
         for (String store : own) {
             shown.add(shownToWrapper.computeIfAbsent(

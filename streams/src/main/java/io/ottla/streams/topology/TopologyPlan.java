@@ -1,5 +1,6 @@
 package io.ottla.streams.topology;
 
+import io.ottla.streams.store.DslDefaults;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -50,10 +51,11 @@ public final class TopologyPlan {
                 : TaskOverrides.apply(graph.config.topologyName, graph.config.topologyOverrides, config);
         caching = new TopologyConfig(config).cacheSize > 0 && new TopologyConfig(taskConfig).cacheSize > 0;
         prefix = config.getString("application.id") + "-";
-        defaults = Optional.ofNullable(graph.config)
+        DslStoreSuppliers suppliers = Optional.ofNullable(graph.config)
                 .flatMap(TopologyConfig::resolveDslStoreSuppliers)
                 .or(() -> new TopologyConfig(config).resolveDslStoreSuppliers())
                 .orElse(BuiltInDslStoreSuppliers.ROCKS_DB);
+        defaults = DslDefaults.of(suppliers, config.getString(StreamsConfig.DSL_STORE_FORMAT_CONFIG));
         List<String> globalNodes = new ArrayList<>();
         int id = 0;
         for (List<String> group : graph.groups()) {

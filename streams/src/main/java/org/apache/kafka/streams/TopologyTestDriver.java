@@ -1,10 +1,11 @@
 package org.apache.kafka.streams;
 
 import io.ottla.streams.store.CacheBudget;
+import io.ottla.streams.store.ValueFormat;
 import io.ottla.streams.task.Task;
 import io.ottla.streams.testing.IdleInputs;
 import io.ottla.streams.testing.LocalHost;
-import io.ottla.streams.testing.PlainValues;
+import io.ottla.streams.testing.StoreFacade;
 import io.ottla.streams.topology.Durations;
 import io.ottla.streams.topology.SourceSpec;
 import io.ottla.streams.topology.Subtopology;
@@ -49,9 +50,9 @@ import org.apache.kafka.streams.state.ReadOnlyKeyValueStore;
 import org.apache.kafka.streams.state.ReadOnlySessionStore;
 import org.apache.kafka.streams.state.ReadOnlyWindowStore;
 import org.apache.kafka.streams.state.SessionStore;
-import org.apache.kafka.streams.state.TimestampedKeyValueStore;
-import org.apache.kafka.streams.state.TimestampedWindowStore;
+import org.apache.kafka.streams.state.SessionStoreWithHeaders;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
+import org.apache.kafka.streams.state.ValueTimestampHeaders;
 import org.apache.kafka.streams.state.VersionedKeyValueStore;
 import org.apache.kafka.streams.state.WindowStore;
 
@@ -219,11 +220,16 @@ public class TopologyTestDriver implements Closeable {
         try {
             collect();
             task.decodeArrived();
-            while (!idleInputs.mustWait(host.now) && task.process()) {
-                task.punctuateStreamTime();
-                task.flushCaches();
+            do {
                 collect();
-            }
+                while (!idleInputs.mustWait(host.now) && task.process()) {
+                    task.punctuateStreamTime();
+                    task.emptyCaches();
+                    collect();
+                }
+                // The driver never restarts, so what operators owe to a commit can wait until no record is on its way.
+                task.flushCaches();
+            } while (!host.sent.isEmpty());
         } finally {
             collect();
         }
@@ -271,29 +277,45 @@ public class TopologyTestDriver implements Closeable {
         StateStore store = find(name);
         return type.isInstance(store) ? (S) store : null;
     }
-    /** The store without timestamps, or null if no key-value store has this name. */
+
+    /** The store without timestamps and headers, or null if no store of that kind has this name. */
     public <K, V> KeyValueStore<K, V> getKeyValueStore(String name) {
-        return find(name) instanceof TimestampedKeyValueStore
-                ? PlainValues.of(find(name), KeyValueStore.class)
-                : store(name, KeyValueStore.class);
+        return StoreFacade.of(find(name), KeyValueStore.class, ValueFormat.PLAIN);
     }
 
-    public <K, V> WindowStore<K, V> getWindowStore(String name) {
-        return find(name) instanceof TimestampedWindowStore
-                ? PlainValues.of(find(name), WindowStore.class)
-                : store(name, WindowStore.class);
-    }
-
+    /** The store without headers, or null if no store of that kind has this name. */
     public <K, V> KeyValueStore<K, ValueAndTimestamp<V>> getTimestampedKeyValueStore(String name) {
-        return this.<TimestampedKeyValueStore<K, V>>store(name, TimestampedKeyValueStore.class);
+        return StoreFacade.of(find(name), KeyValueStore.class, ValueFormat.TIMESTAMPED);
     }
 
+    /** The store with headers, or null if no store of that kind has this name. */
+    public <K, V> KeyValueStore<K, ValueTimestampHeaders<V>> getTimestampedKeyValueStoreWithHeaders(String name) {
+        return StoreFacade.of(find(name), KeyValueStore.class, ValueFormat.HEADERS);
+    }
+
+    /** The store without timestamps and headers, or null if no store of that kind has this name. */
+    public <K, V> WindowStore<K, V> getWindowStore(String name) {
+        return StoreFacade.of(find(name), WindowStore.class, ValueFormat.PLAIN);
+    }
+
+    /** The store without headers, or null if no store of that kind has this name. */
     public <K, V> WindowStore<K, ValueAndTimestamp<V>> getTimestampedWindowStore(String name) {
-        return this.<TimestampedWindowStore<K, V>>store(name, TimestampedWindowStore.class);
+        return StoreFacade.of(find(name), WindowStore.class, ValueFormat.TIMESTAMPED);
     }
 
+    /** The store with headers, or null if no store of that kind has this name. */
+    public <K, V> WindowStore<K, ValueTimestampHeaders<V>> getTimestampedWindowStoreWithHeaders(String name) {
+        return StoreFacade.of(find(name), WindowStore.class, ValueFormat.HEADERS);
+    }
+
+    /** The store without headers, or null if no store of that kind has this name. */
     public <K, V> SessionStore<K, V> getSessionStore(String name) {
-        return store(name, SessionStore.class);
+        return StoreFacade.of(find(name), SessionStore.class, ValueFormat.PLAIN);
+    }
+
+    /** The store with headers, or null if no store of that kind has this name. */
+    public <K, V> SessionStoreWithHeaders<K, V> getSessionStoreWithHeaders(String name) {
+        return StoreFacade.of(find(name), SessionStoreWithHeaders.class, ValueFormat.SESSION_HEADERS);
     }
 
     public <K, V> VersionedKeyValueStore<K, V> getVersionedKeyValueStore(String name) {

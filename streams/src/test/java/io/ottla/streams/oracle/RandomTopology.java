@@ -149,19 +149,27 @@ final class RandomTopology {
                         group.windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMillis(12), span())
                                         .advanceBy(span()))
                                 .emitStrategy(emit)
-                                .reduce(RandomTopology::both, store());
+                                .reduce(RandomTopology::both, windowStore(emit));
                     case 1 ->
                         group.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(span(), span()))
                                 .emitStrategy(emit)
-                                .reduce(RandomTopology::both, store());
+                                .reduce(RandomTopology::both, windowStore(emit));
                     default ->
                         group.windowedBy(SessionWindows.ofInactivityGapAndGrace(span(), span()))
                                 .emitStrategy(emit)
-                                .reduce(RandomTopology::both, store());
+                                .reduce(RandomTopology::both, windowStore(emit));
                 };
         return random.nextInt(3) == 0
                 ? table.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
                 : table;
+    }
+
+    /** Kafka's library loses a final result if its window expires before it is emitted. Here none expires. */
+    private <S extends StateStore> Materialized<String, String, S> windowStore(EmitStrategy emit) {
+        Materialized<String, String, S> store = store();
+        return emit.type() == EmitStrategy.StrategyType.ON_WINDOW_CLOSE
+                ? store.withRetention(Duration.ofHours(1))
+                : store;
     }
 
     private KTable<String, String> table(int depth) {

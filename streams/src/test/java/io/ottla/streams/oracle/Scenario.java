@@ -69,6 +69,9 @@ public final class Scenario {
             settings.put("__emit.interval.ms.kstreams.outer.join.spurious.results.fix__", 1000L);
             settings.put("__emit.interval.ms.kstreams.windowed.aggregation__", 1000L);
         }
+        if (seed % 94 == 93) {
+            settings.put("dsl.store.format", "HEADERS");
+        }
         if (seed % 13 == 12) {
             settings.put("statestore.cache.max.bytes", 0);
         }

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Compares public signatures with the published jars. */
 class SignaturesTest {
     /** docs/compatibility.md lists the same gaps. */
-    private static final Pattern KNOWN_GAPS = Pattern.compile(
-            String.join("|", "[.]assignment[.]", "HeadersBytesStore|WithHeaders|ValueTimestampHeaders"));
+    private static final Pattern KNOWN_GAPS = Pattern.compile("[.]assignment[.]");
 
     @Test
     void onlyKnownGapsAreMissing() throws Exception {

@@ -111,8 +111,7 @@ class StoresTest {
 
     @Test
     void windowChangelogKeysHaveTheKnownBytes() {
-        assertThat(HexFormat.of()
-                        .formatHex(ByteWindowStore.changelogKey(Bytes.wrap(new byte[] {0x6b}), 0x1a289d13940L, 2)))
+        assertThat(HexFormat.of().formatHex(ChangelogKeys.ofWindow(Bytes.wrap(new byte[] {0x6b}), 0x1a289d13940L, 2)))
                 .isEqualTo("6b000001a289d1394000000002");
     }
 }

@@ -60,7 +60,7 @@ public class Position {
 
     @Override
     public int hashCode() {
-        return Objects.hashCode(position);
+        throw new UnsupportedOperationException("A position can change, so it cannot be a key");
     }
 
     @Override

@@ -4,7 +4,7 @@ import java.util.Objects;
 import org.apache.kafka.streams.DslStoreFormat;
 
 /** What the DSL needs of a key-value store. */
-@SuppressWarnings("InlineMeSuggester")
+@SuppressWarnings("InlineMeSuggester") // The deprecations mirror Kafka's API.
 public class DslKeyValueParams {
     private final String name;
     private final DslStoreFormat dslStoreFormat;

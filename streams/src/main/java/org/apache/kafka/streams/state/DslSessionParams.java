@@ -6,7 +6,7 @@ import org.apache.kafka.streams.DslStoreFormat;
 import org.apache.kafka.streams.kstream.EmitStrategy;
 
 /** What the DSL needs of a session store. */
-@SuppressWarnings("InlineMeSuggester")
+@SuppressWarnings("InlineMeSuggester") // The deprecations mirror Kafka's API.
 public class DslSessionParams {
     private final String name;
     private final Duration retentionPeriod;

@@ -6,7 +6,7 @@ import org.apache.kafka.streams.DslStoreFormat;
 import org.apache.kafka.streams.kstream.EmitStrategy;
 
 /** What the DSL needs of a window store. */
-@SuppressWarnings("InlineMeSuggester")
+@SuppressWarnings("InlineMeSuggester") // The deprecations mirror Kafka's API.
 public class DslWindowParams {
     private final String name;
     private final Duration retentionPeriod;

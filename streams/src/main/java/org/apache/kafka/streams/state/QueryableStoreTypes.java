@@ -2,6 +2,7 @@ package org.apache.kafka.streams.state;
 
 import io.ottla.streams.store.KeyValueView;
 import io.ottla.streams.store.SessionView;
+import io.ottla.streams.store.ValueFormat;
 import io.ottla.streams.store.WindowView;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.state.internals.StateStoreProvider;
@@ -15,12 +16,12 @@ public final class QueryableStoreTypes {
     /** The type behind {@link QueryableStoreTypes#keyValueStore()}. */
     public static class KeyValueStoreType<K, V> extends QueryableStoreTypeMatcher<ReadOnlyKeyValueStore<K, V>> {
         KeyValueStoreType() {
-            super(ReadOnlyKeyValueStore.class);
+            super(ReadOnlyKeyValueStore.class, ValueFormat.PLAIN);
         }
 
         @Override
         public ReadOnlyKeyValueStore<K, V> create(StateStoreProvider provider, String storeName) {
-            return new KeyValueView<>(() -> provider.stores(storeName, this), true);
+            return new KeyValueView<>(() -> provider.stores(storeName, this), shown);
         }
     }
 
@@ -32,12 +33,32 @@ public final class QueryableStoreTypes {
     public static class TimestampedKeyValueStoreType<K, V>
             extends QueryableStoreTypeMatcher<ReadOnlyKeyValueStore<K, ValueAndTimestamp<V>>> {
         TimestampedKeyValueStoreType() {
-            super(TimestampedKeyValueStore.class);
+            super(ReadOnlyKeyValueStore.class, ValueFormat.TIMESTAMPED);
         }
 
         @Override
         public ReadOnlyKeyValueStore<K, ValueAndTimestamp<V>> create(StateStoreProvider provider, String storeName) {
-            return new KeyValueView<>(() -> provider.stores(storeName, this), false);
+            return new KeyValueView<>(() -> provider.stores(storeName, this), shown);
+        }
+    }
+
+    public static <K, V>
+            QueryableStoreType<ReadOnlyKeyValueStore<K, ValueTimestampHeaders<V>>>
+                    timestampedKeyValueStoreWithHeaders() {
+        return new KeyValueStoreWithHeadersType<>();
+    }
+
+    /** The type behind {@link QueryableStoreTypes#timestampedKeyValueStoreWithHeaders()}. */
+    private static class KeyValueStoreWithHeadersType<K, V>
+            extends QueryableStoreTypeMatcher<ReadOnlyKeyValueStore<K, ValueTimestampHeaders<V>>> {
+        KeyValueStoreWithHeadersType() {
+            super(ReadOnlyKeyValueStore.class, ValueFormat.HEADERS);
+        }
+
+        @Override
+        public ReadOnlyKeyValueStore<K, ValueTimestampHeaders<V>> create(
+                StateStoreProvider provider, String storeName) {
+            return new KeyValueView<>(() -> provider.stores(storeName, this), shown);
         }
     }
 
@@ -48,12 +69,12 @@ public final class QueryableStoreTypes {
     /** The type behind {@link QueryableStoreTypes#windowStore()}. */
     public static class WindowStoreType<K, V> extends QueryableStoreTypeMatcher<ReadOnlyWindowStore<K, V>> {
         WindowStoreType() {
-            super(ReadOnlyWindowStore.class);
+            super(ReadOnlyWindowStore.class, ValueFormat.PLAIN);
         }
 
         @Override
         public ReadOnlyWindowStore<K, V> create(StateStoreProvider provider, String storeName) {
-            return new WindowView<>(() -> provider.stores(storeName, this), true);
+            return new WindowView<>(() -> provider.stores(storeName, this), shown);
         }
     }
 
@@ -65,12 +86,30 @@ public final class QueryableStoreTypes {
     public static class TimestampedWindowStoreType<K, V>
             extends QueryableStoreTypeMatcher<ReadOnlyWindowStore<K, ValueAndTimestamp<V>>> {
         TimestampedWindowStoreType() {
-            super(TimestampedWindowStore.class);
+            super(ReadOnlyWindowStore.class, ValueFormat.TIMESTAMPED);
         }
 
         @Override
         public ReadOnlyWindowStore<K, ValueAndTimestamp<V>> create(StateStoreProvider provider, String storeName) {
-            return new WindowView<>(() -> provider.stores(storeName, this), false);
+            return new WindowView<>(() -> provider.stores(storeName, this), shown);
+        }
+    }
+
+    public static <K, V>
+            QueryableStoreType<ReadOnlyWindowStore<K, ValueTimestampHeaders<V>>> timestampedWindowStoreWithHeaders() {
+        return new WindowStoreWithHeadersType<>();
+    }
+
+    /** The type behind {@link QueryableStoreTypes#timestampedWindowStoreWithHeaders()}. */
+    private static class WindowStoreWithHeadersType<K, V>
+            extends QueryableStoreTypeMatcher<ReadOnlyWindowStore<K, ValueTimestampHeaders<V>>> {
+        WindowStoreWithHeadersType() {
+            super(ReadOnlyWindowStore.class, ValueFormat.HEADERS);
+        }
+
+        @Override
+        public ReadOnlyWindowStore<K, ValueTimestampHeaders<V>> create(StateStoreProvider provider, String storeName) {
+            return new WindowView<>(() -> provider.stores(storeName, this), shown);
         }
     }
 
@@ -81,25 +120,46 @@ public final class QueryableStoreTypes {
     /** The type behind {@link QueryableStoreTypes#sessionStore()}. */
     public static class SessionStoreType<K, V> extends QueryableStoreTypeMatcher<ReadOnlySessionStore<K, V>> {
         SessionStoreType() {
-            super(ReadOnlySessionStore.class);
+            super(ReadOnlySessionStore.class, ValueFormat.PLAIN);
         }
 
         @Override
         public ReadOnlySessionStore<K, V> create(StateStoreProvider provider, String storeName) {
-            return new SessionView<>(() -> provider.stores(storeName, this), true);
+            return new SessionView<>(() -> provider.stores(storeName, this), shown);
+        }
+    }
+
+    public static <K, V>
+            QueryableStoreType<ReadOnlySessionStore<K, AggregationWithHeaders<V>>> sessionStoreWithHeaders() {
+        return new SessionStoreWithHeadersType<>();
+    }
+
+    /** The type behind {@link QueryableStoreTypes#sessionStoreWithHeaders()}. */
+    private static class SessionStoreWithHeadersType<K, V>
+            extends QueryableStoreTypeMatcher<ReadOnlySessionStore<K, AggregationWithHeaders<V>>> {
+        SessionStoreWithHeadersType() {
+            super(ReadOnlySessionStore.class, ValueFormat.SESSION_HEADERS);
+        }
+
+        @Override
+        public ReadOnlySessionStore<K, AggregationWithHeaders<V>> create(
+                StateStoreProvider provider, String storeName) {
+            return new SessionView<>(() -> provider.stores(storeName, this), shown);
         }
     }
 
     private abstract static class QueryableStoreTypeMatcher<T> implements QueryableStoreType<T> {
-        private final Class<?> type;
+        final ValueFormat shown;
+        private final Class<?> kind;
 
-        QueryableStoreTypeMatcher(Class<?> type) {
-            this.type = type;
+        QueryableStoreTypeMatcher(Class<?> kind, ValueFormat shown) {
+            this.kind = kind;
+            this.shown = shown;
         }
 
         @Override
         public boolean accepts(StateStore store) {
-            return type.isInstance(store);
+            return kind.isInstance(store) && ValueFormat.of(store).covers(shown);
         }
     }
 }

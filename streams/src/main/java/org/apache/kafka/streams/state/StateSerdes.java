@@ -1,5 +1,6 @@
 package org.apache.kafka.streams.state;
 
+import java.util.Objects;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -9,7 +10,7 @@ import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.streams.errors.StreamsException;
 
 /** The serdes of a store, bound to the topic name that they are called with. */
-@SuppressWarnings("InlineMeSuggester")
+@SuppressWarnings("InlineMeSuggester") // The deprecations mirror Kafka's API.
 public final class StateSerdes<K, V> {
     public static final int TIMESTAMP_SIZE = 8;
     public static final int BOOLEAN_SIZE = 1;
@@ -18,9 +19,9 @@ public final class StateSerdes<K, V> {
     private final Serde<V> valueSerde;
 
     public StateSerdes(String topic, Serde<K> keySerde, Serde<V> valueSerde) {
-        this.topic = topic;
-        this.keySerde = keySerde;
-        this.valueSerde = valueSerde;
+        this.topic = Objects.requireNonNull(topic, "topic cannot be null");
+        this.keySerde = Objects.requireNonNull(keySerde, "keySerde cannot be null");
+        this.valueSerde = Objects.requireNonNull(valueSerde, "valueSerde cannot be null");
     }
 
     public static <K, V> StateSerdes<K, V> withBuiltinTypes(String topic, Class<K> keyClass, Class<V> valueClass) {

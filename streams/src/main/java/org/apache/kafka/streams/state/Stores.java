@@ -15,7 +15,7 @@ public final class Stores {
 
     public static WindowBytesStoreSupplier inMemoryWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
-        return windows(name, retention, windowSize, retainDuplicates, false, false, false);
+        return new StoreSuppliers.ForWindows(shape(name, retention, windowSize, retainDuplicates, false, false), false);
     }
 
     public static KeyValueBytesStoreSupplier persistentKeyValueStore(String name) {
@@ -24,7 +24,7 @@ public final class Stores {
 
     public static WindowBytesStoreSupplier persistentWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
-        return windows(name, retention, windowSize, retainDuplicates, true, false, false);
+        return new StoreSuppliers.ForWindows(shape(name, retention, windowSize, retainDuplicates, true, false), false);
     }
 
     public static KeyValueBytesStoreSupplier persistentTimestampedKeyValueStore(String name) {
@@ -33,7 +33,22 @@ public final class Stores {
 
     public static WindowBytesStoreSupplier persistentTimestampedWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
-        return windows(name, retention, windowSize, retainDuplicates, true, true, false);
+        return new StoreSuppliers.ForWindows(shape(name, retention, windowSize, retainDuplicates, true, false), true);
+    }
+
+    public static KeyValueBytesStoreSupplier persistentTimestampedKeyValueStoreWithHeaders(String name) {
+        return new StoreSuppliers.ForKeysWithHeaders(Objects.requireNonNull(name, "name cannot be null"), null);
+    }
+
+    public static WindowBytesStoreSupplier persistentTimestampedWindowStoreWithHeaders(
+            String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
+        return new StoreSuppliers.ForWindowsWithHeaders(
+                shape(name, retention, windowSize, retainDuplicates, true, false), null);
+    }
+
+    public static SessionBytesStoreSupplier persistentSessionStoreWithHeaders(String name, Duration retention) {
+        return new StoreSuppliers.ForSessionsWithHeaders(
+                Objects.requireNonNull(name, "name cannot be null"), StoreTimes.millis(retention, "retentionPeriod"));
     }
 
     public static SessionBytesStoreSupplier inMemorySessionStore(String name, Duration retention) {
@@ -50,21 +65,19 @@ public final class Stores {
                 true);
     }
 
-    static WindowBytesStoreSupplier windows(
+    static StoreSuppliers.WindowShape shape(
             String name,
             Duration retention,
             Duration size,
             boolean duplicates,
             boolean persistent,
-            boolean timestamped,
             boolean timeOrdered) {
-        return new StoreSuppliers.ForWindows(
+        return new StoreSuppliers.WindowShape(
                 Objects.requireNonNull(name, "name cannot be null"),
                 StoreTimes.millis(retention, "retentionPeriod"),
                 StoreTimes.millis(size, "windowSize"),
                 duplicates,
                 persistent,
-                timestamped,
                 timeOrdered);
     }
 
@@ -123,6 +136,25 @@ public final class Stores {
     public static <K, V> StoreBuilder<SessionStore<K, V>> sessionStoreBuilder(
             SessionBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
         return TypedStoreBuilder.session(
+                Objects.requireNonNull(supplier, "supplier cannot be null"), keySerde, valueSerde);
+    }
+
+    public static <K, V>
+            StoreBuilder<TimestampedKeyValueStoreWithHeaders<K, V>> timestampedKeyValueStoreWithHeadersBuilder(
+                    KeyValueBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
+        return TypedStoreBuilder.keyValueWithHeaders(
+                Objects.requireNonNull(supplier, "supplier cannot be null"), keySerde, valueSerde);
+    }
+
+    public static <K, V> StoreBuilder<TimestampedWindowStoreWithHeaders<K, V>> timestampedWindowStoreWithHeadersBuilder(
+            WindowBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
+        return TypedStoreBuilder.windowWithHeaders(
+                Objects.requireNonNull(supplier, "supplier cannot be null"), keySerde, valueSerde);
+    }
+
+    public static <K, V> StoreBuilder<SessionStoreWithHeaders<K, V>> sessionStoreWithHeadersBuilder(
+            SessionBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
+        return TypedStoreBuilder.sessionWithHeaders(
                 Objects.requireNonNull(supplier, "supplier cannot be null"), keySerde, valueSerde);
     }
 }

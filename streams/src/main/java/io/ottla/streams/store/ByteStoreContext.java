@@ -12,21 +12,16 @@ import org.apache.kafka.streams.processor.StateStoreContext;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.processor.api.RecordMetadata;
 
-/** Gives a byte store its restored values with the changelog record's timestamp in front. */
-record TimestampingContext(StateStoreContext task) implements StateStoreContext {
+/** The context of the byte store below a typed store. Restored values arrive in the format that the byte store holds. */
+record ByteStoreContext(StateStoreContext task, TypedStore<?, ?> owner) implements StateStoreContext {
     @Override
     public void register(StateStore store, StateRestoreCallback callback) {
-        task.register(store, timestamping(callback));
+        task.register(store, owner.restoring(callback));
     }
 
     @Override
     public void register(StateStore store, StateRestoreCallback callback, CommitCallback onCommit) {
-        task.register(store, timestamping(callback), onCommit);
-    }
-
-    private static RecordRestoreCallback timestamping(StateRestoreCallback callback) {
-        return (key, value, timestamp) ->
-                RecordRestoreCallback.restoreInto(callback, key, TimestampedValues.join(timestamp, value), timestamp);
+        task.register(store, owner.restoring(callback), onCommit);
     }
 
     @Override

@@ -1,20 +1,23 @@
 package io.ottla.streams.operator;
 
-import io.ottla.streams.task.ByteWriter;
-import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.KeyValueStore;
 
-/** The records of a left or outer join that have no partner yet, ordered by time, side and key. */
-final class Unmatched {
+/** The records of a left or outer join that have no partner yet, in {@link UnmatchedFormat}. */
+final class OuterJoinBuffer {
     long streamTime = -1;
+    private static final int SIDES = 2;
     private static final long UNKNOWN = Long.MAX_VALUE;
     /** The next scan waits for the window of this timestamp to close. */
     private long awaited = UNKNOWN;
+
+    /** No entry is older. Scans start here, so they skip the deletions of emitted records. */
+    private long oldest;
 
     private long nextEmit;
     private final long interval;
@@ -24,7 +27,7 @@ final class Unmatched {
     private final Codec lefts;
     private final Codec rights;
 
-    Unmatched(OperatorContext context, StreamJoin join) {
+    OuterJoinBuffer(OperatorContext context, StreamJoin join) {
         this.join = join;
         store = context.api().getStateStore(join.sharedStore());
         String topic = join.sharedStore() + "-changelog";
@@ -35,24 +38,15 @@ final class Unmatched {
     }
 
     private Bytes key(long time, boolean left, Record<Object, Object> record) {
-        return Bytes.wrap(new ByteWriter()
-                .int64(time)
-                .int8(left ? 1 : 0)
-                .raw(keys.write(record.headers(), record.key()))
-                .toArray());
+        return UnmatchedFormat.key(time, left, keys.write(record.headers(), record.key()));
     }
 
     void add(Record<Object, Object> record, boolean left) {
         Bytes key = key(record.timestamp(), left, record);
-        byte[] old = store.get(key);
+
         byte[] value = Objects.requireNonNull((left ? lefts : rights).write(record.headers(), record.value()));
-        ByteBuffer list = ByteBuffer.wrap(new ByteWriter()
-                .raw(old == null ? new byte[] {1, 0, 0, 0, 0} : old)
-                .int32(value.length + 1)
-                .int8(left ? 1 : 0)
-                .raw(value)
-                .toArray());
-        store.put(key, list.putInt(1, list.getInt(1) + 1).array());
+        store.put(key, UnmatchedFormat.plus(store.get(key), left, value));
+        oldest = Math.min(oldest, record.timestamp());
         awaited = Math.min(awaited, record.timestamp());
     }
 
@@ -72,40 +66,35 @@ final class Unmatched {
         nextEmit = now + interval;
         awaited = UNKNOWN;
         Set<Boolean> openSides = new HashSet<>();
-        try (var all = store.all()) {
-            while (all.hasNext()) {
-                var row = all.next();
-                ByteBuffer in = ByteBuffer.wrap(row.key.get());
-                long time = in.getLong();
-                boolean left = in.get() == 1;
+        try (var rows = oldest == 0
+                ? store.all()
+                : store.range(UnmatchedFormat.before(oldest), UnmatchedFormat.before(Long.MIN_VALUE))) {
+            while (rows.hasNext()) {
+                var row = rows.next();
+                long time = UnmatchedFormat.timeOf(row.key);
+                boolean left = UnmatchedFormat.isLeft(row.key);
                 awaited = time;
-                if (openSides.size() == 2) {
+                if (openSides.isEmpty()) {
+                    oldest = time;
+                } else if (openSides.size() == SIDES) {
                     return;
                 }
-                if (time + join.reach(left) >= closeTime) {
-                    openSides.add(left);
-                    int records = ByteBuffer.wrap(row.value).getInt(1);
-                    if (openSides.size() == 2 && records > 1) {
-                        return;
-                    }
-                    continue;
+                if (time + join.reach(left) < closeTime) {
+                    emit(context, cause, row);
+                } else if (openSides.add(left) && openSides.size() == SIDES && UnmatchedFormat.count(row.value) > 1) {
+                    return;
                 }
-                Object key = keys.read(cause.headers(), ByteWriter.take(in, in.remaining()));
-                for (ByteBuffer list = ByteBuffer.wrap(row.value).position(5); list.hasRemaining(); ) {
-                    int length = list.getInt() - 1;
-                    list.get();
-                    context.emit(
-                            cause,
-                            key,
-                            join.join(
-                                    left,
-                                    key,
-                                    (left ? lefts : rights).read(cause.headers(), ByteWriter.take(list, length)),
-                                    null),
-                            time);
-                }
-                store.put(row.key, null);
             }
         }
+    }
+
+    private void emit(OperatorContext context, Record<Object, Object> cause, KeyValue<Bytes, byte[]> row) {
+        boolean left = UnmatchedFormat.isLeft(row.key);
+        Object key = keys.read(cause.headers(), UnmatchedFormat.recordKey(row.key));
+        for (byte[] value : UnmatchedFormat.values(row.value)) {
+            Object own = (left ? lefts : rights).read(cause.headers(), value);
+            context.emit(cause, key, join.join(left, key, own, null), UnmatchedFormat.timeOf(row.key));
+        }
+        store.put(row.key, null);
     }
 }

@@ -1,0 +1,149 @@
+package io.ottla.streams.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.streams.task.RunningTask;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.kstream.Windowed;
+import org.apache.kafka.streams.kstream.internals.SessionWindow;
+import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.state.KeyValueBytesStoreSupplier;
+import org.apache.kafka.streams.state.KeyValueStore;
+import org.apache.kafka.streams.state.SessionBytesStoreSupplier;
+import org.apache.kafka.streams.state.SessionStore;
+import org.apache.kafka.streams.state.StoreBuilder;
+import org.apache.kafka.streams.state.StoreSupplier;
+import org.apache.kafka.streams.state.Stores;
+import org.apache.kafka.streams.state.WindowBytesStoreSupplier;
+import org.apache.kafka.streams.state.WindowStore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CustomStoreTest {
+    private static final Duration DAY = Duration.ofDays(1);
+    private final List<String> writes = new ArrayList<>();
+
+    @TempDir
+    Path folder;
+
+    /** A supplier of the application's own, whose stores wrap built-in ones and manage their offsets. */
+    private <T extends StoreSupplier<?>> T custom(Class<T> type, Class<?> kind, T builtIn) {
+        return proxy(
+                type,
+                (unused, method, arguments) -> method.getName().equals("get")
+                        ? wrapped(kind, builtIn.get())
+                        : method.invoke(builtIn, arguments));
+    }
+
+    private Object wrapped(Class<?> kind, StateStore store) {
+        return proxy(kind, (unused, method, arguments) -> {
+            if (List.of("put", "remove").contains(method.getName())) {
+                writes.add(method.getName());
+            }
+            try {
+                return switch (method.getName()) {
+                    case "managesOffsets" -> true;
+                    case "committedOffset" -> 41L;
+                    default -> method.invoke(store, arguments);
+                };
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        });
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private RunningTask open(StoreBuilder<?> builder) {
+        return RunningTask.withStore(builder.withCachingEnabled(), folder, Map.of(), (store, record) -> {});
+    }
+
+    private RunningTask table() {
+        return open(Stores.keyValueStoreBuilder(
+                custom(KeyValueBytesStoreSupplier.class, KeyValueStore.class, Stores.persistentKeyValueStore("s")),
+                Serdes.String(),
+                Serdes.String()));
+    }
+
+    @Test
+    void aRangeReadSeesCachedUpdatesThatReachTheStoreOnlyWhenLogged() {
+        try (var task = table()) {
+            KeyValueStore<String, String> store = task.store("s");
+            List.of("a", "c", "d").forEach(key -> store.put(key, "old"));
+            task.commit();
+            writes.clear();
+            store.delete("a");
+            store.put("b", "");
+            store.put("d", "new");
+            assertThat(RunningTask.texts(store.all())).containsExactly("b=", "c=old", "d=new");
+            store.put("b", "newer");
+            assertThat(RunningTask.texts(store.reverseRange("a", "c"))).containsExactly("c=old", "b=newer");
+            assertThat(writes).isEmpty();
+            task.commit();
+            assertThat(writes).hasSize(3);
+            assertThat(RunningTask.texts(store.all())).containsExactly("b=newer", "c=old", "d=new");
+        }
+    }
+
+    @Test
+    void cachedWindowsAreMergedWithTheStoredOnes() {
+        var supplier = custom(
+                WindowBytesStoreSupplier.class,
+                WindowStore.class,
+                Stores.persistentWindowStore("s", DAY, Duration.ofMillis(1), false));
+        try (var task = open(Stores.windowStoreBuilder(supplier, Serdes.String(), Serdes.String()))) {
+            WindowStore<String, String> store = task.store("s");
+            List.of(1, 3, 4).forEach(start -> store.put("k", "old", start));
+            task.commit();
+            writes.clear();
+            store.put("k", null, 1);
+            store.put("k", "new", 2);
+            store.put("k", "new", 4);
+            store.put("other", "new", 2);
+            assertThat(RunningTask.texts(store.backwardFetch("k", 0, 9))).containsExactly("4=new", "3=old", "2=new");
+            assertThat(RunningTask.texts(store.fetchAll(0, 3)))
+                    .containsExactly("[k@2/3]=new", "[k@3/4]=old", "[other@2/3]=new");
+            assertThat(writes).isEmpty();
+        }
+    }
+
+    @Test
+    void cachedSessionsAreMergedWithTheStoredOnes() {
+        var supplier =
+                custom(SessionBytesStoreSupplier.class, SessionStore.class, Stores.persistentSessionStore("s", DAY));
+        try (var task = open(Stores.sessionStoreBuilder(supplier, Serdes.String(), Serdes.String()))) {
+            SessionStore<String, String> store = task.store("s");
+            store.put(new Windowed<>("k", new SessionWindow(1, 1)), "old");
+            store.put(new Windowed<>("k", new SessionWindow(8, 9)), "old");
+            task.commit();
+            writes.clear();
+            store.remove(new Windowed<>("k", new SessionWindow(1, 1)));
+            store.put(new Windowed<>("k", new SessionWindow(1, 2)), "merged");
+            assertThat(RunningTask.texts(store.findSessions("k", 0, 9)))
+                    .containsExactly("[k@1/2]=merged", "[k@8/9]=old");
+            assertThat(writes).isEmpty();
+        }
+    }
+
+    @SuppressWarnings("deprecation") // The runtime still asks.
+    @Test
+    void theOffsetsOfTheByteStoreShowThroughTheTypedOne() {
+        try (var task = table()) {
+            StateStore store = task.store("s");
+            assertThat(store.managesOffsets()).isTrue();
+            assertThat(store.committedOffset(new TopicPartition("app-s-changelog", 0)))
+                    .isEqualTo(41);
+        }
+    }
+}

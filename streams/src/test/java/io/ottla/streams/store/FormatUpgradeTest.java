@@ -1,0 +1,174 @@
+package io.ottla.streams.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ottla.streams.task.RunningTask;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.errors.ProcessorStateException;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.Windowed;
+import org.apache.kafka.streams.kstream.internals.SessionWindow;
+import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.state.AggregationWithHeaders;
+import org.apache.kafka.streams.state.KeyValueStore;
+import org.apache.kafka.streams.state.StoreBuilder;
+import org.apache.kafka.streams.state.Stores;
+import org.apache.kafka.streams.state.TimestampedKeyValueStore;
+import org.apache.kafka.streams.state.TimestampedKeyValueStoreWithHeaders;
+import org.apache.kafka.streams.state.ValueAndTimestamp;
+import org.apache.kafka.streams.state.ValueTimestampHeaders;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+
+class FormatUpgradeTest {
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final Serde<String> TEXT = Serdes.String();
+    private static final String VALUE = "longer than a timestamp";
+
+    @TempDir
+    Path folder;
+
+    /** No changelog helps: each start has only the files. */
+    private <S extends StateStore> void run(StoreBuilder<S> builder, Consumer<S> action) {
+        try (var task = RunningTask.withStore(
+                builder.withLoggingDisabled(), folder, Map.of(), (store, record) -> action.accept(store))) {
+            task.pipe("in", "k", "v", 0);
+            task.commit();
+        }
+    }
+
+    private static StoreBuilder<KeyValueStore<String, String>> plain() {
+        return Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore("s"), TEXT, TEXT);
+    }
+
+    private static StoreBuilder<TimestampedKeyValueStore<String, String>> timestamped() {
+        return Stores.timestampedKeyValueStoreBuilder(Stores.persistentTimestampedKeyValueStore("s"), TEXT, TEXT);
+    }
+
+    private static StoreBuilder<TimestampedKeyValueStoreWithHeaders<String, String>> withHeaders() {
+        return Stores.timestampedKeyValueStoreWithHeadersBuilder(
+                Stores.persistentTimestampedKeyValueStoreWithHeaders("s"), TEXT, TEXT);
+    }
+
+    private Path database() {
+        return folder.resolve("rocksdb/s");
+    }
+
+    @Test
+    void plainValuesGainTimestampsAndCannotLoseThem() {
+        run(plain(), store -> store.put("a", VALUE));
+        run(timestamped(), store -> {
+            assertThat(store.get("a")).isEqualTo(ValueAndTimestamp.make(VALUE, -1));
+            store.put("b", ValueAndTimestamp.make("new", 7));
+        });
+        assertThatThrownBy(() -> run(plain(), store -> {}))
+                .isExactlyInstanceOf(ProcessorStateException.class)
+                .hasMessageContainingAll("Store s", "holds timestamped values", "plain");
+        run(
+                timestamped(),
+                store -> assertThat(RunningTask.texts(store.all()))
+                        .containsExactly("a=<" + VALUE + ",-1>", "b=<new,7>"));
+    }
+
+    @Test
+    void timestampedValuesGainHeadersAndCannotLoseThem() {
+        run(timestamped(), store -> store.put("a", ValueAndTimestamp.make(VALUE, 7)));
+        run(withHeaders(), store -> assertThat(store.get("a")).isEqualTo(ValueTimestampHeaders.make(VALUE, 7, null)));
+        assertThatThrownBy(() -> run(timestamped(), store -> {})).hasMessageContaining("headers-aware");
+    }
+
+    @Test
+    void windowsAreUpgradedAndKeepTheirSequenceNumber() {
+        run(
+                Stores.windowStoreBuilder(Stores.persistentWindowStore("s", DAY, DAY, true), TEXT, TEXT),
+                store -> store.put("k", VALUE, 5));
+        run(
+                Stores.timestampedWindowStoreBuilder(
+                        Stores.persistentTimestampedWindowStore("s", DAY, DAY, true), TEXT, TEXT),
+                store -> {
+                    store.put("k", ValueAndTimestamp.make("second", 6), 5);
+                    assertThat(RunningTask.texts(store.fetch("k", 0, 9)))
+                            .containsExactly("5=<" + VALUE + ",-1>", "5=<second,6>");
+                });
+    }
+
+    @Test
+    void sessionsGainHeaders() {
+        var session = new Windowed<>("k", new SessionWindow(1, 2));
+        var plain = Stores.sessionStoreBuilder(Stores.persistentSessionStore("s", DAY), TEXT, TEXT);
+        run(plain, store -> store.put(session, VALUE));
+        run(
+                Stores.sessionStoreWithHeadersBuilder(Stores.persistentSessionStoreWithHeaders("s", DAY), TEXT, TEXT),
+                store -> assertThat(store.fetchSession("k", 1, 2))
+                        .isEqualTo(AggregationWithHeaders.make(VALUE, new RecordHeaders())));
+        assertThatThrownBy(() -> run(plain, store -> {})).hasMessageContaining("headers-aware");
+    }
+
+    @Test
+    void filesOfAnotherKindMustBeRestored() {
+        run(timestamped(), store -> store.put("a", ValueAndTimestamp.make(VALUE, 7)));
+        var versioned =
+                Stores.versionedKeyValueStoreBuilder(Stores.persistentVersionedKeyValueStore("s", DAY), TEXT, TEXT);
+        assertThatThrownBy(() -> run(versioned, store -> {}))
+                .isInstanceOf(DamagedStoreException.class)
+                .hasMessageContaining("KEY_VALUE");
+    }
+
+    @Test
+    void filesWithoutALayoutOpenAsTheyAreButGainNoHeadersByGuess() throws IOException {
+        run(timestamped(), store -> store.put("a", ValueAndTimestamp.make(VALUE, 7)));
+        Files.delete(database().resolve("LAYOUT"));
+        assertThatThrownBy(() -> run(withHeaders(), store -> {})).isInstanceOf(DamagedStoreException.class);
+        run(timestamped(), store -> assertThat(store.get("a")).isEqualTo(ValueAndTimestamp.make(VALUE, 7)));
+        assertThat(database().resolve("LAYOUT")).hasContent("ottla-store 1 KEY_VALUE TIMESTAMPED");
+    }
+
+    @Test
+    void aTableWithoutALayoutFollowsTheSettingThatWasIgnored() throws IOException {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("in", Materialized.as("s"));
+        try (var task = RunningTask.start(builder, folder, Map.of())) {
+            task.pipe("in", "a", VALUE, 7);
+            task.commit();
+        }
+        Files.delete(database().resolve("LAYOUT"));
+        try (var task = RunningTask.start(builder, folder, Map.of("dsl.store.format", "HEADERS"))) {
+            assertThat(task.<KeyValueStore<String, ?>>store("s").get("a"))
+                    .isEqualTo(ValueTimestampHeaders.make(VALUE, 7, null));
+        }
+    }
+
+    @Test
+    void anUpgradeThatCrashedIsUndoneBeforeItsCommitAndFinishedAfterIt() throws Exception {
+        var layout = new StoreLayout(StoreLayout.Kind.KEY_VALUE, ValueFormat.TIMESTAMPED, null);
+        run(plain(), store -> store.put("a", "outdated"));
+        writeUpgradeFiles(layout);
+        run(plain(), store -> store.put("a", VALUE));
+        writeUpgradeFiles(layout);
+        layout.recordIn(database());
+        run(timestamped(), store -> {
+            assertThat(store.get("a")).isEqualTo(ValueAndTimestamp.make(VALUE, -1));
+            store.put("a", ValueAndTimestamp.make("newer", 1));
+        });
+        run(timestamped(), store -> assertThat(store.get("a").value()).isEqualTo("newer"));
+    }
+
+    private void writeUpgradeFiles(StoreLayout layout) throws Exception {
+        try (Options options = new Options();
+                RocksDB db = RocksDB.open(options, database().toString())) {
+            new FormatUpgrade(database(), layout, db, options).writeFiles(ValueFormat.PLAIN);
+        }
+    }
+}
