@@ -3,25 +3,19 @@ package io.ottla.streams.oracle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Modifier;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Compares public signatures with the published jars. */
 class SignaturesTest {
-    /** docs/compatibility.md lists the same gaps. */
-    private static final Pattern KNOWN_GAPS = Pattern.compile("[.]assignment[.]");
-
     @Test
-    void onlyKnownGapsAreMissing() throws Exception {
+    void nothingIsMissing() throws Exception {
         Set<String> missing = new TreeSet<>();
         try (Published published = new Published()) {
             for (String artifact : List.of("streams", "streams-test-utils")) {
@@ -36,8 +30,7 @@ class SignaturesTest {
                 }
             }
         }
-        Files.write(Path.of("target/missing-signatures.txt"), missing);
-        assertThat(missing).allMatch(KNOWN_GAPS.asPredicate());
+        assertThat(missing).isEmpty();
     }
 
     private static List<String> missingOf(Class<?> type) {
