@@ -170,7 +170,7 @@ class HostedApplicationTest {
     }
 
     @Test
-    void aFailureInATaskStreamIsTheReason() throws Exception {
+    void aFailureOnTheStreamThreadIsTheReason() throws Exception {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream(id).foreach((key, value) -> {
             throw new IllegalStateException(
@@ -179,7 +179,7 @@ class HostedApplicationTest {
         write("a");
         start(builder);
         awaitBody(url(""), 200, "\"state\":\"ERROR\"");
-        awaitBody(url(""), 200, "thrown on streams-task-dispatcher");
+        awaitBody(url(""), 200, "thrown on " + id + "-");
         assertThat(hosts.get(0).hasFailed()).isTrue();
         await().untilAsserted(() -> {
             send("DELETE", url(""));

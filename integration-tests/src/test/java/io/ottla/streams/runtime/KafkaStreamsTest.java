@@ -72,7 +72,7 @@ class KafkaStreamsTest {
         Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrapServers());
         try (Admin admin = Admin.create(settings);
                 var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            Instance.await(
+            Brokers.await(
                     admin.createTopics(List.of(new NewTopic(id, 2, (short) 1))).all());
             for (int i = 0; i <= RECORDS; i++) {
                 producer.send(new ProducerRecord<>(id, 0, i < RECORDS ? "k" : "end", "v"));

@@ -2,6 +2,7 @@ package io.ottla.streams.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,11 +59,21 @@ class LaggingMetadataTest extends OnCluster {
     }
 
     @Test
+    void aTopicThatOnlyTheConsumerKnowsIsReadHoweverLongTheOtherBrokerLags() {
+        ListTopicsResult before = admin.listTopics();
+        Brokers.await(before.names());
+        staleLists.addAll(Collections.nCopies(1000, before));
+        createTopic(id + "-new");
+        builder.stream(Pattern.compile(id + ".*")).foreach((key, value) -> {});
+        awaitAssignment(new TopicPartition(id + "-new", 0));
+    }
+
+    @Test
     void anAddedPartitionIsRead() {
         DescribeTopicsResult before = admin.describeTopics(List.of(id));
-        Instance.await(before.allTopicNames());
+        Brokers.await(before.allTopicNames());
         staleDescriptions.add(before);
-        Instance.await(
+        Brokers.await(
                 admin.createPartitions(Map.of(id, NewPartitions.increaseTo(2))).all());
         builder.stream(id).foreach((key, value) -> {});
 
@@ -79,7 +90,7 @@ class LaggingMetadataTest extends OnCluster {
 
     private void createUnseen(String topic) {
         ListTopicsResult before = admin.listTopics();
-        Instance.await(before.names());
+        Brokers.await(before.names());
         staleLists.add(before);
         createTopic(topic);
     }

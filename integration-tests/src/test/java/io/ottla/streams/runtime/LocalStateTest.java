@@ -2,6 +2,7 @@ package io.ottla.streams.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.streams.runtime.restore.Checkpoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;

@@ -1,6 +1,8 @@
 package io.ottla.streams.runtime;
 
 import io.ottla.testkit.OttlaCluster;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,10 +12,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -25,6 +30,7 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.TaskMetadata;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
 import org.apache.kafka.streams.kstream.Materialized;
@@ -92,15 +98,57 @@ abstract class OnCluster {
     }
 
     static void createTopic(String name) {
-        Instance.await(
+        Brokers.await(
                 admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all());
     }
 
-    /** Each text is both key and value. */
+    /** The fault gets the client and the arguments. If it returns null, the real call follows. */
+    void intercept(String name, BiFunction<Object, Object[], Object> fault) {
+        clients = (KafkaClientSupplier) wrap(KafkaClientSupplier.class, clients, name, fault);
+    }
+
+    static Object wrap(Class<?> type, Object real, String name, BiFunction<Object, Object[], Object> fault) {
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+            Object result = method.getName().equals(name) ? fault.apply(real, arguments) : null;
+            try {
+                result = result == null ? method.invoke(real, arguments) : result;
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+            return real instanceof KafkaClientSupplier ? wrap(method.getReturnType(), result, name, fault) : result;
+        });
+    }
+
+    Map<TopicPartition, OffsetAndMetadata> commits() {
+        return new Brokers(admin, id).commits();
+    }
+
+    /** The committed offset of a topic's first partition, or -1. */
+    long committed(String topic) {
+        OffsetAndMetadata commit = commits().get(new TopicPartition(topic, 0));
+        return commit == null ? -1 : commit.offset();
+    }
+
+    boolean groupIsEmpty() {
+        return Brokers.await(admin.describeConsumerGroups(List.of(id)).all())
+                .get(id)
+                .members()
+                .isEmpty();
+    }
+
+    static Stream<TaskMetadata> activeTasks(KafkaStreams streams) {
+        return streams.metadataForLocalThreads().stream().flatMap(thread -> thread.activeTasks().stream());
+    }
+
     void write(String... texts) {
+        writeTo(id, texts);
+    }
+
+    /** Each text is both key and value. */
+    static void writeTo(String topic, String... texts) {
         try (var producer = new KafkaProducer<>(connection(), new StringSerializer(), new StringSerializer())) {
             for (String text : texts) {
-                producer.send(new ProducerRecord<>(id, text, text));
+                producer.send(new ProducerRecord<>(topic, text, text));
             }
         }
     }

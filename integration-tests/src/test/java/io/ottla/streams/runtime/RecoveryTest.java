@@ -2,9 +2,13 @@ package io.ottla.streams.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import io.ottla.streams.runtime.group.GroupAssignor;
+import io.ottla.streams.runtime.restore.LocalState;
+import io.ottla.streams.runtime.restore.StateDirectory;
+import io.ottla.streams.runtime.topics.InternalTopics;
+import io.ottla.streams.topology.TopologyPlan;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
@@ -23,21 +26,24 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.streams.KafkaClientSupplier;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.MissingSourceTopicException;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
+import org.apache.kafka.streams.errors.TaskMigratedException;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
+import org.apache.kafka.streams.processor.api.ContextualProcessor;
+import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.HostInfo;
 import org.junit.jupiter.api.Test;
 
@@ -45,26 +51,10 @@ import org.junit.jupiter.api.Test;
 class RecoveryTest extends OnCluster {
     private final AtomicInteger calls = new AtomicInteger();
 
-    /** The fault gets the client and the arguments. If it returns null, the real call follows. */
-    private void intercept(String name, BiFunction<Object, Object[], Object> fault) {
-        clients = (KafkaClientSupplier) wrap(KafkaClientSupplier.class, clients, name, fault);
-    }
-
-    private static Object wrap(Class<?> type, Object real, String name, BiFunction<Object, Object[], Object> fault) {
-        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-            Object result = method.getName().equals(name) ? fault.apply(real, arguments) : null;
-            try {
-                result = result == null ? method.invoke(real, arguments) : result;
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-            return real instanceof KafkaClientSupplier ? wrap(method.getReturnType(), result, name, fault) : result;
-        });
-    }
-
     private void timeOutOnce(String name) {
         intercept(name, (client, arguments) -> {
-            if (calls.getAndIncrement() == 0) {
+            boolean metadataOfConsumer = name.equals("partitionsFor") && client instanceof Consumer;
+            if (!metadataOfConsumer && calls.getAndIncrement() == 0) {
                 throw new TimeoutException("planned");
             }
             return null;
@@ -141,25 +131,32 @@ class RecoveryTest extends OnCluster {
     @Test
     void aRepeatedJoinCommitsNothing() throws Exception {
         settings.put("processing.guarantee", "exactly_once_v2");
+        createTopic(id + "-out");
         write("a");
+        GroupAssignor assignor = new GroupAssignor();
+        intercept("getConsumer", (supplier, arguments) -> {
+            assignor.configure(Utils.castToStringObjectMap((Map<?, ?>) arguments[0]));
+            return null;
+        });
         intercept("commitTransaction", (client, arguments) -> {
             calls.incrementAndGet();
             return null;
         });
         CompletableFuture<Integer> commits = new CompletableFuture<>();
         StreamsBuilder builder = new StreamsBuilder();
-        builder.stream(id).foreach((key, value) -> {
-            Membership group = ((StreamThread) Thread.currentThread()).group;
-            ((ClassicProtocol) group.protocol).join();
-            int before = calls.get();
-            group.tasks
-                    .running()
-                    .get(0)
-                    .add(new ConsumerRecords<>(Map.of(), Map.of(new TopicPartition(id, 0), new OffsetAndMetadata(1))));
-            ((ClassicProtocol) group.protocol).join();
-            commits.complete(calls.get() - before);
-            group.consumer.enforceRebalance();
-        });
+        builder.stream(id)
+                .process(() -> new ContextualProcessor<Object, Object, Object, Object>() {
+                    @Override
+                    public void process(Record<Object, Object> record) {
+                        assignor.subscriptionUserData(Set.of(id));
+                        int before = calls.get();
+                        context().forward(record);
+                        assignor.subscriptionUserData(Set.of(id));
+                        commits.complete(calls.get() - before);
+                        throw new TaskMigratedException("planned");
+                    }
+                })
+                .to(id + "-out");
         start(builder);
         assertThat(commits.get()).isZero();
     }
@@ -221,9 +218,9 @@ class RecoveryTest extends OnCluster {
     @Test
     void anInputWithMorePartitionsThanItsChangelogIsRefused() throws Exception {
         createTopic(id + "-store-changelog");
-        Instance.await(
+        Brokers.await(
                 admin.createPartitions(Map.of(id, NewPartitions.increaseTo(2))).all());
-        await(() -> Instance.await(admin.describeTopics(List.of(id)).allTopicNames()).values().stream()
+        await(() -> Brokers.await(admin.describeTopics(List.of(id)).allTopicNames()).values().stream()
                 .allMatch(topic -> topic.partitions().size() == 2));
         start(counter());
         assertThat(failure.get()).hasStackTraceContaining("has 1 partitions but needs 2");
@@ -251,11 +248,7 @@ class RecoveryTest extends OnCluster {
         builder.stream(id)
                 .peek((key, value) -> {
                     if (calls.incrementAndGet() == 2) {
-                        await(() -> Instance.await(admin.describeConsumerGroups(List.of(id))
-                                        .all())
-                                .values()
-                                .stream()
-                                .allMatch(group -> group.members().isEmpty()));
+                        await(this::groupIsEmpty);
                     }
                 })
                 .groupByKey()
@@ -280,14 +273,12 @@ class RecoveryTest extends OnCluster {
             throw new TopicExistsException("planned");
         });
         write("a");
-        Instance app = new Instance(counter().build(), new StreamsConfig(settings), clients, Time.SYSTEM);
-        app.streamsGroup = true;
-        try {
-            assertThat(new InternalTopics(app).prepare()).containsEntry(id, 1);
-        } finally {
-            app.admin.close();
-            app.metrics.close();
-            app.directory.close();
+        StreamsConfig config = new StreamsConfig(settings);
+        try (Instance app =
+                new Instance(config, TopologyPlan.of(counter().build(), config), clients, Time.SYSTEM, "process")) {
+            app.setStreamsGroup(true);
+            LocalState state = new LocalState(new StateDirectory(folder, false));
+            assertThat(new InternalTopics(app, state).prepare(Cluster.empty())).containsEntry(id, 1);
         }
     }
 
@@ -339,10 +330,18 @@ class RecoveryTest extends OnCluster {
     void aPromotedStandbyStopsReadingBeforeItsChangelogEndIsLookedUp() {
         settings.put("num.standby.replicas", 1);
         Set<TopicPartition> followed = ConcurrentHashMap.newKeySet();
+        Map<String, List<TopicPartition>> reading = new ConcurrentHashMap<>();
+        intercept("assign", (client, arguments) -> {
+            reading.put(
+                    Thread.currentThread().getName().replace("StateUpdater", "StreamThread"),
+                    ((Collection<?>) arguments[0])
+                            .stream().map(TopicPartition.class::cast).toList());
+            return null;
+        });
         intercept("listOffsets", (client, arguments) -> {
             boolean leader = ((ListOffsetsOptions) arguments[1]).timeoutMs() != null;
             if (!leader) {
-                followed.addAll(((StreamThread) Thread.currentThread()).restoreConsumer.assignment());
+                followed.addAll(reading.getOrDefault(Thread.currentThread().getName(), List.of()));
             }
             return null;
         });
@@ -355,6 +354,7 @@ class RecoveryTest extends OnCluster {
         first.close();
         write("b");
         awaitValue(second, "b", 1L);
+        assertThat(reading).hasSize(2);
         assertThat(followed).isEmpty();
     }
 

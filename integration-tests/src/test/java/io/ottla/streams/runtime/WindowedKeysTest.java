@@ -3,6 +3,7 @@ package io.ottla.streams.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.streams.runtime.topics.WindowedKeys;
 import io.ottla.streams.task.OffsetMetadata;
 import io.ottla.streams.task.Placement;
 import java.util.ArrayList;
@@ -52,11 +53,11 @@ class WindowedKeysTest extends OnCluster {
 
     @BeforeEach
     void createInternalTopics() {
-        Instance.await(admin.createTopics(Stream.of(repartition, changelog)
+        Brokers.await(admin.createTopics(Stream.of(repartition, changelog)
                         .map(name -> new NewTopic(name, PARTITIONS, (short) 1))
                         .toList())
                 .all());
-        Instance.await(admin.createPartitions(Map.of(id, NewPartitions.increaseTo(PARTITIONS)))
+        Brokers.await(admin.createPartitions(Map.of(id, NewPartitions.increaseTo(PARTITIONS)))
                 .all());
     }
 
@@ -143,10 +144,11 @@ class WindowedKeysTest extends OnCluster {
                             == partition(name, placement));
         }
         instances.forEach(KafkaStreams::close);
-        assertThat(Instance.await(admin.listConsumerGroupOffsets(id).partitionsToOffsetAndMetadata())
+        assertThat(Brokers.await(admin.listConsumerGroupOffsets(id).partitionsToOffsetAndMetadata())
                         .values())
                 .hasSize(2 * PARTITIONS)
-                .allMatch(commit -> OffsetMetadata.placement(commit.metadata()).equals(Optional.of(placement)));
+                .allMatch(commit ->
+                        OffsetMetadata.marks(commit.metadata()).placement().equals(Optional.of(placement)));
     }
 
     private StreamsBuilder totalsByWindow() {
@@ -163,7 +165,7 @@ class WindowedKeysTest extends OnCluster {
     private void fill(String topic, Placement placement) {
         byte[] value = topic.equals(changelog) ? Serdes.Long().serializer().serialize(topic, 5L) : Utils.utf8("v");
         try (var producer = new KafkaProducer<>(connection(), new ByteArraySerializer(), new ByteArraySerializer())) {
-            NAMES.forEach(name -> Instance.await(
+            NAMES.forEach(name -> Brokers.await(
                     producer.send(new ProducerRecord<>(topic, partition(name, placement), bytes(name), value))));
         }
     }
@@ -173,7 +175,7 @@ class WindowedKeysTest extends OnCluster {
         for (int i = 0; i < PARTITIONS; i++) {
             offsets.put(new TopicPartition(id, i), new OffsetAndMetadata(0, leaderEpoch, metadata));
         }
-        Instance.await(admin.alterConsumerGroupOffsets(id, offsets).all());
+        Brokers.await(admin.alterConsumerGroupOffsets(id, offsets).all());
     }
 
     private static Windowed<String> window(String name) {

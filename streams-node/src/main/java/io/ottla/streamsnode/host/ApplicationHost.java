@@ -3,9 +3,9 @@ package io.ottla.streamsnode.host;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
-import io.ottla.streams.runtime.Host;
-import io.ottla.streams.runtime.HostedInstance;
-import io.ottla.streams.runtime.Hosts;
+import io.ottla.streams.runtime.query.Host;
+import io.ottla.streams.runtime.query.HostedInstance;
+import io.ottla.streams.runtime.query.Hosts;
 import io.ottla.streamsnode.wire.LockedFile;
 import io.ottla.streamsnode.wire.Registration;
 import io.ottla.streamsnode.wire.Wire;
@@ -17,9 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.streams.KafkaStreams;
-import org.apache.kafka.streams.processor.TaskId;
 
 /** Hosts the {@code KafkaStreams} instances that this JVM creates, and registers them with a node. Thread-safe. */
 public final class ApplicationHost implements Host, AutoCloseable {
@@ -27,7 +25,7 @@ public final class ApplicationHost implements Host, AutoCloseable {
 
     private final Map<String, String> overrides;
     private final List<HostedInstance> instances = new CopyOnWriteArrayList<>();
-    private final AtomicInteger tasks = new AtomicInteger();
+
     private final ActorSystem<Void> system;
 
     private final HttpFront front;
@@ -72,11 +70,6 @@ public final class ApplicationHost implements Host, AutoCloseable {
         instances.add(instance);
     }
 
-    @Override
-    public TaskDriver drive(TaskId task) {
-        return new TaskActor(system, "task-" + task + "-" + tasks.incrementAndGet());
-    }
-
     public boolean stopRequested() {
         return instances.stream().anyMatch(HostedInstance::stopRequested);
     }
@@ -116,9 +109,6 @@ public final class ApplicationHost implements Host, AutoCloseable {
         instances.forEach(instance -> instance.stop(STOP_TIMEOUT));
         registration.close();
         front.stop().toCompletableFuture().join();
-        // A thread that is still stopping needs its task actors.
-        if (isIdle()) {
-            system.terminate();
-        }
+        system.terminate();
     }
 }

@@ -1,6 +1,6 @@
 package io.ottla.streamsnode.host;
 
-import io.ottla.streams.runtime.HostedInstance;
+import io.ottla.streams.runtime.query.HostedInstance;
 import io.ottla.streams.store.StoreReader;
 import io.ottla.streamsnode.wire.StoreQuery;
 import io.ottla.web.endpoint.HttpError;

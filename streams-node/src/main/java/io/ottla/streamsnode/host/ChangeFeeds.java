@@ -5,7 +5,7 @@ import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
-import io.ottla.streams.runtime.HostedInstance;
+import io.ottla.streams.runtime.query.HostedInstance;
 import io.ottla.streamsnode.wire.StoreQuery;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.ottla.streamsnode.host;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.streams.runtime.HostedInstance;
+import io.ottla.streams.runtime.query.HostedInstance;
 import io.ottla.web.Json;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.ottla.streamsnode.host;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.streams.runtime.HostedInstance;
+import io.ottla.streams.runtime.query.HostedInstance;
 import io.ottla.streams.store.StoreReader;
 import io.ottla.streamsnode.wire.StoreQuery;
 import io.ottla.web.Json;

@@ -5,7 +5,7 @@ import akka.actor.typed.DispatcherSelector;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.server.Route;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.streams.runtime.HostedInstance;
+import io.ottla.streams.runtime.query.HostedInstance;
 import io.ottla.streamsnode.wire.StoreQuery;
 import io.ottla.streamsnode.wire.Wire;
 import io.ottla.web.RouteSource;

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,15 +16,31 @@ import org.jspecify.annotations.Nullable;
 
 /** Assigns tasks to threads. A task stays where it runs, and moves for balance only to a copy that has caught up. */
 public final class StickyAssignment {
-    /** A thread, with the changelog offset sums of the state that its process holds. */
+    /**
+     * A thread.
+     *
+     * @param offsets the changelog offset sums of the state that its process holds
+     * @param subtopologies those whose tasks it can run; each task needs one such member
+     */
     public record Member(
-            String id, String process, Set<TaskId> active, Set<TaskId> standby, Map<TaskId, Long> offsets) {}
+            String id,
+            String process,
+            Set<TaskId> active,
+            Set<TaskId> standby,
+            Map<TaskId, Long> offsets,
+            Set<Integer> subtopologies,
+            Map<String, String> tags) {
+        boolean canRun(TaskId task) {
+            return subtopologies.contains(task.subtopology());
+        }
+    }
 
-    /** The settings that govern copies. */
-    public record Limits(long acceptableLag, int standbys, int warmups) {}
+    /** The settings that govern copies. The copies of a task go to different values of the tags if they can. */
+    public record Limits(long acceptableLag, int standbys, int warmups, List<String> spreadTags) {}
 
     /** The tasks of a thread. Warm-ups are the standbys that become active once they have caught up. */
     public record Share(Set<TaskId> active, Set<TaskId> standby, Set<TaskId> warmup) {
+        /** An empty share to which tasks can be added. */
         public Share() {
             this(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
         }
@@ -73,15 +90,17 @@ public final class StickyAssignment {
     }
 
     private boolean ready(Member member, TaskId task) {
-        return lag(member, task)
-                <= toleratedLags.computeIfAbsent(
-                        task,
-                        id -> Math.max(
-                                limits.acceptableLag(),
-                                members.stream()
-                                        .mapToLong(other -> lag(other, id))
-                                        .min()
-                                        .orElse(0)));
+        return member.canRun(task)
+                && lag(member, task)
+                        <= toleratedLags.computeIfAbsent(
+                                task,
+                                id -> Math.max(
+                                        limits.acceptableLag(),
+                                        members.stream()
+                                                .filter(other -> other.canRun(id))
+                                                .mapToLong(other -> lag(other, id))
+                                                .min()
+                                                .orElse(0)));
     }
 
     private void place(Set<TaskId> tasks) {
@@ -121,8 +140,9 @@ public final class StickyAssignment {
             for (int i = byLoad.size() - 1; load(byLoad.get(i)) > load(to) + 1; i--) {
                 Member from = byLoad.get(i);
                 Optional<TaskId> chosen = share(from).active().stream()
-                        .filter(task ->
-                                movable.contains(task) && (onlyReady ? ready(to, task) : !holds(to.process(), task)))
+                        .filter(task -> movable.contains(task)
+                                && to.canRun(task)
+                                && (onlyReady ? ready(to, task) : !holds(to.process(), task)))
                         .min(Comparator.<TaskId, Boolean>comparing(
                                         task -> !to.standby().contains(task))
                                 .thenComparingLong(task -> siblings(to, task) - siblings(from, task)));
@@ -161,12 +181,24 @@ public final class StickyAssignment {
     private void placeStandbys(TaskId task) {
         for (int i = 0; i < limits.standbys(); i++) {
             members.stream()
-                    .filter(member -> !holds(member.process(), task))
-                    .min(closestTo(task)
+                    .filter(member -> member.canRun(task) && !holds(member.process(), task))
+                    .min(Comparator.<Member>comparingLong(member -> sharedTags(member, task))
+                            .thenComparing(closestTo(task))
                             .thenComparingInt(member ->
                                     load(member) + share(member).standby().size()))
                     .ifPresent(member -> share(member).standby().add(task));
         }
+    }
+
+    /** In how many tags the member equals one that has a copy of the task. */
+    private long sharedTags(Member member, TaskId task) {
+        return limits.spreadTags().stream()
+                .filter(tag -> members.stream()
+                        .anyMatch(other -> (share(other).active().contains(task)
+                                        || share(other).standby().contains(task))
+                                && Objects.equals(
+                                        other.tags().get(tag), member.tags().get(tag))))
+                .count();
     }
 
     private boolean holds(String process, TaskId task) {

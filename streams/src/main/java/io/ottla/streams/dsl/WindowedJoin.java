@@ -8,7 +8,9 @@ import io.ottla.streams.operator.StreamJoin;
 import io.ottla.streams.store.DslDefaults;
 import io.ottla.streams.topology.Graph;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.streams.DslStoreFormat;
 import org.apache.kafka.streams.errors.StreamsException;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * and one that looks into the other side's store; a merge unites the results.
  */
 final class WindowedJoin {
+    /** Each record of a join store has a key of its own, so compaction would remove nothing. */
+    private static final Map<String, String> NO_COMPACTION = Map.of("cleanup.policy", "delete");
+
     private final Dsl dsl;
     private final Object joiner;
     private final JoinWindows windows;
@@ -140,7 +145,9 @@ final class WindowedJoin {
                 + "-store";
         dsl.noteName(name);
         dsl.graph.addStore(
-                name, defaults -> logged(StreamJoins.bytesStore(Dsl.or(options.dslStoreSuppliers(), defaults), name)));
+                name,
+                defaults ->
+                        logged(Map.of(), StreamJoins.bytesStore(Dsl.or(options.dslStoreSuppliers(), defaults), name)));
         return name;
     }
 
@@ -156,8 +163,10 @@ final class WindowedJoin {
         dsl.noteName(name);
         dsl.graph.addStore(
                 name,
-                defaults -> logged(StreamJoin.store(
-                        given == null ? supplier(name, defaults) : given, options.keySerde(), values)));
+                defaults -> logged(
+                        NO_COMPACTION,
+                        StreamJoin.store(
+                                given == null ? supplier(name, defaults) : given, options.keySerde(), values)));
         return name;
     }
 
@@ -177,9 +186,9 @@ final class WindowedJoin {
         return windows.size() + windows.gracePeriodMs();
     }
 
-    private StoreBuilder<?> logged(StoreBuilder<?> builder) {
-        return options.loggingEnabled()
-                ? builder.withLoggingEnabled(options.topicConfig())
-                : builder.withLoggingDisabled();
+    private StoreBuilder<?> logged(Map<String, String> fixed, StoreBuilder<?> builder) {
+        Map<String, String> settings = new HashMap<>(options.topicConfig());
+        settings.putAll(fixed);
+        return options.loggingEnabled() ? builder.withLoggingEnabled(settings) : builder.withLoggingDisabled();
     }
 }

@@ -50,7 +50,12 @@ public final class MetricGroup {
         return child(group, Map.of(), other);
     }
 
-    /** A group with further tags. It is removed with this group. */
+    /** The same group with further tags. It is removed with this group. */
+    public MetricGroup with(Map<String, String> moreTags) {
+        return child(group, moreTags, level);
+    }
+
+    /** Another group with further tags. It is removed with this group. */
     public MetricGroup child(String name, Map<String, String> moreTags, Sensor.RecordingLevel childLevel) {
         Map<String, String> all = new TreeMap<>(tags);
         all.putAll(moreTags);

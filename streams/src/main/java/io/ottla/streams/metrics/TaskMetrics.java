@@ -22,12 +22,15 @@ public final class TaskMetrics {
     public final AtomicLong buffered = new AtomicLong();
     public final AtomicLong cachedBytes = new AtomicLong();
 
+    private final MetricGroup nodes;
+
     TaskMetrics(Metrics registry, TaskId task) {
         info = new MetricGroup(
                 registry,
                 "stream-task-metrics",
                 Map.of("thread-id", Thread.currentThread().getName(), "task-id", task.toString()));
         debug = info.at(Sensor.RecordingLevel.DEBUG);
+        nodes = info.at(Sensor.RecordingLevel.INFO);
         dropped = info.amounts("dropped-records");
         busy = info.ratio("active-process");
         lateness = debug.spread("record-lateness");
@@ -41,8 +44,13 @@ public final class TaskMetrics {
         info.gauge("cache-size-bytes-total", cachedBytes::doubleValue);
     }
 
+    /** Removes the metrics of nodes and topics. The next start of the processors adds them anew. */
+    public void removeNodes() {
+        nodes.remove();
+    }
+
     public MetricGroup node(String node, Sensor.RecordingLevel level) {
-        return info.child("stream-processor-node-metrics", Map.of("processor-node-id", node), level);
+        return nodes.child("stream-processor-node-metrics", Map.of("processor-node-id", node), level);
     }
 
     public MetricGroup store(String scope, String store, Sensor.RecordingLevel level) {
@@ -56,7 +64,7 @@ public final class TaskMetrics {
     /** The direction is "consumed" or "produced". */
     public Traffic traffic(String node, String topic, String direction) {
         return new Traffic(
-                info.child(
+                nodes.child(
                         "stream-topic-metrics",
                         Map.of("processor-node-id", node, "topic", topic),
                         Sensor.RecordingLevel.INFO),

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.apache.kafka.streams.StreamsConfig;
 
 /** The client settings in which the engine differs from Kafka Streams. An application's own settings win. */
-final class ClientDefaults {
+public final class ClientDefaults {
     private static final int BATCH_BYTES = 64 << 10;
     private static final int LINGER_MS = 10;
 
@@ -15,7 +15,7 @@ final class ClientDefaults {
     private ClientDefaults() {}
 
     /** Larger batches save requests under load, and a shorter linger cuts the latency without load. */
-    static Map<String, Object> producer(StreamsConfig config, String clientId) {
+    public static Map<String, Object> producer(StreamsConfig config, String clientId) {
         Map<String, Object> settings = config.getProducerConfigs(clientId);
         settings.putIfAbsent("send.buffer.bytes", AUTO_TUNED);
         if (!settings.containsKey("buffer.memory") && !settings.containsKey("max.request.size")) {
@@ -28,7 +28,8 @@ final class ClientDefaults {
         return settings;
     }
 
-    static Map<String, Object> consumer(Map<String, Object> given) {
+    /** A copy of the settings with the defaults of the engine. */
+    public static Map<String, Object> consumer(Map<String, Object> given) {
         Map<String, Object> settings = new HashMap<>(given);
         settings.putIfAbsent("receive.buffer.bytes", AUTO_TUNED);
         return settings;

@@ -3,10 +3,11 @@ package io.ottla.streams.runtime;
 import org.apache.kafka.streams.errors.StreamsException;
 
 /** Refuses an old kafka-clients, which a framework's dependency management may have chosen. */
-final class ClientsVersion {
+public final class ClientsVersion {
     private ClientsVersion() {}
 
-    static void require(ClassLoader loader) {
+    /** Throws unless the loader has a kafka-clients that the engine can use. */
+    public static void require(ClassLoader loader) {
         try {
             loader.loadClass("org.apache.kafka.clients.consumer.CloseOptions");
         } catch (ClassNotFoundException e) {

@@ -15,10 +15,11 @@ import org.apache.kafka.streams.errors.TaskMigratedException;
 import org.apache.kafka.streams.processor.TaskId;
 
 /** Classifies the failures that a thread recovers from. */
-final class Failures {
+public final class Failures {
     private Failures() {}
 
-    static boolean fenced(Throwable error) {
+    /** Whether another member or producer has taken over from this one. */
+    public static boolean fenced(Throwable error) {
         return causedBy(
                 error,
                 TaskMigratedException.class,
@@ -30,14 +31,16 @@ final class Failures {
                 CommitFailedException.class);
     }
 
-    static Optional<TaskId> damagedTask(Throwable error) {
+    /** The task whose store files cannot be read, if that is the cause. */
+    public static Optional<TaskId> damagedTask(Throwable error) {
         return Causes.of(error)
                 .filter(DamagedStoreException.class::isInstance)
                 .findFirst()
                 .flatMap(cause -> ((StreamsException) cause).taskId());
     }
 
-    static boolean causedBy(Throwable error, Class<?>... types) {
+    /** Whether the error or one of its causes has one of the types. */
+    public static boolean causedBy(Throwable error, Class<?>... types) {
         return Causes.of(error).anyMatch(cause -> Arrays.stream(types).anyMatch(type -> type.isInstance(cause)));
     }
 }

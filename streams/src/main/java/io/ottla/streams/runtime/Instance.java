@@ -1,26 +1,18 @@
 package io.ottla.streams.runtime;
 
+import io.ottla.streams.task.Placement;
 import io.ottla.streams.topology.Subtopology;
 import io.ottla.streams.topology.TopologyPlan;
-import java.nio.file.Path;
-import java.util.Collection;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
-import org.apache.kafka.clients.admin.ListOffsetsOptions;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.metrics.KafkaMetricsContext;
 import org.apache.kafka.common.metrics.MetricConfig;
 import org.apache.kafka.common.metrics.Metrics;
@@ -29,76 +21,39 @@ import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.KafkaClientSupplier;
 import org.apache.kafka.streams.StreamsConfig;
-import org.apache.kafka.streams.Topology;
-import org.apache.kafka.streams.errors.StreamsException;
-import org.apache.kafka.streams.errors.TopologyException;
-import org.apache.kafka.streams.processor.StandbyUpdateListener;
-import org.apache.kafka.streams.processor.StateRestoreListener;
-import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.TaskId;
-import org.apache.kafka.streams.state.HostInfo;
 import org.jspecify.annotations.Nullable;
 
-/** What the threads of one instance share. */
-public final class Instance {
-    static final String ALLOW_ABANDONMENT = "allow.state.abandonment";
-    final StreamsConfig config;
-    final TopologyPlan plan;
-    final KafkaClientSupplier clients;
-    final Time time;
-    final String applicationId;
-    final String clientId;
-    final String endpoint;
-    final boolean exactlyOnce;
-    volatile boolean streamsGroup;
-    final StateDirectory directory;
-    final Metrics metrics;
-    final Admin admin;
-    final WindowedKeys windowedKeys;
-    final Optional<Host> host = Hosts.current();
+/** What the threads of one instance share, apart from its local state. Thread-safe. */
+public final class Instance implements AutoCloseable {
+    private final StreamsConfig config;
+    private final Settings settings;
+    private final KafkaClientSupplier clients;
+    private final Time time;
+    private final String processId;
+    private final String clientId;
+    private final Metrics metrics;
+    private final Brokers brokers;
+    private volatile TopologyPlan plan;
+    private volatile TaskMap taskMap = TaskMap.EMPTY;
+    private volatile @Nullable Placement placement;
+    private volatile boolean streamsGroup;
+    private volatile boolean paused;
+    private volatile boolean halted;
 
-    /** The open tasks. An entry is also the lock on the task's directory. */
-    final Map<TaskId, LocalTask> tasks = new ConcurrentHashMap<>();
-
-    final Map<String, StateStore> globalStores = new ConcurrentHashMap<>();
-    volatile GroupMessages.Layout layout = GroupMessages.Layout.EMPTY;
-    volatile boolean paused;
-    volatile boolean globalStateDamaged;
-    volatile Optional<StateRestoreListener> restoreListener = Optional.empty();
-    volatile Optional<StandbyUpdateListener> standbyListener = Optional.empty();
-
-    public Instance(Topology topology, StreamsConfig config, KafkaClientSupplier clients, Time time) {
-        ClientsVersion.require(Instance.class.getClassLoader());
+    /** Creates the admin client and the metrics registry. */
+    public Instance(StreamsConfig config, TopologyPlan plan, KafkaClientSupplier clients, Time time, String processId) {
         this.config = config;
+        this.plan = plan;
         this.clients = clients;
         this.time = time;
-
-        windowedKeys = new WindowedKeys(config);
-        plan = TopologyPlan.of(topology, config);
-        if (plan.subtopologies().isEmpty() && plan.global() == null) {
-            throw new TopologyException("it reads no topic; add a source or a global table");
-        }
-        applicationId = config.getString(StreamsConfig.APPLICATION_ID_CONFIG);
-        endpoint = config.getString(StreamsConfig.APPLICATION_SERVER_CONFIG);
-        HostInfo.buildFromEndpoint(endpoint);
-        exactlyOnce = StreamsConfig.EXACTLY_ONCE_V2.equals(config.getString(StreamsConfig.PROCESSING_GUARANTEE_CONFIG));
-        boolean persistent = parts().flatMap(part -> part.stores().values().stream())
-                .anyMatch(store -> store.build().persistent());
-        directory = new StateDirectory(
-                Path.of(config.getString(StreamsConfig.STATE_DIR_CONFIG), applicationId), persistent);
+        this.processId = processId;
+        settings = Settings.of(config, plan);
         String given = config.getString(StreamsConfig.CLIENT_ID_CONFIG);
-        clientId = given.isEmpty() ? applicationId + "-" + directory.processId() : given;
-        List<MetricsReporter> reporters;
-        try {
-            reporters = config.getConfiguredInstances(
-                    StreamsConfig.METRIC_REPORTER_CLASSES_CONFIG, MetricsReporter.class, Map.of("client.id", clientId));
-            admin = clients.getAdmin(config.getAdminConfigs(clientId + "-admin"));
-        } catch (RuntimeException e) {
-            directory.close();
-            throw e;
-        }
-        streamsGroup = ProtocolChoice.streamsGroup(config, plan, admin);
-        IgnoredSettings.warn(config, streamsGroup);
+        clientId = given.isEmpty() ? settings.applicationId() + "-" + processId : given;
+        List<MetricsReporter> reporters = config.getConfiguredInstances(
+                StreamsConfig.METRIC_REPORTER_CLASSES_CONFIG, MetricsReporter.class, Map.of("client.id", clientId));
+        brokers = new Brokers(clients.getAdmin(config.getAdminConfigs(clientId + "-admin")), settings.applicationId());
         MetricConfig sampling = new MetricConfig()
                 .samples(config.getInt(StreamsConfig.METRICS_NUM_SAMPLES_CONFIG))
                 .timeWindow(config.getLong(StreamsConfig.METRICS_SAMPLE_WINDOW_MS_CONFIG), TimeUnit.MILLISECONDS)
@@ -111,53 +66,131 @@ public final class Instance {
                 new KafkaMetricsContext("kafka.streams", config.originalsWithPrefix("metrics.context.")));
     }
 
-    public String clientId() {
-        return clientId;
+    /** The settings as given, for clients, tasks and plug-ins. */
+    public StreamsConfig config() {
+        return config;
     }
 
+    /** The settings that the runtime reads. */
+    public Settings settings() {
+        return settings;
+    }
+
+    /** The topology that this instance runs. */
     public TopologyPlan plan() {
         return plan;
     }
 
-    public Admin admin() {
-        return admin;
+    /** Changes the layout of the topology, before the first thread joins its group. */
+    public void setPlan(TopologyPlan value) {
+        plan = value;
     }
 
-    public void setPaused(boolean value) {
-        paused = value;
+    /** Creates consumers and producers. */
+    public KafkaClientSupplier clients() {
+        return clients;
     }
 
+    /** The clock of all threads. */
+    public Time time() {
+        return time;
+    }
+
+    /** Names the instance in its group. It is kept with the state, and so survives a restart. */
+    public String processId() {
+        return processId;
+    }
+
+    /** The prefix of the names of threads and clients. */
+    public String clientId() {
+        return clientId;
+    }
+
+    /** The registry of the engine's own metrics. */
+    public Metrics metrics() {
+        return metrics;
+    }
+
+    /** The admin client and its look-ups. */
+    public Brokers brokers() {
+        return brokers;
+    }
+
+    /** The task map of the last assignment. */
+    public TaskMap taskMap() {
+        return taskMap;
+    }
+
+    /** Publishes the task map of a new assignment. */
+    public void setTaskMap(TaskMap value) {
+        taskMap = value;
+    }
+
+    /** Where windowed keys go. Empty until the setting or the cluster has told. */
+    public Optional<Placement> placement() {
+        return Optional.ofNullable(placement);
+    }
+
+    /** Fixes where windowed keys go. */
+    public void setPlacement(Placement value) {
+        placement = value;
+    }
+
+    /** Whether new threads join a streams group and not a classic one. */
+    public boolean streamsGroup() {
+        return streamsGroup;
+    }
+
+    /** Chooses the group protocol of new threads. */
+    public void setStreamsGroup(boolean value) {
+        streamsGroup = value;
+    }
+
+    /** Whether the application has paused processing. */
     public boolean isPaused() {
         return paused;
     }
 
-    public void onRestore(@Nullable StateRestoreListener listener) {
-        restoreListener = Optional.ofNullable(listener);
+    /** Pauses or resumes processing. */
+    public void setPaused(boolean value) {
+        paused = value;
     }
 
-    public void onStandbyUpdate(@Nullable StandbyUpdateListener listener) {
-        standbyListener = Optional.ofNullable(listener);
+    /** Ends all processing for good, because the global stores no longer follow their topics. */
+    public void halt() {
+        halted = true;
     }
 
-    public void deleteState() {
-        directory.deleteAll();
+    /** Whether tasks may process and punctuate. */
+    public boolean mayProcess() {
+        return !paused && !halted;
     }
 
     /** All sub-topologies, the global one included. */
-    Stream<Subtopology> parts() {
+    public Stream<Subtopology> parts() {
         return Stream.concat(plan.subtopologies().stream(), Stream.ofNullable(plan.global()));
     }
 
-    Subtopology part(TaskId task) {
+    /** Empty for a task that only another version of the application has. */
+    public Optional<Subtopology> findPart(TaskId task) {
         return plan.subtopologies().stream()
                 .filter(part -> part.id() == task.subtopology())
-                .findFirst()
-                .orElseThrow();
+                .findFirst();
+    }
+
+    /** The sub-topology of a task of this topology. */
+    public Subtopology part(TaskId task) {
+        return findPart(task).orElseThrow();
     }
 
     /** The changelogs that a task writes, without input topics that serve as changelogs. */
-    List<TopicPartition> ownChangelogs(TaskId task) {
+    public List<TopicPartition> ownChangelogs(TaskId task) {
         return changelogs(task, true);
+    }
+
+    /** The inputs of a task that serve as changelogs. Their stores reach up to the committed offsets. */
+    public List<TopicPartition> sourceChangelogs(TaskId task) {
+        return changelogs(task, false);
     }
 
     private List<TopicPartition> changelogs(TaskId task, boolean written) {
@@ -168,60 +201,17 @@ public final class Instance {
                 .toList();
     }
 
-    /** The inputs of a task that serve as changelogs. Their stores reach up to the committed offsets. */
-    List<TopicPartition> sourceChangelogs(TaskId task) {
-        return changelogs(task, false);
+    /** The changelog topics that the application writes. */
+    public SortedSet<String> changelogTopics() {
+        return plan.subtopologies().stream()
+                .flatMap(part -> ownChangelogs(new TaskId(part.id(), 0)).stream())
+                .map(TopicPartition::topic)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    Future<Map<TopicPartition, Long>> committedOffsets(ListConsumerGroupOffsetsOptions options) {
-        return admin.listConsumerGroupOffsets(applicationId, options)
-                .partitionsToOffsetAndMetadata()
-                .thenApply(found -> {
-                    Map<TopicPartition, Long> offsets = new HashMap<>();
-                    found.forEach((partition, offset) -> offsets.put(partition, offset == null ? 0L : offset.offset()));
-                    return offsets;
-                });
-    }
-
-    /** High watermarks. The last stable offset would hide committed records behind an open transaction. */
-    Future<Map<TopicPartition, Long>> endOffsets(Collection<TopicPartition> partitions, ListOffsetsOptions options) {
-        if (partitions.isEmpty()) {
-            return CompletableFuture.completedFuture(Map.of());
-        }
-        Map<TopicPartition, OffsetSpec> request = new HashMap<>();
-        partitions.forEach(partition -> request.put(partition, OffsetSpec.latest()));
-        return admin.listOffsets(request, options).all().thenApply(found -> {
-            Map<TopicPartition, Long> ends = new HashMap<>();
-            found.forEach((partition, info) -> ends.put(partition, info.offset()));
-            return ends;
-        });
-    }
-
-    Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
-        return await(endOffsets(partitions, new ListOffsetsOptions()));
-    }
-
-    /** Whether a dead letter or a handler may need an input's bytes after its update has left a cache. */
-    boolean needsInputBytes() {
-        return Stream.of(
-                        "errors.dead.letter.queue.topic.name",
-                        "processing.exception.handler",
-                        "production.exception.handler",
-                        "default.production.exception.handler")
-                .anyMatch(config.originals()::containsKey);
-    }
-
-    boolean mayAbandonState() {
-        return StreamsConfig.InternalConfig.getBoolean(config.originals(), ALLOW_ABANDONMENT, false);
-    }
-
-    static <T> T await(Future<T> answer) {
-        try {
-            return answer.get();
-        } catch (InterruptedException e) {
-            throw new InterruptException(e);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof KafkaException cause ? cause : new StreamsException(e);
-        }
+    @Override
+    public void close() {
+        brokers.admin().close(Duration.ZERO);
+        metrics.close();
     }
 }

@@ -53,6 +53,7 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
     /** Builds the same kind of store as a new builder from one of the factory methods. */
     protected TypedStoreBuilder(StoreBuilder<T> builtIn) {
         TypedStoreBuilder<T> model = (TypedStoreBuilder<T>) builtIn;
+        logConfig = model.logConfig;
         supplier = model.supplier;
         keys = model.keys;
         values = model.values;
@@ -145,7 +146,7 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
         if (kind instanceof WindowBytesStoreSupplier windows) {
             return Map.of(
                     "cleanup.policy",
-                    windows.retainDuplicates() ? "delete" : "compact,delete",
+                    "compact,delete",
                     "retention.ms",
                     sum(windows.retentionPeriod(), additionalRetentionMs));
         }

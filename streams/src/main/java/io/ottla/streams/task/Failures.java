@@ -7,6 +7,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.DeserializationExceptionHandler;
+import org.apache.kafka.streams.errors.InvalidStateStoreException;
 import org.apache.kafka.streams.errors.LogAndFailProcessingExceptionHandler;
 import org.apache.kafka.streams.errors.ProcessingExceptionHandler;
 import org.apache.kafka.streams.errors.ProcessorStateException;
@@ -51,7 +52,7 @@ final class Failures {
             throw (RuntimeException) cause;
         }
         ErrorContext where = new ErrorContext(task.current, node, task.taskId());
-        if (Causes.of(cause).anyMatch(ProcessorStateException.class::isInstance)) {
+        if (Causes.of(cause).anyMatch(Failures::ofStore)) {
             throw fatal(new StreamsException(
                     "A store failed (" + where + "): " + cause.getMessage(), cause, task.taskId()));
         }
@@ -62,6 +63,11 @@ final class Failures {
                 response.deadLetterQueueRecords(),
                 response.result() == ProcessingExceptionHandler.Result.RESUME,
                 cause);
+    }
+
+    /** A record is not at fault if a store is damaged or closed, so skipping it would lose it. */
+    private static boolean ofStore(Throwable error) {
+        return error instanceof ProcessorStateException || error.getClass() == InvalidStateStoreException.class;
     }
 
     void serialization(

@@ -6,6 +6,7 @@ import io.ottla.streams.topology.SourceSpec;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.metrics.Sensor;
@@ -22,6 +23,10 @@ final class InputQueue {
     final Queue<ConsumerRecord<byte[], byte[]>> records = new ArrayDeque<>();
     long partitionTime = -1;
     long nextOffset = -1;
+
+    /** The epoch of the record before {@link #nextOffset}. With it, the next owner notices a truncation. */
+    Optional<Integer> leaderEpoch = Optional.empty();
+
     private NodeContext source;
     private Deserializer<Object> keys;
     private Deserializer<Object> values;
@@ -53,7 +58,7 @@ final class InputQueue {
         while (head == null && !records.isEmpty()) {
             head = decode(records.element());
             if (head == null) {
-                nextOffset = records.remove().offset() + 1;
+                passed(records.remove());
             }
         }
         return head == null ? -1 : head.timestamp();
@@ -118,6 +123,11 @@ final class InputQueue {
             head = null;
             records.remove();
         }
-        nextOffset = raw.offset() + 1;
+        passed(raw);
+    }
+
+    private void passed(ConsumerRecord<?, ?> record) {
+        nextOffset = record.offset() + 1;
+        leaderEpoch = record.leaderEpoch();
     }
 }

@@ -41,10 +41,12 @@ public final class Task {
     private final Map<String, NodeContext> nodes = new HashMap<>();
     private final List<Runnable> started = new ArrayList<>();
 
+    /** A task without stores or processors. */
     public Task(TaskId id, Subtopology topology, StreamsConfig config, TaskHost host) {
         context = new TaskContext(id, topology, config, host);
     }
 
+    /** Builds the stores and opens their files. */
     public void openStores() {
         context.topology.stores().forEach((name, builder) -> {
             StateStore store = builder.build();
@@ -53,14 +55,22 @@ public final class Task {
         });
     }
 
+    /** The metrics of the task. */
     public TaskMetrics meters() {
         return context.meters;
     }
 
+    /** The open stores by name. */
     public Map<String, StateStore> stores() {
         return context.stores;
     }
 
+    /** Writes changelog records into a store, in their order. */
+    public void restore(String store, List<ConsumerRecord<byte[], byte[]>> records) {
+        records.forEach(record -> restore(store, record));
+    }
+
+    /** Writes a changelog record into a store. One without a key is ignored. */
     public void restore(String store, ConsumerRecord<byte[], byte[]> record) {
         if (record.key() != null) {
             context.runWith(
@@ -125,6 +135,7 @@ public final class Task {
         });
     }
 
+    /** Buffers records of an input. */
     public void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
         InputQueue input = input(partition);
         if (input.records.isEmpty() && !records.isEmpty()) {
@@ -133,6 +144,12 @@ public final class Task {
         input.records.addAll(records);
     }
 
+    /** How many inputs have a record that is ready. Call {@link #decodeArrived} first. */
+    public int readyInputs() {
+        return byTime.size();
+    }
+
+    /** How many records of an input wait. */
     public int buffered(TopicPartition partition) {
         InputQueue input = inputs.get(partition);
         return input == null ? 0 : input.records.size();
@@ -180,10 +197,12 @@ public final class Task {
         }
     }
 
+    /** Returns whether a punctuator was due. */
     public boolean punctuateStreamTime() {
         return punctuate(context.byStreamTime, context.streamTime);
     }
 
+    /** Returns whether a punctuator was due. */
     public boolean punctuateWallClock() {
         return punctuate(context.byWallClock, context.currentSystemTimeMs());
     }
@@ -197,10 +216,12 @@ public final class Task {
         return fired;
     }
 
+    /** The largest timestamp that the task has processed, or -1. */
     public long streamTime() {
         return context.streamTime;
     }
 
+    /** Whether a processor has asked for a commit since the caches were flushed. */
     public boolean commitRequested() {
         return context.commitRequested;
     }
@@ -226,6 +247,13 @@ public final class Task {
         context.commitRequested = false;
     }
 
+    /** Whether a cache holds an update that is not logged yet. */
+    public boolean cachesDirty() {
+        return context.stores.values().stream()
+                .anyMatch(store -> store instanceof CachedStore<?, ?> cached && cached.dirty());
+    }
+
+    /** The offset behind the last processed or dropped record of each input that has one. */
     public Map<TopicPartition, OffsetAndMetadata> offsets() {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         inputs.forEach((partition, input) -> {
@@ -234,13 +262,14 @@ public final class Task {
                         partition,
                         new OffsetAndMetadata(
                                 input.nextOffset,
-                                OffsetMetadata.encode(
-                                        input.partitionTime, context.progress, context.host.placement())));
+                                input.leaderEpoch,
+                                OffsetMetadata.encode(input.partitionTime, context.progress)));
             }
         });
         return offsets;
     }
 
+    /** Flushes the stores, given the offset of the last record of each changelog. */
     public void committed(Map<TopicPartition, Long> changelogOffsets) {
         context.stores.forEach((name, store) -> {
             Map<TopicPartition, Long> own = new HashMap<>(changelogOffsets);
@@ -255,7 +284,7 @@ public final class Task {
             }
         }
     }
-    /** Closes the processors and discards buffered input. The stores stay open. */
+    /** Closes the processors and discards buffered input. The stores stay open, and the task can start again. */
     public void stop() {
         inputs.clear();
         arrived.clear();
@@ -276,11 +305,14 @@ public final class Task {
             }
         }
         started.clear();
+        context.reset();
+        context.meters.removeNodes();
         if (failure != null) {
             throw failure;
         }
     }
 
+    /** Closes the processors and the stores. */
     public void close() {
         context.meters.info.remove();
         context.stores.values().forEach(store -> started.add(store::close));

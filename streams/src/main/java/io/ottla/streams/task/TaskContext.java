@@ -64,6 +64,14 @@ public class TaskContext extends BaseContext implements StoreContext {
         return (T) shared.computeIfAbsent(name, unused -> initial.get());
     }
 
+    /** Forgets what the processors of the last start have left. */
+    void reset() {
+        streamTime = -1;
+        commitRequested = false;
+        progress.clear();
+        shared.clear();
+    }
+
     /** Actions that run before each commit, when the caches are clean. Each returns whether it forwarded records. */
     public List<BooleanSupplier> beforeCommit() {
         return beforeCommit;

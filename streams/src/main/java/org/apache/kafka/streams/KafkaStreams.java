@@ -1,12 +1,12 @@
 package org.apache.kafka.streams;
 
-import io.ottla.streams.runtime.HostDirectory;
-import io.ottla.streams.runtime.HostedInstance;
-import io.ottla.streams.runtime.Hosts;
 import io.ottla.streams.runtime.Instance;
-import io.ottla.streams.runtime.StoreQueries;
-import io.ottla.streams.runtime.Supervisor;
-import io.ottla.streams.runtime.ThreadReports;
+import io.ottla.streams.runtime.query.HostDirectory;
+import io.ottla.streams.runtime.query.HostedInstance;
+import io.ottla.streams.runtime.query.Hosts;
+import io.ottla.streams.runtime.query.StoreQueries;
+import io.ottla.streams.runtime.thread.Supervisor;
+import io.ottla.streams.runtime.thread.ThreadReports;
 import io.ottla.streams.store.StoreTimes;
 import io.ottla.streams.topology.TopologyPlan;
 import java.time.Duration;
@@ -108,6 +108,7 @@ public class KafkaStreams implements AutoCloseable {
     private final Instance app;
     private final Supervisor supervisor;
     private final StoreQueries queries;
+    private final HostDirectory hosts;
     private volatile StateListener listener;
 
     public KafkaStreams(Topology topology, Properties props) {
@@ -139,18 +140,19 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     private KafkaStreams(Topology topology, StreamsConfig config, KafkaClientSupplier clients, Time time) {
-        app = new Instance(topology, config, clients, time);
-        clientId = app.clientId();
-        applicationConfigs = config;
-        adminClient = app.admin();
-        topologyMetadata = app.plan();
-        supervisor = new Supervisor(app, topology.describe().toString(), (next, old) -> {
+        supervisor = Supervisor.create(topology, config, clients, time, (next, old) -> {
             state = next;
             if (listener != null) {
                 listener.onChange(next, old);
             }
         });
-        queries = new StoreQueries(app, supervisor);
+        app = supervisor.instance();
+        clientId = app.clientId();
+        applicationConfigs = config;
+        adminClient = app.brokers().admin();
+        topologyMetadata = app.plan();
+        queries = new StoreQueries(supervisor);
+        hosts = new HostDirectory(app, supervisor.localState());
         Hosts.current().ifPresent(host -> host.attach(new HostedInstance(supervisor, topology.describe())));
     }
 
@@ -166,12 +168,12 @@ public class KafkaStreams implements AutoCloseable {
 
     public void setGlobalStateRestoreListener(StateRestoreListener listener) {
         requireCreated();
-        app.onRestore(listener);
+        supervisor.localState().listeners().setRestoreListener(listener);
     }
 
     public void setStandbyUpdateListener(StandbyUpdateListener listener) {
         requireCreated();
-        app.onStandbyUpdate(listener);
+        supervisor.localState().listeners().setStandbyListener(listener);
     }
 
     private void requireCreated() {
@@ -218,8 +220,10 @@ public class KafkaStreams implements AutoCloseable {
         return supervisor.removeThread(Long.MAX_VALUE);
     }
 
+    /** Throws {@code TimeoutException} if the thread has not ended in time. It ends nevertheless. */
     public Optional<String> removeStreamThread(Duration timeout) {
-        return supervisor.removeThread(StoreTimes.millis(timeout, "timeout"));
+        boolean negative = timeout != null && timeout.isNegative();
+        return supervisor.removeThread(negative ? 0 : StoreTimes.millis(timeout, "timeout"));
     }
 
     /** Stops processing and punctuation. Restoring and committing go on. */
@@ -246,6 +250,7 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     public boolean close(org.apache.kafka.streams.CloseOptions options) {
+        Objects.requireNonNull(options, "options cannot be null");
         return supervisor.close(
                 options.timeout
                         .map(timeout -> StoreTimes.millis(timeout, "timeout"))
@@ -268,7 +273,7 @@ public class KafkaStreams implements AutoCloseable {
         if (!state().hasNotStarted() && !state().hasCompletedShutdown()) {
             throw new IllegalStateException("Call cleanUp() before start() or after close()");
         }
-        app.deleteState();
+        supervisor.localState().directory().deleteAll();
     }
 
     public <T> T store(StoreQueryParameters<T> parameters) {
@@ -286,10 +291,11 @@ public class KafkaStreams implements AutoCloseable {
 
     public Collection<StreamsMetadata> metadataForAllStreamsClients() {
         validateIsRunningOrRebalancing();
-        return new HostDirectory(app).all();
+        return hosts.all();
     }
 
     public Collection<StreamsMetadata> streamsMetadataForStore(String store) {
+        Objects.requireNonNull(store, "storeName cannot be null");
         return metadataForAllStreamsClients().stream()
                 .filter(host -> host.stateStoreNames().contains(store)
                         || host.standbyStateStoreNames().contains(store))
@@ -298,12 +304,19 @@ public class KafkaStreams implements AutoCloseable {
 
     public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, Serializer<K> serializer) {
         validateIsRunningOrRebalancing();
-        return new HostDirectory(app).locate(store, Objects.requireNonNull(key, "key cannot be null"), serializer);
+        requireKey(store, key);
+        return hosts.locate(store, key, Objects.requireNonNull(serializer, "keySerializer cannot be null"));
     }
 
     public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, StreamPartitioner<? super K, ?> partitioner) {
         validateIsRunningOrRebalancing();
-        return new HostDirectory(app).locate(store, Objects.requireNonNull(key, "key cannot be null"), partitioner);
+        requireKey(store, key);
+        return hosts.locate(store, key, Objects.requireNonNull(partitioner, "partitioner cannot be null"));
+    }
+
+    private static void requireKey(String store, Object key) {
+        Objects.requireNonNull(store, "storeName cannot be null");
+        Objects.requireNonNull(key, "key cannot be null");
     }
 
     public Set<ThreadMetadata> metadataForLocalThreads() {
@@ -316,6 +329,7 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     public ClientInstanceIds clientInstanceIds(Duration timeout) {
+        StoreTimes.millis(timeout, "timeout");
         requireRunning();
         return new ThreadReports(supervisor).instanceIds(timeout);
     }

@@ -1,6 +1,6 @@
 package org.apache.kafka.streams;
 
-import io.ottla.streams.runtime.Hosts;
+import io.ottla.streams.runtime.query.Hosts;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -16,14 +16,15 @@ class PartitionCountsTest {
                         Map.of("a", 5, "b", 3),
                         Set.of("r"),
                         List.of(new PartitionCounts.Stage(Set.of("a"), Set.of("r"))),
-                        List.of(Set.of("r", "b"))))
+                        List.of(Set.of("r", "b")),
+                        Map.of()))
                 .containsEntry("r", 3);
     }
 
     @Test
     void joinedInputsWithDifferentCountsAreRefused() {
-        assertThatThrownBy(() ->
-                        PartitionCounts.resolve(Map.of("a", 5, "b", 3), Set.of(), List.of(), List.of(Set.of("a", "b"))))
+        assertThatThrownBy(() -> PartitionCounts.resolve(
+                        Map.of("a", 5, "b", 3), Set.of(), List.of(), List.of(Set.of("a", "b")), Map.of()))
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("{a=5, b=3}");
     }

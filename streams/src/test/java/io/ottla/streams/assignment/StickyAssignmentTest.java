@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.streams.processor.TaskId;
@@ -20,7 +21,7 @@ class StickyAssignmentTest {
             Random random = new Random(seed);
             Map<TaskId, Long> ends = new HashMap<>();
             IntStream.range(0, 1 + random.nextInt(12)).forEach(i -> ends.put(new TaskId(i % 2, i), 1000L));
-            var limits = new StickyAssignment.Limits(10, random.nextInt(2), 2);
+            var limits = new StickyAssignment.Limits(10, random.nextInt(2), 2, List.of());
             Map<String, StickyAssignment.Share> shares = new TreeMap<>();
             for (int i = random.nextInt(5); i >= 0; i--) {
                 shares.put("m" + i, new StickyAssignment.Share());
@@ -40,6 +41,37 @@ class StickyAssignmentTest {
         }
     }
 
+    @Test
+    void aMemberGetsNoCopyOfATaskThatItCannotRun() {
+        Set<TaskId> tasks = Set.of(new TaskId(0, 0), new TaskId(0, 1), new TaskId(0, 2), new TaskId(1, 0));
+        var other = new StickyAssignment.Member(
+                "other", "other", tasks, Set.of(), Map.of(new TaskId(0, 0), 1000L), Set.of(1), Map.of());
+        var shares = StickyAssignment.assign(
+                List.of(other, inZone("leader", "a")),
+                tasks,
+                Map.of(new TaskId(0, 0), 1000L),
+                new StickyAssignment.Limits(10, 1, 2, List.of()));
+        assertThat(shares.get("other"))
+                .isEqualTo(new StickyAssignment.Share(Set.of(new TaskId(1, 0)), Set.of(), Set.of()));
+        assertThat(shares.get("leader").active()).hasSize(3);
+    }
+
+    @Test
+    void aStandbyGoesToAnotherZoneThanItsTask() {
+        TaskId task = new TaskId(0, 0);
+        var shares = StickyAssignment.assign(
+                List.of(inZone("m1", "a"), inZone("m2", "a"), inZone("m3", "b")),
+                Set.of(task),
+                Map.of(task, 0L),
+                new StickyAssignment.Limits(10, 1, 2, List.of("zone")));
+        assertThat(shares.get("m1").active()).containsExactly(task);
+        assertThat(shares.get("m3").standby()).containsExactly(task);
+    }
+
+    private static StickyAssignment.Member inZone(String id, String zone) {
+        return new StickyAssignment.Member(id, id, Set.of(), Set.of(), Map.of(), Set.of(0, 1), Map.of("zone", zone));
+    }
+
     private static Map<String, StickyAssignment.Share> rebalance(
             Map<String, StickyAssignment.Share> before, Map<TaskId, Long> ends, StickyAssignment.Limits limits) {
         List<StickyAssignment.Member> members = new ArrayList<>();
@@ -48,7 +80,8 @@ class StickyAssignmentTest {
             held.keySet()
                     .removeIf(task ->
                             !share.active().contains(task) && !share.standby().contains(task));
-            members.add(new StickyAssignment.Member(id, id, share.active(), share.standby(), held));
+            members.add(
+                    new StickyAssignment.Member(id, id, share.active(), share.standby(), held, Set.of(0, 1), Map.of()));
         });
         var after = StickyAssignment.assign(members, ends.keySet(), ends, limits);
         assertThat(after.values().stream()

@@ -9,15 +9,26 @@ class IgnoredSettingsTest {
 
     @Test
     void namesOnlySettingsWithoutEffect() {
-        assertThat(IgnoredSettings.among(Set.of(
-                        "client.id",
-                        "producer.client.id",
-                        "client.tag.zone",
-                        "task.assignor.class",
-                        "default.dsl.store",
-                        "cache.max.bytes.buffering",
-                        "statestore.cache.max.bytes")))
-                .containsExactly(
-                        "cache.max.bytes.buffering", "client.tag.zone", "producer.client.id", "task.assignor.class");
+        assertThat(IgnoredSettings.among(
+                        Set.of(
+                                "client.id",
+                                "producer.client.id",
+                                "client.tag.zone",
+                                "task.assignor.class",
+                                "default.dsl.store",
+                                "cache.max.bytes.buffering",
+                                "statestore.cache.max.bytes"),
+                        false))
+                .containsExactly("cache.max.bytes.buffering", "producer.client.id");
+    }
+
+    @Test
+    void assignmentSettingsNeedAnAssignorThatFollowsThem() {
+        String strategy = "rack.aware.assignment.strategy";
+        assertThat(IgnoredSettings.among(Set.of(strategy), false)).containsExactly(strategy);
+        assertThat(IgnoredSettings.among(Set.of(strategy, "task.assignor.class"), false))
+                .isEmpty();
+        assertThat(IgnoredSettings.among(Set.of(strategy, "task.assignor.class"), true))
+                .hasSize(2);
     }
 }

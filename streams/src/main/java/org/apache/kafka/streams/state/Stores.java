@@ -4,6 +4,8 @@ import io.ottla.streams.store.StoreSuppliers;
 import io.ottla.streams.store.StoreTimes;
 import io.ottla.streams.store.TypedStoreBuilder;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 
@@ -123,8 +125,12 @@ public final class Stores {
 
     public static <K, V> StoreBuilder<WindowStore<K, V>> windowStoreBuilder(
             WindowBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return TypedStoreBuilder.window(
+        StoreBuilder<WindowStore<K, V>> builder = TypedStoreBuilder.window(
                 Objects.requireNonNull(supplier, "supplier cannot be null"), keySerde, valueSerde);
+        // Each duplicate has a key of its own, so compaction would remove nothing.
+        return supplier.retainDuplicates()
+                ? builder.withLoggingEnabled(new HashMap<>(Map.of("cleanup.policy", "delete")))
+                : builder;
     }
 
     public static <K, V> StoreBuilder<TimestampedWindowStore<K, V>> timestampedWindowStoreBuilder(

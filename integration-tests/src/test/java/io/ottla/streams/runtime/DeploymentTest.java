@@ -1,0 +1,163 @@
+package io.ottla.streams.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.streams.task.OffsetMetadata;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.processor.api.ContextualProcessor;
+import org.apache.kafka.streams.processor.api.Record;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A new version of an application follows an old one, or runs beside it. */
+class DeploymentTest extends OnCluster {
+    private final Set<String> seen = ConcurrentHashMap.newKeySet();
+    private int instances;
+
+    private KafkaStreams startAnother(StreamsBuilder builder) {
+        settings.put("state.dir", folder.resolve("instance" + instances++).toString());
+        KafkaStreams streams = start(builder);
+        await(() -> failure.isDone() || streams.state() == KafkaStreams.State.RUNNING);
+        assertThat(failure).isNotDone();
+        return streams;
+    }
+
+    /** The new topic joins the old one's sub-topology, or gets one of its own before or behind it. */
+    private StreamsBuilder reading(String shape) {
+        StreamsBuilder builder = new StreamsBuilder();
+        List<List<String>> parts =
+                switch (shape) {
+                    case "same" -> List.of(List.of(id, id + "-new"));
+                    case "before" -> List.of(List.of(id + "-new"), List.of(id));
+                    case "behind" -> List.of(List.of(id), List.of(id + "-new"));
+                    default -> List.of(List.of(id));
+                };
+        parts.forEach(topics -> builder.<String, String>stream(topics).foreach((key, value) -> seen.add(key)));
+        return builder;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"same", "before", "behind"})
+    void aRollingDeploymentAddsAnInputAndIsRolledBack(String shape) {
+        createTopic(id + "-new");
+        KafkaStreams old = startAnother(reading("old"));
+        KafkaStreams added = startAnother(reading(shape));
+        write("both run");
+        await(() -> seen.contains("both run"));
+        old.close();
+        writeTo(id + "-new", "new topic");
+        await(() -> seen.contains("new topic"));
+        startAnother(reading("old"));
+        writeTo(id + "-new", "a new one leads");
+        write("old topic");
+        await(() -> seen.containsAll(List.of("a new one leads", "old topic")));
+        added.close();
+        write("rolled back");
+        await(() -> seen.contains("rolled back"));
+        assertThat(failure).isNotDone();
+    }
+
+    @Test
+    void anInstanceWithAnAddedStoreRunsBesideALeaderWithoutIt() {
+        Brokers.await(
+                admin.createPartitions(Map.of(id, NewPartitions.increaseTo(2))).all());
+        startAnother(reading("old"));
+        KafkaStreams added = startAnother(counter());
+        await(() -> added.state() == KafkaStreams.State.RUNNING
+                && activeTasks(added).count() == 1);
+    }
+
+    private StreamsBuilder counting(String... stores) {
+        StreamsBuilder builder = new StreamsBuilder();
+        var grouped = builder.stream(id).groupByKey();
+        Arrays.stream(stores).forEach(store -> grouped.count(Materialized.as(store)));
+        return builder;
+    }
+
+    private void run(StreamsBuilder builder, long count) {
+        write("a");
+        KafkaStreams streams = startAnother(builder);
+        awaitValue(streams, "a", count);
+        streams.close();
+    }
+
+    @Test
+    void aChangelogThatFellOutOfUseEarlierStopsNoNewStore() {
+        run(counting("store", "removed"), 1);
+        run(counting("store"), 2);
+        run(counting("store", "added"), 3);
+    }
+
+    @Test
+    void aStoreThatTheFirstReleaseWroteCannotBeRenamed() throws Exception {
+        run(counter(), 1);
+        removeMarks();
+        start(counting("renamed"));
+        assertThat(failure.get())
+                .hasMessageContainingAll("store-changelog", "renamed-changelog", "allow.state.abandonment");
+    }
+
+    /** Leaves the commits as release 0.1.0 writes them. */
+    private void removeMarks() {
+        Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>(commits());
+        commits.replaceAll((input, commit) -> new OffsetAndMetadata(
+                commit.offset(), OffsetMetadata.withMarks(commit.metadata(), OffsetMetadata.Marks.NONE)));
+        Brokers.await(admin.alterConsumerGroupOffsets(id, commits).all());
+    }
+
+    /** Kafka's optimizer puts the repartition before the processor, and that of 0.1.0 behind it. */
+    private StreamsBuilder optimized() {
+        Properties all = new Properties();
+        all.setProperty("topology.optimization", "all");
+        StreamsBuilder builder = new StreamsBuilder() {
+            @Override
+            public synchronized Topology build() {
+                return build(all);
+            }
+        };
+        builder.<String, String>stream(id)
+                .selectKey((key, value) -> value)
+                .process(() -> new ContextualProcessor<String, String, String, String>() {
+                    @Override
+                    public void process(Record<String, String> record) {
+                        seen.add("task " + context().taskId());
+                        context().forward(record);
+                    }
+                })
+                .groupByKey()
+                .count(Materialized.as("store"));
+        return builder;
+    }
+
+    @Test
+    void aNewApplicationGetsKafkasLayoutAndKeepsIt() {
+        run(optimized(), 1);
+        run(optimized(), 2);
+        assertThat(seen).containsExactly("task 1_0");
+    }
+
+    @Test
+    void anApplicationOfTheFirstReleaseKeepsItsLayout() {
+        settings.put("topology.layout", "0.1.0");
+        run(optimized(), 1);
+        removeMarks();
+        settings.remove("topology.layout");
+        run(optimized(), 2);
+        run(optimized(), 3);
+        assertThat(seen).containsExactly("task 0_0");
+    }
+}

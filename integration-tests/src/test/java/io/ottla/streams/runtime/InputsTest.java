@@ -1,0 +1,180 @@
+package io.ottla.streams.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.TaskMetadata;
+import org.apache.kafka.streams.errors.InvalidStateStoreException;
+import org.apache.kafka.streams.errors.LogAndContinueProcessingExceptionHandler;
+import org.apache.kafka.streams.errors.MissingSourceTopicException;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
+import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.streams.kstream.KStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Inputs that are quiet, deleted or truncated. */
+class InputsTest extends OnCluster {
+    private final StreamsBuilder builder = new StreamsBuilder();
+    private final List<String> seen = new CopyOnWriteArrayList<>();
+
+    @Test
+    void aQuietTableDelaysOnlyTheFirstBatchOfABacklog() {
+        long hourMs = 3_600_000;
+        settings.put("max.task.idle.ms", hourMs);
+        createTopic(id + "-table");
+        writeTo(id + "-table", "k");
+        write(Collections.nCopies(20_000, "k").toArray(String[]::new));
+        AtomicInteger joined = new AtomicInteger();
+        builder.stream(id).join(builder.table(id + "-table"), (left, right) -> joined.incrementAndGet());
+        AtomicLong aheadMs = new AtomicLong();
+        Time clock = (Time) wrap(
+                Time.class, Time.SYSTEM, "milliseconds", (real, none) -> System.currentTimeMillis() + aheadMs.get());
+        Properties properties = new Properties();
+        properties.putAll(settings);
+        try (var streams = new KafkaStreams(builder.build(), properties, clients, clock)) {
+            streams.start();
+            await(() -> streams.state() == KafkaStreams.State.RUNNING
+                    && activeTask(streams).endOffsets().get(new TopicPartition(id, 0)) >= 0);
+            assertThat(joined).hasValue(0);
+            // The clock stands again as soon as the first batch has run.
+            await(() -> joined.get() > 0 || aheadMs.addAndGet(hourMs) < 0);
+            await(() -> joined.get() == 20_000);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"at_least_once", "exactly_once_v2"})
+    void aDeletedTopicOfAPatternHoldsUpNoCommit(String guarantee) {
+        settings.put("processing.guarantee", guarantee);
+        settings.put("default.api.timeout.ms", 600_000);
+        settings.put("max.block.ms", 600_000);
+        createTopic(id + "-gone");
+        writeTo(id + "-gone", "old");
+        builder.<String, String>stream(Pattern.compile(id + "(-gone)?")).foreach((key, value) -> seen.add(key));
+        KafkaStreams streams = start(builder);
+        await(() -> committed(id + "-gone") == 1);
+        Brokers.await(admin.deleteTopics(List.of(id + "-gone")).all());
+        for (int count = 1; count <= 5; count++) {
+            write("new");
+            long expected = count;
+            await(() -> committed(id) == expected);
+        }
+        await(() -> activeTasks(streams)
+                .anyMatch(task -> task.topicPartitions().equals(Set.of(new TopicPartition(id, 0)))));
+        assertThat(seen).hasSize(6);
+    }
+
+    @Test
+    void aTopicThatIsDeletedBetweenItsRecordAndTheCommitIsLeftOut() {
+        settings.put("default.api.timeout.ms", 600_000);
+        createTopic(id + "-gone");
+        writeTo(id + "-gone", "old");
+        builder.<String, String>stream(Pattern.compile(id + "(-gone)?")).foreach((key, value) -> {
+            if (key.equals("old")) {
+                Brokers.await(admin.deleteTopics(List.of(id + "-gone")).all());
+            }
+            seen.add(key);
+        });
+        start(builder);
+        await(() -> seen.contains("old"));
+        write("new");
+        await(() -> committed(id) == 1);
+    }
+
+    @Test
+    void aDeletedTopicThatTheTopologyNamesEndsTheClient() throws Exception {
+        settings.put("default.api.timeout.ms", 600_000);
+        createTopic(id + "-gone");
+        builder.stream(List.of(id, id + "-gone")).foreach((key, value) -> {});
+        KafkaStreams streams = start(builder);
+        await(() -> streams.state() == KafkaStreams.State.RUNNING);
+        Brokers.await(admin.deleteTopics(List.of(id + "-gone")).all());
+        write("new");
+        assertThat(failure.get())
+                .isInstanceOf(MissingSourceTopicException.class)
+                .hasMessageContaining(id + "-gone");
+    }
+
+    @Test
+    void aTruncatedInputGoesOnWhereTheLogsDiverge() {
+        write("0", "1", "2", "3");
+        TopicPartition input = new TopicPartition(id, 0);
+        AtomicBoolean truncate = new AtomicBoolean();
+        intercept("poll", (client, arguments) -> {
+            if (truncate.getAndSet(false)) {
+                throw new LogTruncationException(Map.of(input, 4L), Map.of(input, new OffsetAndMetadata(3)));
+            }
+            return null;
+        });
+        builder.<String, String>stream(id).foreach((key, value) -> seen.add(key));
+        start(builder);
+        await(() -> committed(id) == 4);
+        // With the epoch, the next owner of the task notices a truncation too.
+        assertThat(commits().get(input).leaderEpoch()).isPresent();
+        truncate.set(true);
+        await(() -> !truncate.get());
+        write("4");
+        await(() -> seen.contains("4"));
+        assertThat(seen).containsExactly("0", "1", "2", "3", "3", "4");
+    }
+
+    @Test
+    void aFailedGlobalThreadMakesNoStreamThreadSkipRecords() {
+        settings.put("processing.exception.handler", LogAndContinueProcessingExceptionHandler.class);
+        settings.put("default.dsl.store", "rocksDB");
+        createTopic(id + "-global");
+        writeTo(id + "-global", "1234");
+        KStream<String, String> events = builder.stream(id);
+        events.join(
+                        builder.globalTable(id + "-global", Consumed.with(Serdes.String(), Serdes.Integer())),
+                        (key, value) -> key,
+                        (left, right) -> left)
+                .foreach((key, value) -> seen.add(key));
+        KafkaStreams streams = create(builder);
+        streams.setUncaughtExceptionHandler(error -> {
+            write("1234", "1234");
+            await(() -> activeTask(streams).endOffsets().get(new TopicPartition(id, 0)) == 2);
+            return StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+        });
+        streams.start();
+        write("1234");
+        await(() -> committed(id) == 1);
+        writeTo(id + "-global", "no integer");
+        await(() -> streams.state() == KafkaStreams.State.ERROR);
+        assertThat(committed(id)).isEqualTo(seen.size());
+    }
+
+    @Test
+    void aClosedStoreIsNotSkipped() throws Exception {
+        settings.put("processing.exception.handler", LogAndContinueProcessingExceptionHandler.class);
+        write("a");
+        builder.stream(id).foreach((key, value) -> {
+            throw new InvalidStateStoreException("closed");
+        });
+        start(builder);
+        assertThat(failure.get()).hasMessageContaining("closed");
+        assertThat(committed(id)).isLessThan(1);
+    }
+
+    private static TaskMetadata activeTask(KafkaStreams streams) {
+        return activeTasks(streams).findFirst().orElseThrow();
+    }
+}

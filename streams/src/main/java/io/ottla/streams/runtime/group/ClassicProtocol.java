@@ -1,0 +1,190 @@
+package io.ottla.streams.runtime.group;
+
+import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.restore.LocalState;
+import io.ottla.streams.runtime.restore.LocalTask;
+import io.ottla.streams.runtime.topics.InternalTopics;
+import io.ottla.streams.topology.Subtopology;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.GroupAssignment;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.GroupSubscription;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.streams.errors.MissingSourceTopicException;
+import org.apache.kafka.streams.errors.TopologyException;
+import org.apache.kafka.streams.processor.TaskId;
+import org.apache.kafka.streams.processor.assignment.TaskAssignor;
+
+/** Membership in a classic consumer group, whose leader assigns the tasks. */
+final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener {
+    private static final int SESSION_TIMEOUT_MS = 6000;
+    private static final int HEARTBEAT_MS = 500;
+
+    private final Instance app;
+    private final LocalState state;
+    private final Membership member;
+    private final Optional<TaskAssignor> assignor;
+    private final String incarnation = UUID.randomUUID().toString();
+    private boolean shutdown;
+
+    ClassicProtocol(Instance app, LocalState state, Membership member) {
+        this.app = app;
+        this.state = state;
+        this.member = member;
+        assignor = CustomAssignment.load(app.config());
+    }
+
+    @Override
+    public Consumer<byte[], byte[]> connect(Map<String, Object> settings) {
+        settings.put("partition.assignment.strategy", GroupAssignor.class.getName());
+        settings.put(GroupAssignor.MEMBERSHIP, this);
+        if (Stream.of("session.timeout.ms", "heartbeat.interval.ms", "group.instance.id")
+                .noneMatch(settings::containsKey)) {
+            settings.put("session.timeout.ms", SESSION_TIMEOUT_MS);
+            settings.put("heartbeat.interval.ms", HEARTBEAT_MS);
+        }
+        return app.clients().getConsumer(settings);
+    }
+
+    @Override
+    public void requestShutdown() {
+        shutdown = true;
+    }
+
+    @Override
+    public void afterPoll() {
+        Answer answer = member.answer();
+        if (answer != null && shutdown) {
+            member.consumer().enforceRebalance();
+        } else if (answer != null && app.time().milliseconds() >= answer.followUpMs()) {
+            member.consumer().enforceRebalance("the task assignor asked for another rebalance");
+        }
+    }
+
+    static String hash(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    private String fingerprint() {
+        List<String> changelogs = app.plan().subtopologies().stream()
+                .flatMap(part -> part.changelogs().values().stream())
+                .sorted()
+                .toList();
+        return hash(app.settings().endpoint() + " "
+                + Inputs.of(app.plan().subtopologies()).text() + changelogs);
+    }
+
+    @SuppressWarnings({"deprecation", "removal"}) // kafka-clients 4.3 has no other way to pass the listener.
+    @Override
+    public void subscribe() {
+        List<String> topics = app.plan().subtopologies().stream()
+                .flatMap(part -> part.sourceTopics().stream())
+                .toList();
+        List<String> patterns = app.plan().subtopologies().stream()
+                .flatMap(part -> part.sourcePatterns().stream())
+                .map(Patterns::withFlags)
+                .toList();
+        if (patterns.isEmpty()) {
+            member.consumer().subscribe(topics, this);
+        } else {
+            String any = Stream.concat(topics.stream().map(Pattern::quote), patterns.stream())
+                    .collect(Collectors.joining("|"));
+            member.consumer().subscribe(Pattern.compile(any), this);
+        }
+    }
+
+    /** A transaction is committed before joining, while its generation is still valid. */
+    Join join() {
+        if (app.settings().exactlyOnce() && member.answer() != null) {
+            member.guarded(member.tasks()::commit);
+        }
+        member.beginRebalance();
+        Set<TaskId> standby =
+                member.tasks().open().stream().map(LocalTask::id).collect(Collectors.toCollection(HashSet::new));
+        standby.removeAll(member.tasks().activeIds());
+        return new Join(
+                app.processId(),
+                app.settings().endpoint(),
+                Inputs.of(app.plan().subtopologies()),
+                shutdown,
+                standby,
+                offsetSums(),
+                fingerprint(),
+                incarnation,
+                app.config().getClientTags());
+    }
+
+    private Map<TaskId, Long> offsetSums() {
+        Map<TaskId, Long> sums = new HashMap<>();
+        state.checkpoints()
+                .forEach((id, saved) -> sums.put(
+                        id, saved.values().stream().mapToLong(Long::longValue).sum()));
+        for (LocalTask task : state.tasks()) {
+            long standing = task.caughtUp() ? Join.CAUGHT_UP : task.positionSum();
+            sums.put(task.id(), task.phase() == LocalTask.Phase.RUNNING ? Join.RUNNING : standing);
+        }
+        return sums;
+    }
+
+    GroupAssignment lead(Cluster seen, GroupSubscription group) {
+        return new Rebalance(app, group).run(() -> new InternalTopics(app, state).prepare(seen), assignor);
+    }
+
+    void receive(Answer received) {
+        if (!received.recipient().equals(incarnation) && !received.recipient().equals(fingerprint())) {
+            // The coordinator gives a restarted static member the stored answer of its predecessor.
+            member.consumer().enforceRebalance("the stored assignment is out of date");
+            return;
+        }
+        member.guarded(() -> {
+            switch (received.refusal()) {
+                case MISSING_SOURCE -> throw new MissingSourceTopicException(received.reason());
+                case TOPOLOGY -> throw new TopologyException(received.reason());
+                case SHUTDOWN -> throw new Membership.ApplicationShutdown(received.reason());
+                case NONE -> accept(received);
+            }
+        });
+    }
+
+    private void accept(Answer received) {
+        if (!received.leaderChangelogs().equals(hash(app.changelogTopics().toString()))) {
+            List<Subtopology> assigned = Stream.concat(
+                            received.share().active().stream(), received.share().standby().stream())
+                    .map(TaskId::subtopology)
+                    .distinct()
+                    .map(number -> app.part(new TaskId(number, 0)))
+                    .toList();
+            new InternalTopics(app, state)
+                    .addChangelogs(assigned, received.taskMap().partitions());
+        }
+        member.assign(received);
+    }
+
+    @Override
+    public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+        member.consumer().pause(partitions);
+    }
+
+    @Override
+    public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+        member.guarded(() -> member.tasks().releaseReaders(partitions));
+    }
+
+    @Override
+    public void onPartitionsLost(Collection<TopicPartition> partitions) {
+        member.lose(partitions);
+    }
+}

@@ -1,0 +1,58 @@
+package io.ottla.streams.runtime.group;
+
+import io.ottla.streams.topology.Subtopology;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What each sub-topology of a member reads, such as {@code 0:[orders, users] 1:[]clicks-.*|views-.*}. A task id means the
+ * same partitions to two members only if their entries for its sub-topology are equal.
+ */
+record Inputs(String text) {
+    private static final Pattern ENTRY_START = Pattern.compile(" (?=[0-9]+:\\[)");
+
+    static Inputs of(List<Subtopology> parts) {
+        return new Inputs(parts.stream()
+                .map(part -> part.id() + ":" + new TreeSet<>(part.sourceTopics())
+                        + part.sourcePatterns().stream()
+                                .map(pattern -> pattern.pattern().replace('\n', ' '))
+                                .sorted()
+                                .collect(Collectors.joining("|")))
+                .collect(Collectors.joining(" ")));
+    }
+
+    private Stream<String> entries() {
+        return ENTRY_START.splitAsStream(text);
+    }
+
+    /** The numbers of the sub-topologies on which both agree. */
+    Set<Integer> commonParts(Inputs other) {
+        Set<String> theirs = other.entries().collect(Collectors.toSet());
+        return entries()
+                .filter(theirs::contains)
+                .map(entry -> Integer.valueOf(entry.substring(0, entry.indexOf(':'))))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether the two may be versions of one application: they name a common topic, or one of them has a pattern. */
+    boolean related(Inputs other) {
+        return hasPattern() || other.hasPattern() || !Collections.disjoint(topics(), other.topics());
+    }
+
+    private boolean hasPattern() {
+        return entries().anyMatch(entry -> entry.indexOf(']') < entry.length() - 1);
+    }
+
+    private Set<String> topics() {
+        return entries()
+                .flatMap(entry -> Arrays.stream(entry.substring(entry.indexOf('[') + 1, entry.indexOf(']'))
+                        .split(", ")))
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,337 @@
+package io.ottla.streams.runtime.restore;
+
+import io.ottla.streams.metrics.MetricsRegistry;
+import io.ottla.streams.runtime.Failures;
+import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.store.CacheBudget;
+import io.ottla.streams.store.DamagedStoreException;
+import io.ottla.streams.task.Placement;
+import io.ottla.streams.task.Task;
+import io.ottla.streams.task.TaskHost;
+import io.ottla.streams.topology.Subtopology;
+import java.io.File;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.streams.errors.StreamsException;
+import org.apache.kafka.streams.processor.RecordContext;
+import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.processor.TaskId;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A task on this instance: its stores, and how far they have followed their changelogs. One thread at a time works on
+ * it: its stream thread, or the {@link RestoreThread} to which that has handed it. Any thread may read its state.
+ */
+public final class LocalTask implements TaskHost {
+    /** An open task is a standby until it is assigned as active, and again when that ends. */
+    public enum Phase {
+        CLOSED,
+        STANDBY,
+        RESTORING,
+        RUNNING
+    }
+
+    /** The id of the task that holds the global stores. */
+    public static final TaskId GLOBAL = new TaskId(-1, -1);
+
+    /** The lag of a copy whose changelog ends are not known yet. */
+    static final long UNKNOWN_LAG = Integer.MAX_VALUE;
+
+    private static final Logger LOG = LoggerFactory.getLogger(LocalTask.class);
+
+    private final Instance app;
+    private final LocalState state;
+    private final TaskId id;
+    private final Subtopology part;
+    private final Map<TopicPartition, String> changelogs;
+    private final Set<TopicPartition> written;
+    private final @Nullable TaskOutput output;
+    private final CacheBudget budget;
+    private final TaskFiles files;
+    private final Map<TopicPartition, Long> positions = new ConcurrentHashMap<>();
+    private final FirstCatchUp firstCatchUp = new FirstCatchUp();
+    private volatile Phase phase = Phase.CLOSED;
+    private volatile @Nullable Task core;
+    private volatile long lag;
+    private volatile boolean caughtUp;
+    private boolean sending;
+    private boolean loggedSinceCommit;
+
+    private LocalTask(
+            Instance app,
+            LocalState state,
+            TaskId id,
+            Subtopology part,
+            Map<TopicPartition, String> changelogs,
+            @Nullable TaskOutput output,
+            CacheBudget budget) {
+        this.app = app;
+        this.state = state;
+        this.id = id;
+        this.part = part;
+        this.changelogs = Map.copyOf(changelogs);
+        this.output = output;
+        this.budget = budget;
+        written = part.global() ? Set.of() : Set.copyOf(app.ownChangelogs(id));
+        files = new TaskFiles(
+                app.settings(), state.directory(), part.global() ? StateDirectory.GLOBAL : id.toString(), part);
+    }
+
+    /** A task of a stream thread. It is closed at first. */
+    public static LocalTask of(Instance app, LocalState state, TaskId id, TaskOutput output, CacheBudget budget) {
+        Subtopology part = app.part(id);
+        Map<TopicPartition, String> changelogs = new HashMap<>();
+        part.changelogs().forEach((store, topic) -> changelogs.put(new TopicPartition(topic, id.partition()), store));
+        return new LocalTask(app, state, id, part, changelogs, output, budget);
+    }
+
+    /** The task of the global thread, given the store that each partition fills. It has no output and no cache. */
+    public static LocalTask global(Instance app, LocalState state, Map<TopicPartition, String> sources) {
+        return new LocalTask(
+                app, state, GLOBAL, Objects.requireNonNull(app.plan().global()), sources, null, new CacheBudget(0));
+    }
+
+    /** The sub-topology's number and the partition. */
+    public TaskId id() {
+        return id;
+    }
+
+    /** The nodes and stores that the task runs. */
+    public Subtopology part() {
+        return part;
+    }
+
+    /** What the task does at the moment. */
+    public Phase phase() {
+        return phase;
+    }
+
+    /** The processors and stores, once the task has been opened. */
+    public Task core() {
+        return Objects.requireNonNull(core);
+    }
+
+    /** The store that each changelog partition restores. */
+    public Map<TopicPartition, String> changelogs() {
+        return changelogs;
+    }
+
+    /** Whether every store has a changelog. */
+    public boolean restorable() {
+        return files.restorable();
+    }
+
+    /** Opens the stores on the files that can be trusted. The task is then a standby. */
+    public void open() {
+        files.deleteUntrusted();
+        try {
+            openStores();
+        } catch (StreamsException e) {
+            if (!Failures.causedBy(e, DamagedStoreException.class) || !restorable()) {
+                throw e;
+            }
+            LOG.warn("Task {} cannot open its state and restores it from the changelogs: {}", id, e.getMessage());
+            close();
+            wipe();
+            openStores();
+        }
+        Map<TopicPartition, Long> saved = files.checkpoint().read().orElse(Map.of());
+        changelogs.keySet().forEach(changelog -> positions.put(changelog, savedPosition(changelog, saved)));
+        phase = Phase.STANDBY;
+    }
+
+    private void openStores() {
+        core = new Task(id, part, app.plan().taskConfig(), this);
+        core().openStores();
+    }
+
+    /** A custom store may keep the offset of its last change itself. */
+    @SuppressWarnings("deprecation") // Kafka deprecates the question because all stores are to manage their offsets.
+    private long savedPosition(TopicPartition changelog, Map<TopicPartition, Long> saved) {
+        StateStore store = storeOf(changelog);
+        if (!store.persistent()) {
+            return 0;
+        }
+        if (!store.managesOffsets()) {
+            return saved.getOrDefault(changelog, 0L);
+        }
+        Long last = store.committedOffset(changelog);
+        return last == null ? 0 : Math.max(0, last + 1);
+    }
+
+    private StateStore storeOf(TopicPartition changelog) {
+        return Objects.requireNonNull(core().stores().get(changelogs.get(changelog)));
+    }
+
+    /** The next offset of a changelog that its store lacks. */
+    public long position(TopicPartition changelog) {
+        return positions.getOrDefault(changelog, 0L);
+    }
+
+    /** The sum of all positions, by which the group's leader compares copies. */
+    public long positionSum() {
+        return positions.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Notes that a store holds its changelog up to this offset. Other partitions are ignored. */
+    public void setPosition(TopicPartition partition, long next) {
+        positions.replace(partition, next);
+    }
+
+    /** Notes that the brokers have a record that the task sent. */
+    public void acknowledged(TopicPartition partition, long offset) {
+        if (written.contains(partition)) {
+            positions.merge(partition, offset + 1, Math::max);
+        }
+    }
+
+    /** How many changelog offsets the stores lack, as of the last fetch. */
+    public long lag() {
+        return lag;
+    }
+
+    void setLag(long offsets, boolean standby) {
+        lag = offsets;
+        if (standby && !firstCatchUp.done()) {
+            firstCatchUp.observe(positionSum(), offsets);
+        }
+    }
+
+    /** Whether this copy has once reached the end of its changelogs, so that it reports no old key as absent. */
+    public boolean readableAsStandby() {
+        return firstCatchUp.done();
+    }
+
+    /** Whether this warm-up copy is within the acceptable lag by its own measurement. */
+    public boolean caughtUp() {
+        return caughtUp;
+    }
+
+    /** Sets what the next rebalance learns about this warm-up copy. */
+    public void setCaughtUp(boolean value) {
+        caughtUp = value;
+    }
+
+    void beginRestore() {
+        phase = Phase.RESTORING;
+    }
+
+    /** Starts the processors. Under exactly once the files now receive uncommitted data, so they lose their checkpoint. */
+    public void start() {
+        if (app.settings().exactlyOnce() && !part.global()) {
+            files.checkpoint().delete();
+        }
+        deleteLibraryCopy();
+        sending = true;
+        core().start();
+        caughtUp = false;
+        phase = Phase.RUNNING;
+    }
+
+    /** Closes the processors and keeps the stores open. What the processors write meanwhile is not sent. */
+    public void becomeStandby() {
+        phase = Phase.STANDBY;
+        sending = false;
+        core().stop();
+    }
+
+    /** Whether a logged store has changed since {@link #committed}. */
+    public boolean hasUncommittedChanges() {
+        return loggedSinceCommit || core().cachesDirty();
+    }
+
+    /** Notes that everything in the stores is committed. */
+    public void committed() {
+        loggedSinceCommit = false;
+    }
+
+    /** Deletes the task's files from Kafka's library, unless they are the only copy of a store. */
+    public void deleteLibraryCopy() {
+        files.deleteLibraryCopy(core().stores());
+    }
+
+    /** Call only when everything in the stores is committed. */
+    public void checkpoint() {
+        flushStores();
+        Map<TopicPartition, Long> durable = new HashMap<>(positions);
+        durable.keySet().removeIf(changelog -> !storeOf(changelog).persistent());
+        if (core().stores().values().stream().anyMatch(StateStore::persistent)) {
+            files.checkpoint().write(durable, part.stores().keySet());
+        }
+    }
+
+    /** Frees write buffers. A quiet store would otherwise keep its share of the memory budget. */
+    public void flushStores() {
+        Map<TopicPartition, Long> last = new HashMap<>();
+        positions.forEach((changelog, next) -> last.put(changelog, next - 1));
+        last.values().removeIf(offset -> offset < 0);
+        core().committed(last);
+    }
+
+    /** Deletes the files of a closed task. */
+    public void wipe() {
+        files.wipe();
+    }
+
+    /** Closes processors and stores without a commit or a checkpoint. */
+    public void close() {
+        phase = Phase.CLOSED;
+        sending = false;
+        if (core != null) {
+            Utils.closeQuietly(core()::close, "task " + id);
+        }
+    }
+
+    @Override
+    public void send(ProducerRecord<byte[], byte[]> record, String node, @Nullable RecordContext source) {
+        // A changelog record is sent in the name of its store.
+        loggedSinceCommit =
+                loggedSinceCommit || record.topic().equals(part.changelogs().get(node));
+        if (output != null && sending) {
+            output.send(record, this, node, source);
+        }
+    }
+
+    @Override
+    public int partitionCount(String topic) {
+        return Objects.requireNonNull(output).partitionCount(topic);
+    }
+
+    @Override
+    public Placement placement() {
+        return app.placement().orElseThrow();
+    }
+
+    @Override
+    public long wallClockMs() {
+        return app.time().milliseconds();
+    }
+
+    @Override
+    public File stateDir(TaskId task) {
+        return files.create();
+    }
+
+    @Override
+    public MetricsRegistry metrics() {
+        return new MetricsRegistry(app.metrics());
+    }
+
+    @Override
+    public CacheBudget cacheBudget() {
+        return budget;
+    }
+
+    @Override
+    public @Nullable StateStore globalStore(String name) {
+        return state.globalStores().get(name);
+    }
+}

@@ -1,0 +1,157 @@
+package io.ottla.streams.runtime.restore;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.streams.errors.LockException;
+import org.apache.kafka.streams.errors.ProcessorStateException;
+import org.apache.kafka.streams.processor.TaskId;
+import org.jspecify.annotations.Nullable;
+
+/** The files of an instance, in a folder of their own beside those of Kafka's library. Without persistent stores nothing is written. */
+public final class StateDirectory implements AutoCloseable {
+    static final String GLOBAL = "global";
+    private static final Pattern TASK = Pattern.compile("[0-9]+_[0-9]+");
+    private final Path application;
+    private final Path root;
+    private final boolean persistent;
+    private String processId = UUID.randomUUID().toString();
+    private @Nullable FileChannel lock;
+
+    /** Locks the folder of an application, if the instance has persistent stores. */
+    public StateDirectory(Path application, boolean persistent) {
+        this.application = application;
+        this.persistent = persistent;
+        root = application.resolve("ottla");
+        if (!persistent) {
+            return;
+        }
+        try {
+            createRoot();
+            lock = FileChannel.open(application.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (lock.tryLock() == null) {
+                throw new OverlappingFileLockException();
+            }
+            Path file = root.resolve("process-id");
+            if (Files.exists(file) && Files.size(file) == processId.length()) {
+                processId = Files.readString(file);
+            } else {
+                Files.writeString(file, processId);
+            }
+        } catch (OverlappingFileLockException e) {
+            close();
+            throw new LockException(application + " is in use; give each instance its own state.dir", e);
+        } catch (IOException e) {
+            close();
+            throw new ProcessorStateException("Cannot write to " + root + "; check state.dir: " + e, e);
+        }
+    }
+
+    /** Other users get no access, because the default state.dir is in the shared temporary folder. */
+    private void createRoot() throws IOException {
+        if (!Files.isDirectory(application)) {
+            Files.createDirectories(application);
+        }
+        if (root.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createDirectories(
+                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---")));
+        } else {
+            Files.createDirectories(root);
+        }
+    }
+
+    /** Stays the same over restarts, so a new producer aborts the open transaction of its predecessor at once. */
+    public String processId() {
+        return processId;
+    }
+
+    boolean persistent() {
+        return persistent;
+    }
+
+    Path folder(String task) {
+        return root.resolve(task);
+    }
+
+    List<TaskId> storedTasks() {
+        return tasksIn(root).map(TaskId::parse).toList();
+    }
+
+    private static Stream<String> tasksIn(Path folder) {
+        return namesIn(folder).filter(TASK.asMatchPredicate());
+    }
+
+    private static Stream<String> namesIn(Path folder) {
+        return Stream.ofNullable(folder.toFile().list()).flatMap(Arrays::stream);
+    }
+
+    boolean onlyLibraryHolds(String task, String store) {
+        return holds(application.resolve(task), store) && !holds(folder(task), store);
+    }
+
+    private static boolean holds(Path task, String store) {
+        return Files.isDirectory(task.resolve(store))
+                || Files.isDirectory(task.resolve("rocksdb").resolve(store));
+    }
+
+    /** Whether Kafka's library has used the task more recently than this one. */
+    boolean libraryCopyIsNewer(String task) {
+        return application.resolve(task).toFile().lastModified()
+                > folder(task).toFile().lastModified();
+    }
+
+    void deleteLibraryCopy(String task) {
+        delete(application.resolve(task));
+    }
+
+    /** The checkpoint goes first, so a crash cannot leave it beside half of the files. */
+    void wipe(String task) {
+        new Checkpoint(folder(task)).delete();
+        delete(folder(task));
+    }
+
+    /** Like {@link #wipe}, but keeps the folders of these stores. A database without its CURRENT file is unusable and goes. */
+    void wipeExcept(String task, List<String> stores) {
+        Path folder = folder(task);
+        Path databases = folder.resolve("rocksdb");
+        new Checkpoint(folder).delete();
+        namesIn(folder)
+                .filter(name -> !name.equals("rocksdb") && !stores.contains(name))
+                .forEach(name -> delete(folder.resolve(name)));
+        namesIn(databases)
+                .filter(name -> !stores.contains(name) || Files.notExists(databases.resolve(name + "/CURRENT")))
+                .forEach(name -> delete(databases.resolve(name)));
+    }
+
+    /** Deletes the files of all tasks, also those of Kafka's library. */
+    public void deleteAll() {
+        Stream.concat(Stream.of(GLOBAL), Stream.concat(tasksIn(root), tasksIn(application)))
+                .forEach(task -> {
+                    wipe(task);
+                    deleteLibraryCopy(task);
+                });
+    }
+
+    private static void delete(Path path) {
+        try {
+            Utils.delete(path.toFile());
+        } catch (IOException e) {
+            throw new ProcessorStateException("Cannot delete " + path + ": " + e, e);
+        }
+    }
+
+    @Override
+    public void close() {
+        Utils.closeQuietly(lock, "state directory lock");
+    }
+}

@@ -1,0 +1,355 @@
+package io.ottla.streams.runtime.thread;
+
+import io.ottla.streams.runtime.ClientsVersion;
+import io.ottla.streams.runtime.IgnoredSettings;
+import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.Settings;
+import io.ottla.streams.runtime.group.Membership;
+import io.ottla.streams.runtime.group.ProtocolChoice;
+import io.ottla.streams.runtime.restore.LocalState;
+import io.ottla.streams.runtime.restore.StateDirectory;
+import io.ottla.streams.runtime.topics.EarlierRuns;
+import io.ottla.streams.runtime.topics.WindowedKeys;
+import io.ottla.streams.task.Placement;
+import io.ottla.streams.topology.TopologyPlan;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.streams.CloseOptions.GroupMembershipOperation;
+import org.apache.kafka.streams.KafkaClientSupplier;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.errors.StreamsException;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
+import org.apache.kafka.streams.errors.TopologyException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts, replaces and stops the threads of an instance, and derives its state from theirs. */
+public final class Supervisor {
+    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+
+    private final Instance app;
+    private final LocalState localState;
+    private final EarlierRuns earlierRuns;
+    private final Lifecycle lifecycle;
+    private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
+    private final AtomicInteger failures = new AtomicInteger();
+    private final AtomicInteger restarts = new AtomicInteger();
+    private @Nullable GlobalThread global;
+    private volatile String lastError = "";
+    private volatile boolean globalStateDamaged;
+    private volatile StreamsUncaughtExceptionHandler handler =
+            error -> StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+
+    private Supervisor(
+            Instance app, LocalState localState, EarlierRuns earlierRuns, KafkaStreams.StateListener listener) {
+        this.app = app;
+        this.localState = localState;
+        this.earlierRuns = earlierRuns;
+        lifecycle = new Lifecycle(listener);
+    }
+
+    /** Locks the state folder and creates the clients and threads of an instance. Nothing runs until {@link #start}. */
+    public static Supervisor create(
+            Topology topology,
+            StreamsConfig config,
+            KafkaClientSupplier clients,
+            Time time,
+            KafkaStreams.StateListener listener) {
+        ClientsVersion.require(Supervisor.class.getClassLoader());
+        TopologyPlan plan = TopologyPlan.of(topology, config);
+        if (plan.subtopologies().isEmpty() && plan.global() == null) {
+            throw new TopologyException("it reads no topic; add a source or a global table");
+        }
+        Optional<Placement> placement = WindowedKeys.configured(config);
+        boolean persistent = Stream.concat(plan.subtopologies().stream(), Stream.ofNullable(plan.global()))
+                .flatMap(part -> part.stores().values().stream())
+                .anyMatch(store -> store.build().persistent());
+        StateDirectory directory = new StateDirectory(Settings.of(config, plan).stateDir(), persistent);
+        Instance app;
+        try {
+            app = new Instance(config, plan, clients, time, directory.processId());
+        } catch (RuntimeException e) {
+            directory.close();
+            throw e;
+        }
+        placement.ifPresent(app::setPlacement);
+        Supervisor supervisor = new Supervisor(app, new LocalState(directory), new EarlierRuns(app), listener);
+        try {
+            supervisor.createThreads(topology.describe().toString());
+        } catch (RuntimeException e) {
+            supervisor.releaseAll();
+            throw e;
+        }
+        return supervisor;
+    }
+
+    private void createThreads(String description) {
+        app.setStreamsGroup(ProtocolChoice.streamsGroup(
+                app.config(), app.plan(), app.brokers().admin()));
+        IgnoredSettings.warn(app.config(), app.streamsGroup());
+        InstanceMetrics.register(app, this, description);
+        global = app.plan().global() == null ? null : new GlobalThread(app, localState, this);
+        while (!app.plan().subtopologies().isEmpty()
+                && threads.size() < app.settings().threads()) {
+            newThread();
+        }
+    }
+
+    /** What the threads share. */
+    public Instance instance() {
+        return app;
+    }
+
+    /** The tasks and stores of all threads. */
+    public LocalState localState() {
+        return localState;
+    }
+
+    /** The state that the application sees. */
+    public KafkaStreams.State state() {
+        return lifecycle.state();
+    }
+
+    /** Sets who decides what follows the failure of a thread. */
+    public void onFailure(StreamsUncaughtExceptionHandler value) {
+        handler = value;
+    }
+
+    /** How often a thread was replaced or resumed from its last commit. */
+    public int restarts() {
+        return restarts.get();
+    }
+
+    /** The last failure in one line, or an empty text. */
+    public String lastError() {
+        return lastError;
+    }
+
+    int failures() {
+        return failures.get();
+    }
+
+    EarlierRuns earlierRuns() {
+        return earlierRuns;
+    }
+
+    List<StreamThread> threads() {
+        return threads;
+    }
+
+    Optional<GlobalThread> global() {
+        return Optional.ofNullable(global);
+    }
+
+    List<StreamThread> working() {
+        return threads.stream().filter(thread -> !thread.stopping()).toList();
+    }
+
+    private StreamThread newThread() {
+        int index = IntStream.iterate(1, i -> i + 1)
+                .filter(i -> threads.stream().noneMatch(other -> other.index() == i))
+                .findFirst()
+                .orElseThrow();
+        StreamThread thread = new StreamThread(app, localState, this, index);
+        threads.add(thread);
+        divideCache();
+        return thread;
+    }
+
+    private void divideCache() {
+        List<StreamThread> working = working();
+        working.forEach(thread -> thread.budget().resize(app.settings().cacheBytes() / working.size()));
+    }
+
+    /** Blocks until the global stores are loaded. */
+    public void start() {
+        synchronized (this) {
+            if (state() != KafkaStreams.State.CREATED) {
+                throw new IllegalStateException("The client is " + state() + " and can be started only once");
+            }
+            lifecycle.move(KafkaStreams.State.REBALANCING);
+            global().ifPresent(Thread::start);
+        }
+        lifecycle.notifyListener();
+        global().ifPresent(GlobalThread::awaitLoaded);
+        synchronized (this) {
+            if (state().isRunningOrRebalancing()) {
+                threads.forEach(Thread::start);
+            }
+        }
+        refresh();
+    }
+
+    /** Returns the new thread's name, or nothing unless the instance runs. */
+    public synchronized Optional<String> addThread() {
+        if (!state().isRunningOrRebalancing()
+                || app.plan().subtopologies().isEmpty()
+                || threads.stream().anyMatch(other -> other.getState() == Thread.State.NEW)) {
+            return Optional.empty();
+        }
+        StreamThread thread = newThread();
+        thread.start();
+        return Optional.of(thread.getName());
+    }
+
+    /** Stops one thread, and the caller's own only if it is the last. The thread goes on stopping after a time-out. */
+    public Optional<String> removeThread(long timeoutMs) {
+        Thread caller = Thread.currentThread();
+        StreamThread thread;
+        synchronized (this) {
+            List<StreamThread> working = working();
+            if (!state().isRunningOrRebalancing() || working.isEmpty()) {
+                return Optional.empty();
+            }
+            thread = working.stream()
+                    .filter(other -> !isOwn(other, caller))
+                    .reduce((first, last) -> last)
+                    .orElse(working.get(0));
+            thread.requestStop(GroupMembershipOperation.LEAVE_GROUP);
+        }
+        if (!isOwn(thread, caller)) {
+            if (timeoutMs > 0) {
+                join(thread, timeoutMs);
+            }
+            if (timeoutMs <= 0 || thread.isAlive()) {
+                throw new TimeoutException(thread.getName() + " is still stopping after " + timeoutMs + " ms");
+            }
+        }
+        return Optional.of(thread.getName());
+    }
+
+    /** Whether the stream thread cannot end while the caller waits. */
+    private static boolean isOwn(StreamThread thread, Thread caller) {
+        return caller.equals(thread) || caller.equals(thread.restorer());
+    }
+
+    void ended(StreamThread thread) {
+        threads.remove(thread);
+        divideCache();
+        refresh();
+    }
+
+    void refresh() {
+        synchronized (this) {
+            boolean running = working().stream().allMatch(thread -> thread.phase() == StreamThread.Phase.RUNNING);
+            lifecycle.move(running ? KafkaStreams.State.RUNNING : KafkaStreams.State.REBALANCING);
+        }
+        lifecycle.notifyListener();
+    }
+
+    void restarted(Throwable error) {
+        remember(error);
+        restarts.incrementAndGet();
+    }
+
+    void globalStateDamaged() {
+        globalStateDamaged = true;
+    }
+
+    private void remember(Throwable error) {
+        String message = Objects.toString(error.getMessage(), error.toString());
+        Throwable cause = error.getCause();
+        lastError = (cause == null || message.contains(cause.toString()) ? message : message + ": " + cause)
+                .replace('\n', ' ');
+    }
+
+    /** Asks the handler, on the thread that failed. */
+    void failed(Throwable error, boolean replaceable, Runnable announceShutdown) {
+        failures.incrementAndGet();
+        remember(error);
+        LOG.error("{} failed: {}", Thread.currentThread().getName(), error.getMessage(), error);
+        boolean replaced = false;
+        try {
+            if (error instanceof Membership.ApplicationShutdown) {
+                return;
+            }
+            switch (handler.handle(
+                    error instanceof StreamsException || error instanceof Error
+                            ? error
+                            : new StreamsException(error))) {
+                case REPLACE_THREAD -> replaced = replaceable && addThread().isPresent();
+                case SHUTDOWN_APPLICATION -> announceShutdown.run();
+                case SHUTDOWN_CLIENT -> {}
+            }
+        } finally {
+            if (replaced) {
+                restarts.incrementAndGet();
+            } else {
+                shutDown(KafkaStreams.State.PENDING_ERROR, KafkaStreams.State.ERROR, null);
+            }
+        }
+    }
+
+    /** Returns whether everything has stopped. A call from an own thread or the state listener does not wait. */
+    public boolean close(long timeoutMs, @Nullable GroupMembershipOperation membership) {
+        shutDown(KafkaStreams.State.PENDING_SHUTDOWN, KafkaStreams.State.NOT_RUNNING, membership);
+        Thread caller = Thread.currentThread();
+        if (lifecycle.calledFromListener()
+                || caller.equals(global)
+                || threads.stream().anyMatch(thread -> isOwn(thread, caller))) {
+            return state().hasCompletedShutdown();
+        }
+        try {
+            return lifecycle.awaitEnd(timeoutMs);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void shutDown(
+            KafkaStreams.State pending, KafkaStreams.State done, @Nullable GroupMembershipOperation membership) {
+        synchronized (this) {
+            if (!lifecycle.move(pending)) {
+                return;
+            }
+        }
+        threads.forEach(thread -> thread.requestStop(membership));
+        Runnable release = () -> {
+            try {
+                releaseAll();
+            } finally {
+                lifecycle.end(done);
+            }
+        };
+        new Thread(release, app.clientId() + "-CloseThread").start();
+        lifecycle.notifyListener();
+    }
+
+    /** The global stores close last, because stream threads read them until they end. */
+    private void releaseAll() {
+        for (StreamThread thread : threads) {
+            if (thread.getState() == Thread.State.NEW) {
+                thread.closeClients();
+            }
+            join(thread, 0);
+        }
+        threads.clear();
+        if (global != null) {
+            global.requestStop();
+            join(global, 0);
+            global.release(globalStateDamaged);
+        }
+        localState.directory().close();
+        app.close();
+    }
+
+    private static void join(Thread thread, long timeoutMs) {
+        try {
+            thread.join(timeoutMs);
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
+    }
+}

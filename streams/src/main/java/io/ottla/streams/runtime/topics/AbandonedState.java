@@ -1,0 +1,72 @@
+package io.ottla.streams.runtime.topics;
+
+import io.ottla.streams.runtime.Brokers;
+import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.Settings;
+import io.ottla.streams.runtime.restore.LocalState;
+import io.ottla.streams.task.OffsetMetadata;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.streams.errors.TopologyException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Notices a renamed store: a new changelog is needed, and one that the previous run wrote is no longer used. */
+record AbandonedState(Instance app, LocalState state) {
+    private static final Logger LOG = LoggerFactory.getLogger(AbandonedState.class);
+
+    /** Throws for a renamed store. Warns about changelogs that fell out of use earlier, or at an unknown time. */
+    void check(Set<String> missing, Set<String> allTopics) {
+        Set<String> fresh = changelogs(missing);
+        Set<String> unused = changelogs(allTopics);
+        unused.removeAll(app.changelogTopics());
+        if (fresh.isEmpty() || unused.isEmpty() || app.settings().mayAbandonState()) {
+            return;
+        }
+        Set<Integer> previous = previousChangelogs();
+        List<String> abandoned = unused.stream()
+                .filter(name -> previous.contains(name.hashCode()))
+                .toList();
+        if (!abandoned.isEmpty()) {
+            throw new TopologyException("the state in " + abandoned + " is no longer used while " + fresh
+                    + " would start empty; give the stores their old names or set " + Settings.ALLOW_ABANDONMENT
+                    + "=true");
+        }
+        // The id of another application may begin with this one's.
+        for (var group : Brokers.await(app.brokers().admin().listGroups().valid())) {
+            if (group.groupId().length() > app.settings().applicationId().length()) {
+                unused.removeIf(topic -> topic.startsWith(group.groupId() + "-"));
+            }
+        }
+        if (!unused.isEmpty()) {
+            LOG.warn(
+                    "The changelogs {} start empty, and {} are not used. If a store was renamed, give it its old name again",
+                    fresh,
+                    unused);
+        }
+    }
+
+    private Set<String> changelogs(Set<String> topics) {
+        return topics.stream()
+                .filter(name -> name.startsWith(app.settings().applicationId() + "-") && name.endsWith("-changelog"))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The hash codes of their names, from the last commits. If those name none, the local checkpoints tell. */
+    private Set<Integer> previousChangelogs() {
+        List<OffsetAndMetadata> commits = PastCommits.of(app);
+        List<Set<Integer>> named = commits.stream()
+                .flatMap(commit -> OffsetMetadata.marks(commit.metadata()).changelogs().stream())
+                .toList();
+        if (!named.isEmpty() || commits.isEmpty()) {
+            return named.stream().flatMap(Set::stream).collect(Collectors.toSet());
+        }
+        return state.checkpoints().values().stream()
+                .flatMap(offsets -> offsets.keySet().stream())
+                .map(changelog -> changelog.topic().hashCode())
+                .collect(Collectors.toSet());
+    }
+}

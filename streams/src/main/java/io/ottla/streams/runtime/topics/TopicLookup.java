@@ -1,0 +1,23 @@
+package io.ottla.streams.runtime.topics;
+
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.kafka.common.utils.Time;
+
+/** Looks up the user's topics. A topic that was just created can be unknown to the broker that answers. */
+public final class TopicLookup {
+    private static final int RETRIES = 10;
+    private static final long BACKOFF_MS = 200;
+
+    private TopicLookup() {}
+
+    /** The first result that has the topics, or the last one after about 2 s. Blocks. */
+    public static <T> T untilFound(Time time, Supplier<T> lookup, Predicate<T> hasTopics) {
+        T result = lookup.get();
+        for (int retry = 0; retry < RETRIES && !hasTopics.test(result); retry++) {
+            time.sleep(BACKOFF_MS);
+            result = lookup.get();
+        }
+        return result;
+    }
+}

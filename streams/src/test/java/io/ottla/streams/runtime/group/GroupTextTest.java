@@ -1,0 +1,60 @@
+package io.ottla.streams.runtime.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.apache.kafka.streams.processor.TaskId;
+import org.junit.jupiter.api.Test;
+
+/** The first nine lines of a join and the first eleven of an answer are all that release 0.1.0 writes and reads. */
+class GroupTextTest {
+    private static final String OLD_JOIN = "1\np\nhost:1\n0:[a, b] 1:[]c.*\nfalse\n1_0\n0_1=7\nprint\nlife";
+    private static final String OLD_ANSWER = "1\nNONE\n\n0_1\n1_0\n\na=2\nhost:1=0_1\nhost:1=1_0\ntrue\nprint";
+
+    @Test
+    void aJoinOfTheFirstReleaseIsReadAndOnlyExtended() {
+        Join old = Join.decode(bytes(OLD_JOIN));
+        assertThat(old.offsets()).isEqualTo(Map.of(new TaskId(0, 1), 7L));
+        assertThat(old.tags()).isEmpty();
+        Join tagged = new Join(
+                "p",
+                "host:1",
+                old.inputs(),
+                false,
+                old.standby(),
+                old.offsets(),
+                "print",
+                "life",
+                Map.of("zone", "eu west=1\n"));
+        assertThat(text(tagged.encode())).isEqualTo(OLD_JOIN + "\nzone=eu+west%3D1%0A");
+        assertThat(Join.decode(tagged.encode())).isEqualTo(tagged);
+    }
+
+    @Test
+    void anAnswerOfTheFirstReleaseIsReadAndOnlyExtended() {
+        Answer old = Answer.decode(bytes(OLD_ANSWER));
+        assertThat(old.share().active()).containsExactly(new TaskId(0, 1));
+        assertThat(old.followUpMs()).isEqualTo(Answer.NEVER);
+        assertThat(text(old.encode())).isEqualTo(OLD_ANSWER + "\n\n" + Answer.NEVER);
+    }
+
+    @Test
+    void versionsAgreeOnTheSubtopologiesThatReadTheSame() {
+        Inputs old = new Inputs("0:[a] 1:[app-r] 2:[]x[0-9] y");
+        assertThat(old.commonParts(new Inputs("0:[a, b] 1:[app-r] 2:[]x[0-9] y 3:[c]")))
+                .containsExactlyInAnyOrder(1, 2);
+        assertThat(old.commonParts(new Inputs("0:[c] 1:[a]"))).isEmpty();
+        assertThat(new Inputs("0:[a]").related(new Inputs("0:[c] 1:[a, b]"))).isTrue();
+        assertThat(new Inputs("0:[a]").related(new Inputs("0:[b]"))).isFalse();
+    }
+
+    private static ByteBuffer bytes(String text) {
+        return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String text(ByteBuffer bytes) {
+        return StandardCharsets.UTF_8.decode(bytes).toString();
+    }
+}

@@ -1,0 +1,17 @@
+package io.ottla.streams.runtime.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class LeaseTest {
+    @Test
+    void aLeaseEndsWithoutPollsOrHeartbeats() {
+        Lease lease = new Lease(Map.of("session.timeout.ms", 6000, "max.poll.interval.ms", "9000"));
+        lease.polled(1000);
+        assertThat(lease.valid(9999, 5000)).isTrue();
+        assertThat(lease.valid(10_000, 0)).isFalse();
+        assertThat(lease.valid(1000, 6000)).isFalse();
+    }
+}

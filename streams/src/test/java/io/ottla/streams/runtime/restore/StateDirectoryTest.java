@@ -1,0 +1,35 @@
+package io.ottla.streams.runtime.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StateDirectoryTest {
+    @Test
+    void otherUsersCannotReadTheState(@TempDir Path folder) throws IOException {
+        new StateDirectory(folder.resolve("app"), true).close();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("app/ottla"))))
+                .endsWith("---");
+    }
+
+    @Test
+    void aPartialWipeKeepsOnlyTheNamedStores(@TempDir Path folder) throws IOException {
+        try (StateDirectory directory = new StateDirectory(folder, true)) {
+            Path task = directory.folder("0_0");
+            for (String path :
+                    List.of("rocksdb/kept/CURRENT", "rocksdb/logged/CURRENT", "rocksdb/broken", "own", "other")) {
+                Files.createDirectories(task.resolve(path));
+            }
+            Files.createFile(task.resolve("checkpoint"));
+            directory.wipeExcept("0_0", List.of("kept", "broken", "own"));
+            assertThat(task.toFile().list()).containsExactlyInAnyOrder("rocksdb", "own");
+            assertThat(task.resolve("rocksdb").toFile().list()).containsExactly("kept");
+        }
+    }
+}
