@@ -71,7 +71,8 @@
       broker/ControlledShutdownTest, broker/ControllerFailoverTest, broker/FailedDiskTest, broker/MovingToAndFroTest,
       broker/QuorumTest, broker/RacksTest, broker/ReadinessTest, broker/ReplicaAdministrationTest, broker/ReplicationTest,
       broker/VitalActorsTest, metrics/ClusterMetricsTest, metrics/ClusterWarningsTest, testkit/FailedStartTest,
-      testkit/SecuredClusterTest, testkit/SecuringAClusterTest, testkit/SeveralBrokersTest, testkit/StoredStateTest
+      testkit/SecuredClusterTest, testkit/SecuringAClusterTest, testkit/SeveralBrokersTest, testkit/StoredStateTest,
+      streamsnode/UnansweredInstancesTest
     </tests.faults>
     <!-- `make test` runs these against the built jar. They need no other program. -->
     <tests.smoke>cli/FirstMinuteIT, cli/PartsIT, cluster/DevNodesIT</tests.smoke>

@@ -48,7 +48,8 @@ final class StreamsCommand extends CommandGroup {
         if (!call(node, "DELETE", "/" + RegistryOptions.part(id))
                 .path("unreachable")
                 .isEmpty()) {
-            throw new CommandFailure("instances of " + id + " that did not answer may still run; repeat the command");
+            throw new CommandFailure("the instances of " + id + " that answered are stopping, but others may still run;"
+                    + " repeat the command when they can be reached, or end their processes");
         }
         console.out().println("stopping application " + id);
     }

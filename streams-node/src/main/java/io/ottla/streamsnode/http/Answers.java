@@ -39,7 +39,8 @@ record Answers(PeerClient client) {
         }
     }
 
-    private static List<JsonNode> unreachable(String reason) {
+    /** The one element that stands for a missing answer. */
+    static List<JsonNode> unreachable(String reason) {
         return List.of(Json.object().put("unreachable", reason));
     }
 }

@@ -27,10 +27,28 @@ record Applications(List<JsonNode> answers) {
                 .toList();
     }
 
-    /** The answers about one application. Throws 404 if there are none, or 503 if it may run where nobody answered. */
-    List<JsonNode> instancesOf(String id) {
-        List<JsonNode> instances = instances().toList();
-        if (instances.isEmpty()) {
+    /** The ids of the applications that have answered a request for their status. */
+    List<String> ids() {
+        return instances()
+                .map(instance -> instance.path("application").asText())
+                .distinct()
+                .toList();
+    }
+
+    /** These answers, with one more unreachable element if the group has instances that gave none of them. */
+    Applications comparedWith(GroupMembers.Count group) {
+        // The answers to a query name no application, and are all about the one that was asked for.
+        long answered = instances()
+                .filter(instance -> !instance.has("application")
+                        || instance.path("application").asText().equals(group.application()))
+                .count();
+        return new Applications(
+                Stream.concat(answers.stream(), group.gap(answered).stream()).toList());
+    }
+
+    /** Throws 404 if no instance of an application has answered, or 503 if it may run where nobody answered. */
+    void requireInstances(String id) {
+        if (instances().findAny().isEmpty()) {
             throw unreachable().isEmpty()
                     ? HttpError.of(404, "Application " + id + " is not running; start it with 'ottla streams run'")
                     : HttpError.of(
@@ -38,7 +56,6 @@ record Applications(List<JsonNode> answers) {
                             "Application " + id + " was not found, but " + String.join(", ", unreachable())
                                     + "; retry");
         }
-        return instances;
     }
 
     JsonNode list(Predicate<String> visible) {
@@ -55,7 +72,8 @@ record Applications(List<JsonNode> answers) {
     }
 
     JsonNode describe(String id, Predicate<String> visibleTopic) {
-        List<JsonNode> instances = instancesOf(id);
+        requireInstances(id);
+        List<JsonNode> instances = instances().toList();
         ObjectNode json = summary(id, instances);
         json.set("stores", instances.get(0).path("stores"));
         json.set("topology", VisibleTopology.of(id, instances.get(0).path("topology"), visibleTopic));

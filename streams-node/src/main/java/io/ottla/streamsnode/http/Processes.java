@@ -4,6 +4,7 @@ import akka.actor.typed.DispatcherSelector;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.PartContext;
 import io.ottla.streamsnode.wire.Registration;
 import io.ottla.streamsnode.wire.StoreQuery;
@@ -51,12 +52,20 @@ final class Processes {
     CompletionStage<List<JsonNode>> ask(InternalRequest request) {
         List<CompletionStage<List<JsonNode>>> answers = new ArrayList<>();
         answers.add(askLocal(request));
-        for (int id : node.liveNodes()) {
-            if (id != node.peers().ownId()) {
-                answers.add(bodies.elements(request.toNode(client, id), "node " + id, timeoutMs + RELAY_MS));
+        List<Integer> live = node.liveNodes();
+        for (ClusterFacts.Node other : node.facts().nodes()) {
+            if (other.id() != node.peers().ownId()) {
+                answers.add(askNode(other.id(), live.contains(other.id()), request));
             }
         }
         return gather(answers, request);
+    }
+
+    /** Processes outlive their node, and the metadata does not say whether a node that is down had the role. */
+    private CompletionStage<List<JsonNode>> askNode(int id, boolean live, InternalRequest request) {
+        return live
+                ? bodies.elements(request.toNode(client, id), "node " + id, timeoutMs + RELAY_MS)
+                : CompletableFuture.completedFuture(Answers.unreachable("node " + id + " is down and was not asked"));
     }
 
     /** Opens a change stream at the process that gave an earlier answer. */

@@ -45,19 +45,30 @@ final class StoreResult {
 
     /** Whether active copies cover every partition, or have the one key of the query. */
     static boolean isFinal(List<JsonNode> answers, StoreQuery query) {
-        StoreResult active = new StoreResult(answers, false);
-        return active.missing.isEmpty()
-                || (query.isForOneKey()
-                        && active.best.values().stream()
-                                .anyMatch(copy -> !copy.path("entries").isEmpty()));
+        return new StoreResult(answers, false).canAnswer(query);
+    }
+
+    /** Whether the copies cover every partition, or have the one key of the query. */
+    boolean canAnswer(StoreQuery query) {
+        return missing.isEmpty() || hasTheKey(query);
+    }
+
+    /** Whether {@link #holder} finds one. */
+    boolean hasHolder() {
+        return answers.stream().anyMatch(answer -> !answer.path("copies").isEmpty());
+    }
+
+    private boolean hasTheKey(StoreQuery query) {
+        return query.isForOneKey()
+                && best.values().stream().anyMatch(copy -> !copy.path("entries").isEmpty());
     }
 
     /** Fails unless all partitions have answered, or the one key of the query was found. */
     JsonNode json(StoreQuery query) {
         List<JsonNode> entries = new ArrayList<>();
         best.values().forEach(copy -> copy.path("entries").forEach(entries::add));
-        boolean found = query.isForOneKey() && !entries.isEmpty();
-        if (!found && !missing.isEmpty()) {
+        boolean found = hasTheKey(query);
+        if (!canAnswer(query)) {
             throw failure();
         }
         entries.sort(ORDER);
@@ -66,7 +77,8 @@ final class StoreResult {
         entries.stream()
                 .limit(query.limit())
                 .forEach(entry -> shown.add(((ObjectNode) entry).remove(List.of("order"))));
-        return json.put("truncated", entries.size() > query.limit())
+        return json.putPOJO("unreachable", new Applications(answers).unreachable())
+                .put("truncated", entries.size() > query.limit())
                 .put(
                         "stale",
                         best.values().stream()
@@ -89,10 +101,16 @@ final class StoreResult {
                         answer.path("error_code").asInt(),
                         answer.path("message").asText()))
                 .findFirst()
-                .orElseGet(() -> HttpError.of(
-                        503,
-                        "Partitions " + missing
-                                + " of the store are moving or restoring; retry, or set num.standby.replicas"));
+                .orElseGet(this::unavailable);
+    }
+
+    private HttpError unavailable() {
+        List<String> unreachable = new Applications(answers).unreachable();
+        String cause = unreachable.isEmpty()
+                ? "moving or restoring"
+                : "out of reach (" + String.join(", ", unreachable) + "), or moving or restoring";
+        return HttpError.of(
+                503, "Partitions " + missing + " of the store are " + cause + "; retry, or set num.standby.replicas");
     }
 
     private static boolean isActive(JsonNode copy) {

@@ -13,12 +13,13 @@ import io.ottla.web.endpoint.Endpoints;
 import io.ottla.web.endpoint.OpenApi;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
 
-/** Serves {@code /streams}. It has no threads, clients or topics, and builds its routes at the first such request. */
+/** Serves {@code /streams}. It has no topics, and creates its routes and its one admin client when they are first needed. */
 public final class StreamsPart implements Part, HealthCheck {
     private static final String NAME = "streams";
     private static final String TIMEOUT = "timeout.ms";
@@ -81,19 +82,20 @@ public final class StreamsPart implements Part, HealthCheck {
         }
 
         ObjectNode description() {
-            return OpenApi.describe(
-                    "Streams", new StreamsRoutes(processes()).endpoints(), "/io/ottla/streamsnode/schemas.json");
+            return OpenApi.describe("Streams", routes().endpoints(), "/io/ottla/streamsnode/schemas.json");
         }
 
-        private Processes processes() {
-            return new Processes(node, node.settings(SETTINGS).getInt(TIMEOUT));
+        private StreamsRoutes routes() {
+            int timeoutMs = node.settings(SETTINGS).getInt(TIMEOUT);
+            return new StreamsRoutes(
+                    new Processes(node, timeoutMs), new GroupMembers(node, Duration.ofMillis(timeoutMs)));
         }
 
         private synchronized Route build() {
             if (built == null) {
-                Processes processes = processes();
-                List<Endpoint> endpoints = new ArrayList<>(new StreamsRoutes(processes).endpoints());
-                endpoints.addAll(processes.endpoints());
+                StreamsRoutes routes = routes();
+                List<Endpoint> endpoints = new ArrayList<>(routes.endpoints());
+                endpoints.addAll(routes.processes().endpoints());
                 built = new Endpoints(node.system(), node.observer(), endpoints).route();
             }
             return built;

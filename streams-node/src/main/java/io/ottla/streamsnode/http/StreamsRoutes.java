@@ -1,7 +1,6 @@
 package io.ottla.streamsnode.http;
 
 import akka.http.javadsl.model.HttpResponse;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.streamsnode.wire.StoreQuery;
 import io.ottla.streamsnode.wire.Wire;
 import io.ottla.web.endpoint.AclResource;
@@ -12,11 +11,13 @@ import io.ottla.web.endpoint.Right;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AclOperation;
 
 /** The public HTTP API of applications. No route starts an application or reads a request body. */
-record StreamsRoutes(Processes processes) {
+record StreamsRoutes(Processes processes, GroupMembers groups) {
     private static final String APPLICATIONS = "/streams/applications";
     private static final String APPLICATION = APPLICATIONS + "/{application}";
     private static final String STORE = APPLICATION + "/stores/{store}";
@@ -28,7 +29,7 @@ record StreamsRoutes(Processes processes) {
                 Endpoint.get(APPLICATIONS, "List the applications", this::list)
                         .answering("StreamsApplications")
                         .needs(Right.NONE),
-                Endpoint.get(APPLICATION, "Describe an application", call -> describe(call, Wire.STATUS))
+                Endpoint.get(APPLICATION, "Describe an application", this::describe)
                         .answering("StreamsApplication")
                         .needs(describe),
                 Endpoint.delete(APPLICATION, "Stop an application", this::stop)
@@ -45,42 +46,73 @@ record StreamsRoutes(Processes processes) {
     }
 
     private CompletionStage<HttpResponse> list(Call call) {
+        Predicate<String> visible = id -> call.rights().may(AclOperation.DESCRIBE, AclResource.group(id));
         return askAll(call, Wire.STATUS)
-                .thenApply(all ->
-                        Wire.response(all.list(id -> call.rights().may(AclOperation.DESCRIBE, AclResource.group(id)))));
+                .thenCompose(
+                        all -> compare(all, all.ids().stream().filter(visible).toList()))
+                .thenApply(all -> Wire.response(all.list(visible)));
     }
 
-    private CompletionStage<HttpResponse> describe(Call call, String path) {
-        return askAll(call, path)
-                .thenApply(all -> Wire.response(all.describe(
-                        id(call), topic -> call.rights().may(AclOperation.DESCRIBE, AclResource.topic(topic)))));
+    private CompletionStage<HttpResponse> describe(Call call) {
+        return askAll(call, Wire.STATUS)
+                .thenCombine(groups.count(id(call)), Applications::comparedWith)
+                .thenApply(all -> description(call, all));
     }
 
+    /** Counts first, because the instances leave the group when they stop. */
     private CompletionStage<HttpResponse> stop(Call call) {
-        return describe(call, Wire.STOP).thenApply(response -> response.withStatus(202));
+        return groups.count(id(call))
+                .thenCompose(group -> askAll(call, Wire.STOP).thenApply(all -> all.comparedWith(group)))
+                .thenApply(all -> description(call, all).withStatus(202));
+    }
+
+    private static HttpResponse description(Call call, Applications all) {
+        return Wire.response(
+                all.describe(id(call), topic -> call.rights().may(AclOperation.DESCRIBE, AclResource.topic(topic))));
     }
 
     private CompletionStage<HttpResponse> query(Call call) {
         StoreQuery query = StoreQuery.parse(Wire.parameters(call));
-        return processes.ask(storeRequest(call, Wire.QUERY)).thenApply(answers -> {
-            StoreAccess.require(call.rights(), answers);
-            return Wire.response(merge(call, answers, query).json(query));
-        });
+        return askStore(call, storeRequest(call, Wire.QUERY), query, result -> result.canAnswer(query))
+                .thenApply(all -> {
+                    StoreAccess.require(call.rights(), all.answers());
+                    return Wire.response(merge(call, all, query).json(query));
+                });
     }
 
     private CompletionStage<HttpResponse> changes(Call call) {
         StoreQuery query = StoreQuery.parse(Wire.parameters(call));
         call.reserveStream();
-        return processes.ask(storeRequest(call, Wire.QUERY).with("limit", "0")).thenCompose(answers -> {
-            StoreAccess access = StoreAccess.require(call.rights(), answers);
-            return processes
-                    .follow(merge(call, answers, query).holder(), storeRequest(call, Wire.CHANGES))
-                    .thenApply(access::whileAllowed);
+        return askStore(call, storeRequest(call, Wire.QUERY).with("limit", "0"), query, StoreResult::hasHolder)
+                .thenCompose(all -> {
+                    StoreAccess access = StoreAccess.require(call.rights(), all.answers());
+                    return processes
+                            .follow(merge(call, all, query).holder(), storeRequest(call, Wire.CHANGES))
+                            .thenApply(access::whileAllowed);
+                });
+    }
+
+    /** Asks the group only to explain a failure, so that no query that can be answered waits for its coordinator. */
+    private CompletionStage<Applications> askStore(
+            Call call, InternalRequest request, StoreQuery query, Predicate<StoreResult> enough) {
+        return processes.ask(request).thenCompose(answers -> {
+            boolean fails = !enough.test(new StoreResult(answers, query.allowStale()));
+            return compare(new Applications(answers), fails ? List.of(id(call)) : List.of());
         });
     }
 
-    private static StoreResult merge(Call call, List<JsonNode> answers, StoreQuery query) {
-        return new StoreResult(new Applications(answers).instancesOf(id(call)), query.allowStale());
+    /** Compares the answers with the groups of some applications, which it asks at the same time. */
+    private CompletionStage<Applications> compare(Applications all, List<String> ids) {
+        CompletionStage<Applications> compared = CompletableFuture.completedFuture(all);
+        for (String id : ids) {
+            compared = compared.thenCombine(groups.count(id), Applications::comparedWith);
+        }
+        return compared;
+    }
+
+    private static StoreResult merge(Call call, Applications all, StoreQuery query) {
+        all.requireInstances(id(call));
+        return new StoreResult(all.answers(), query.allowStale());
     }
 
     /** An application's id is also its group. */

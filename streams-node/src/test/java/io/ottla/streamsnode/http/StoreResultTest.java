@@ -65,6 +65,15 @@ class StoreResultTest {
     }
 
     @Test
+    void resultsAndFailuresNameWhoDidNotAnswer() {
+        JsonNode down = Answers.unreachable("node 2 is down").get(0);
+        assertThat(Json.text(merge(Map.of("key", "a"), answer(0, false, 1, "a"), down)))
+                .contains("\"unreachable\":[\"node 2 is down\"]");
+        assertThatThrownBy(() -> merge(Map.of(), answer(0, true, 1, "a"), down))
+                .hasMessageContaining("Partitions [1] of the store are out of reach (node 2 is down)");
+    }
+
+    @Test
     void readingNeedsPermissionForTheChangelog() {
         Set<AclResource> readable = new HashSet<>(Set.of(AclResource.topic("changelog")));
         Rights rights = new Rights(

@@ -61,7 +61,8 @@ function StoresTab({ name, stores, query: { store = stores[0], key } }) {
     'First 50 entries',
     querySelect('Store', 'store', store, stores),
     h('form.toolbar', { onSubmit: submit(changeQuery) }, field('key', 'Key equals'), h('button', null, 'Search')),
-    loaded(result, ({ entries, stale }) => [
+    loaded(result, ({ entries, stale, unreachable = [] }) => [
+      stale && gaps({ unreachable }),
       stale && notice('warning', 'Some entries come from a copy that may be behind.'),
       table('Entries', ENTRIES, entries),
     ]),
@@ -77,7 +78,12 @@ export function ApplicationPage({ name, query }) {
       effect: 'Stops all its instances. State and offsets stay. Only the command line can start it again.',
       verb: 'Stop',
       danger: true,
-      run: () => request('DELETE', applicationApi(name)).then(() => navigate('streams')),
+      async run() {
+        const { unreachable } = await request('DELETE', applicationApi(name));
+        if (unreachable.length > 0)
+          throw new Error(`Those that answered are stopping, but instances may still run: ${unreachable.join(', ')}.`);
+        navigate('streams');
+      },
     });
   return [
     pageHeader(name, 'Stream application', mayStop && result.data && dangerButton('Stop', stop)),
