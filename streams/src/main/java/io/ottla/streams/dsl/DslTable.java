@@ -7,9 +7,9 @@ import io.ottla.streams.dsl.options.TableJoinedView;
 import io.ottla.streams.operator.Change;
 import io.ottla.streams.operator.Lookup;
 import io.ottla.streams.operator.OperatorContext;
-import io.ottla.streams.operator.Rows;
 import io.ottla.streams.operator.Suppress;
 import io.ottla.streams.operator.TableOperators;
+import io.ottla.streams.operator.TableReader;
 import io.ottla.streams.operator.TableWriter;
 import io.ottla.streams.operator.TransformerContext;
 import java.util.ArrayList;
@@ -129,7 +129,7 @@ final class DslTable<K, V> extends KTableImpl<K, Object, V> {
             materialize(step);
         }
         return new Lookup(
-                List.of(store.name()), context -> Rows.of(context.api().getStateStore(store.name())), versioned);
+                List.of(store.name()), context -> TableReader.of(context.api().getStateStore(store.name())), versioned);
     }
     /** Asks for old values. Unless forced, fails where that would add a store to a source. */
     boolean sendOldValues(boolean force) {
@@ -168,11 +168,12 @@ final class DslTable<K, V> extends KTableImpl<K, Object, V> {
             return new Lookup(
                     Stream.concat(parent.stores().stream(), Stream.of(stores)).toList(),
                     context -> {
-                        Rows rows = parent.open(context);
+                        TableReader rows = parent.open(context);
                         var mapper = function.apply(context);
                         return (key, time) -> {
                             var row = rows.get(key, time);
-                            return ValueAndTimestamp.make(mapper.apply(key, Rows.value(row)), Rows.later(row, -1));
+                            return ValueAndTimestamp.make(
+                                    mapper.apply(key, TableReader.value(row)), TableReader.later(row, -1));
                         };
                     },
                     table.versioned);

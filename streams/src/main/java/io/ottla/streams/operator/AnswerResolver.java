@@ -19,14 +19,17 @@ final class AnswerResolver implements Consumer<Record<Object, Object>> {
     private final Unsettled unsettled;
     private final OperatorContext context;
     private final ForeignKeyJoin join;
-    private final Rows rows;
+    private final TableReader rows;
     private final ValueJoiner<Object, Object, Object> joiner;
 
     private final Codec values;
     private final Codec others;
 
     AnswerResolver(
-            OperatorContext context, ForeignKeyJoin join, Rows rows, ValueJoiner<Object, Object, Object> joiner) {
+            OperatorContext context,
+            ForeignKeyJoin join,
+            TableReader rows,
+            ValueJoiner<Object, Object, Object> joiner) {
         this.context = context;
         this.join = join;
         this.rows = rows;
@@ -40,7 +43,7 @@ final class AnswerResolver implements Consumer<Record<Object, Object>> {
     @Override
     public void accept(Record<Object, Object> record) {
         Subscription.Reply reply = Subscription.Reply.decode((byte[]) record.value());
-        Object value = Rows.value(rows.get(record.key()));
+        Object value = TableReader.value(rows.get(record.key()));
         if (!Arrays.equals(reply.hash(), Murmur3.hash(values.write(record.headers(), value)))) {
             dropStale(record, reply);
             return;
@@ -67,8 +70,8 @@ final class AnswerResolver implements Consumer<Record<Object, Object>> {
                 "Task {} asks again for a row of a foreign-key join",
                 context.api().taskId());
         var row = rows.get(stale.key());
-        Record<Object, Object> cause = stale.withTimestamp(Rows.later(row, stale.timestamp()));
-        if (!join.subscriberIn(context).askAgain(cause, Rows.value(row))) {
+        Record<Object, Object> cause = stale.withTimestamp(TableReader.later(row, stale.timestamp()));
+        if (!join.subscriberIn(context).askAgain(cause, TableReader.value(row))) {
             context.emit(cause, null);
         }
     }

@@ -49,13 +49,13 @@ public record ForeignKeyJoin(
 
     /** The first and the last step read the same table, so they are in the same task. */
     Subscriber subscriberIn(OperatorContext context) {
-        return sibling(context, requests);
+        return sibling(context, requests, Subscriber.class);
     }
 
-    private static <T> T sibling(OperatorContext context, String name) {
-        return context.task().shared(name, () -> {
+    private static <T> T sibling(OperatorContext context, String name, Class<T> type) {
+        return type.cast(context.task().<Object>shared(name, () -> {
             throw new IllegalStateException("The step that writes to " + name + " is not in this task");
-        });
+        }));
     }
 
     /** Turns updates of the left table into subscriptions. */
@@ -85,7 +85,7 @@ public record ForeignKeyJoin(
     /** Answers a new subscription from the right table. */
     public Operator answer(Lookup right) {
         return context -> {
-            Rows rows = right.open(context);
+            TableReader rows = right.open(context);
             List<CachedStore<?, ?>> caches = new ArrayList<>();
             for (String name : right.stores()) {
                 if (context.api().<StateStore>getStateStore(name) instanceof CachedStore<?, ?> cache) {
@@ -99,7 +99,7 @@ public record ForeignKeyJoin(
                 Instruction instruction = request.instruction();
                 ValueAndTimestamp<Object> row = record.key() == null ? null : rows.get(record.key());
                 if (row != null && !instruction.deletes() && anyDirty(caches)) {
-                    ForeignKeyJoin.<Publisher>sibling(context, responses).watch(record, rows);
+                    sibling(context, responses, Publisher.class).watch(record, rows);
                 }
                 if (instruction != Instruction.DELETE
                         && (row != null || instruction != Instruction.ANSWER_IF_PRESENT)) {
@@ -107,8 +107,10 @@ public record ForeignKeyJoin(
                             record,
                             keys.read(record.headers(), request.leftKey()),
                             request.answer(
-                                    instruction.deletes() ? null : values.write(record.headers(), Rows.value(row))),
-                            Rows.later(row, record.timestamp()));
+                                    instruction.deletes()
+                                            ? null
+                                            : values.write(record.headers(), TableReader.value(row))),
+                            TableReader.later(row, record.timestamp()));
                 }
             };
         };

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The stores behind a table, and how a task reads them. */
-public record Lookup(List<String> stores, Function<OperatorContext, Rows> reader, boolean versioned) {
+public record Lookup(List<String> stores, Function<OperatorContext, TableReader> reader, boolean versioned) {
     /** The reader for one task. */
-    public Rows open(OperatorContext context) {
+    public TableReader open(OperatorContext context) {
         return reader.apply(context);
     }
 }

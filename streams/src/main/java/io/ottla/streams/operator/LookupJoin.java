@@ -21,7 +21,7 @@ public record LookupJoin(
         implements Operator {
     @Override
     public Consumer<Record<Object, Object>> open(OperatorContext context) {
-        Rows rows = table.open(context);
+        TableReader rows = table.open(context);
         return record -> {
             if (context.drop(record.value() == null, "its value is null")) {
                 return;
@@ -30,7 +30,7 @@ public record LookupJoin(
             if (context.drop(key == null && !left, "its key is null")) {
                 return;
             }
-            Object other = key == null ? null : Rows.value(rows.get(key, record.timestamp()));
+            Object other = key == null ? null : TableReader.value(rows.get(key, record.timestamp()));
             if (left || other != null) {
                 context.emit(record, joiner.apply(record.key(), record.value(), other));
             }

@@ -66,9 +66,7 @@ final class OuterJoinBuffer {
         nextEmit = now + interval;
         awaited = UNKNOWN;
         Set<Boolean> openSides = new HashSet<>();
-        try (var rows = oldest == 0
-                ? store.all()
-                : store.range(UnmatchedFormat.before(oldest), UnmatchedFormat.before(Long.MIN_VALUE))) {
+        try (var rows = store.range(UnmatchedFormat.before(oldest), UnmatchedFormat.END)) {
             while (rows.hasNext()) {
                 var row = rows.next();
                 long time = UnmatchedFormat.timeOf(row.key);

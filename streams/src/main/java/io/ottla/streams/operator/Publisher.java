@@ -44,7 +44,7 @@ final class Publisher implements Consumer<Record<Object, Object>> {
     }
 
     /** Notes that a subscription was answered with a row that may only be in a cache. */
-    void watch(Record<Object, Object> subscription, Rows rows) {
+    void watch(Record<Object, Object> subscription, TableReader rows) {
         unsettled.add(subscription, cause -> {
             if (rows.get(cause.key()) == null) {
                 publish(cause, null);

@@ -101,7 +101,7 @@ public record Suppress(
         return full;
     }
     /** Shows a suppressed row as it was before the suppression. */
-    public Rows rows(OperatorContext context, Rows parent) {
+    public TableReader rows(OperatorContext context, TableReader parent) {
         SuppressBuffer buffer = context.api().getStateStore(name);
         Codec keys = context.keys(keySerde, name + "-changelog");
         Codec values = context.values(valueSerde, name + "-changelog");

@@ -25,19 +25,20 @@ public record TableJoin(ValueJoiner<Object, Object, Object> joiner, boolean need
     }
 
     /** Reads the result without a store, by joining at each look-up. */
-    public Rows rows(Rows own, Rows other) {
+    public TableReader rows(TableReader own, TableReader other) {
         return (key, time) -> {
             var first = own.get(key);
             var second = other.get(key);
             return ValueAndTimestamp.make(
-                    join(Rows.value(first), Rows.value(second)), Rows.later(first, Rows.later(second, -1)));
+                    join(TableReader.value(first), TableReader.value(second)),
+                    TableReader.later(first, TableReader.later(second, -1)));
         };
     }
 
     /** Handles the updates of this side in one task; the lookup reads the other side. */
     public Consumer<Record<Object, Object>> open(
             OperatorContext context, Lookup lookup, boolean versioned, boolean sendOld) {
-        Rows others = lookup.open(context);
+        TableReader others = lookup.open(context);
         return record -> {
             Change change = (Change) record.value();
             if (context.dropUpdate(record, versioned)) {
@@ -51,10 +52,10 @@ public record TableJoin(ValueJoiner<Object, Object, Object> joiner, boolean need
                     record,
                     record.key(),
                     new Change(
-                            join(change.value(), Rows.value(row)),
-                            sendOld ? join(change.old(), Rows.value(row)) : null,
+                            join(change.value(), TableReader.value(row)),
+                            sendOld ? join(change.old(), TableReader.value(row)) : null,
                             change.latest()),
-                    Rows.later(row, record.timestamp()));
+                    TableReader.later(row, record.timestamp()));
         };
     }
 }

@@ -18,7 +18,7 @@ public final class TableOperators {
                 out.put(
                         record,
                         record.value(),
-                        out.sendOld ? Rows.value(out.rows.get(record.key())) : null,
+                        out.sendOld ? TableReader.value(out.rows.get(record.key())) : null,
                         record.timestamp(),
                         true);
             }
@@ -32,8 +32,8 @@ public final class TableOperators {
                 return;
             }
             var row = out.rows.get(record.key());
-            Object old = fold.orInitial(Rows.value(row));
-            out.put(record, fold.add(record, old), old, Rows.later(row, record.timestamp()), true);
+            Object old = fold.orInitial(TableReader.value(row));
+            out.put(record, fold.add(record, old), old, TableReader.later(row, record.timestamp()), true);
         };
     }
 
@@ -42,14 +42,14 @@ public final class TableOperators {
         return record -> {
             Change change = (Change) record.value();
             var row = out.rows.get(record.key());
-            Object sum = Rows.value(row);
+            Object sum = TableReader.value(row);
             if (change.old() != null && sum != null) {
                 sum = subtract.adder().apply(record.key(), change.old(), sum);
             }
             if (change.value() != null) {
                 sum = add.adder().apply(record.key(), change.value(), add.orInitial(sum));
             }
-            out.put(record, sum, Rows.value(row), Rows.later(row, record.timestamp()), true);
+            out.put(record, sum, TableReader.value(row), TableReader.later(row, record.timestamp()), true);
         };
     }
     /** Applies a function to both sides of each update; a filter skips updates from nothing to nothing. */
@@ -62,7 +62,7 @@ public final class TableOperators {
             if (out.sendOld) {
                 old = out.store == null
                         ? function.apply(record.key(), change.old())
-                        : Rows.value(out.rows.get(record.key()));
+                        : TableReader.value(out.rows.get(record.key()));
                 if (skipEmpty && value == null && old == null) {
                     return;
                 }

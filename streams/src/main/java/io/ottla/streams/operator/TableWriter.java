@@ -17,7 +17,7 @@ public final class TableWriter {
     final OperatorContext context;
     final @Nullable StateStore store;
     final ValueFormat format;
-    final Rows rows;
+    final TableReader rows;
     final boolean sendOld;
     private final boolean cached;
 
@@ -28,7 +28,7 @@ public final class TableWriter {
         this.sendOld = sendOld;
         store = name == null ? null : context.api().<StateStore>getStateStore(name);
         format = ValueFormat.of(store);
-        rows = store == null ? (key, time) -> null : Rows.of(store);
+        rows = store == null ? (key, time) -> null : TableReader.of(store);
         cached = emitsUpdates
                 && store instanceof CachedStore
                 && ((CachedStore<Object, Object>) store).setFlushListener(this::flushed, sendOld);

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class UnmatchedFormat {
+    /** Sorts after all keys, because no timestamp is negative. */
+    static final Bytes END = before(Long.MIN_VALUE);
+
     /** Kafka's list serializer marks with this byte that each element has its length. */
     private static final byte WITH_LENGTHS = 1;
 

@@ -95,7 +95,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
     /** Value and timestamp of what the window store returned. */
     @Nullable
     ValueAndTimestamp<Object> stamped(@Nullable Object row) {
-        return Rows.stamped(out.format, row);
+        return TableReader.stamped(out.format, row);
     }
 
     /** Stores the aggregate of a time window and announces it. */
@@ -106,8 +106,8 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
 
     /** Adds a record to the aggregate of a time window, or to a new one. */
     void update(Record<Object, Object> record, Window window, @Nullable ValueAndTimestamp<Object> row) {
-        Object old = fold.orInitial(Rows.value(row));
-        put(record, window, fold.add(record, fold.orInitial(old)), old, Rows.later(row, record.timestamp()));
+        Object old = fold.orInitial(TableReader.value(row));
+        put(record, window, fold.add(record, fold.orInitial(old)), old, TableReader.later(row, record.timestamp()));
     }
 
     /** Emits one result for each closed window (KIP-825). The close time of the last search is committed with the offsets. */

@@ -18,6 +18,11 @@ public interface RecordRestoreCallback extends StateRestoreCallback {
         restore(key, value, ValueFormat.NO_TIMESTAMP, new RecordHeaders());
     }
 
+    /** Runs several calls of {@link #restore}. Their writes may become visible only at the end. */
+    default void together(Runnable restores) {
+        restores.run();
+    }
+
     /** Passes a changelog record to a callback of any kind. */
     static void restoreInto(
             StateRestoreCallback callback, byte[] key, byte @Nullable [] value, long timestamp, Headers headers) {

@@ -28,6 +28,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +46,7 @@ final class RocksBytes implements SortedBytes {
     private final Set<Scan> scans = new HashSet<>();
     private final ArrayDeque<Runnable> releases = new ArrayDeque<>();
     private @Nullable Handles handles;
+    private @Nullable WriteBatch batch;
     private @Nullable TaskId task;
     private @Nullable MetricGroup group;
     private @Nullable RocksMetrics metrics;
@@ -57,7 +59,11 @@ final class RocksBytes implements SortedBytes {
     private long reportedBytes;
 
     static Path folder(String name, StateStoreContext context) {
-        return context.stateDir().toPath().resolve("rocksdb").resolve(name);
+        return folder(name, context.stateDir().toPath());
+    }
+
+    static Path folder(String name, Path taskFolder) {
+        return taskFolder.resolve("rocksdb").resolve(name);
     }
 
     @Override
@@ -156,7 +162,11 @@ final class RocksBytes implements SortedBytes {
     private synchronized boolean write(byte[] key, byte @Nullable [] value) {
         Handles open = requireOpen();
         try {
-            if (value == null) {
+            if (batch != null && value == null) {
+                batch.delete(key);
+            } else if (batch != null) {
+                batch.put(key, value);
+            } else if (value == null) {
                 open.db().delete(open.writes(), key);
             } else {
                 open.db().put(open.writes(), key, value);
@@ -231,9 +241,33 @@ final class RocksBytes implements SortedBytes {
     @Override
     public void deleteRange(byte[] from, byte[] until) {
         call(open -> {
-            open.db().deleteRange(open.writes(), from, until);
+            if (batch == null) {
+                open.db().deleteRange(open.writes(), from, until);
+            } else {
+                batch.deleteRange(from, until);
+            }
             return open;
         });
+    }
+
+    @Override
+    public void batch(Runnable writes) {
+        try (WriteBatch collected = new WriteBatch()) {
+            collectIn(collected);
+            try {
+                writes.run();
+            } finally {
+                collectIn(null);
+            }
+            call(open -> {
+                open.db().write(open.writes(), collected);
+                return open;
+            });
+        }
+    }
+
+    private synchronized void collectIn(@Nullable WriteBatch next) {
+        batch = next;
     }
 
     @Override

@@ -19,6 +19,11 @@ interface SortedBytes {
 
     void deleteRange(byte[] from, byte[] until);
 
+    /** Runs writes that need not be readable before the last is done. The caller excludes other writers. */
+    default void batch(Runnable writes) {
+        writes.run();
+    }
+
     long size();
 
     default void flush() {}

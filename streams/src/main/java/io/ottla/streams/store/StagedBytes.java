@@ -114,6 +114,11 @@ final class StagedBytes implements SortedBytes {
     }
 
     @Override
+    public void batch(Runnable writes) {
+        disk.batch(writes);
+    }
+
+    @Override
     public void flush() {
         disk.flush();
     }

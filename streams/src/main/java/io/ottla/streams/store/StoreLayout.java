@@ -1,10 +1,11 @@
 package io.ottla.streams.store;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.errors.ProcessorStateException;
 import org.jspecify.annotations.Nullable;
@@ -36,34 +37,59 @@ record StoreLayout(Kind kind, ValueFormat format, @Nullable ValueFormat unrecord
     }
 
     /** The format of the values in the folder. Throws if this layout can neither read nor upgrade them. */
-    ValueFormat formatIn(Path folder) throws IOException {
-        String store = "Store " + folder.getFileName() + " in " + folder.getParent();
+    ValueFormat formatIn(Path folder) {
         if (!Files.exists(folder.resolve("CURRENT"))) {
             return format;
         }
-        if (!Files.exists(folder.resolve(FILE))) {
-            if (unrecorded == null) {
-                throw new DamagedStoreException(
-                        store + " was written by a version that did not record its value format. Start once with its"
-                                + " previous builder before you add headers, or delete the folder.",
-                        null);
-            }
-            return unrecorded;
+        refuseDowngrade(folder);
+        Optional<String> line = lineIn(folder);
+        if (line.isPresent()) {
+            return parse(line.get())
+                    .orElseThrow(() -> new DamagedStoreException(
+                            describe(folder) + " has the layout '" + line.get() + "' and cannot be opened as '"
+                                    + line(format) + "'. Rename the store or delete the folder.",
+                            null));
         }
-        String line = new String(Files.readAllBytes(folder.resolve(FILE)), StandardCharsets.UTF_8).strip();
-        ValueFormat found = Arrays.stream(ValueFormat.values())
-                .filter(candidate -> line(candidate).equals(line))
-                .findFirst()
-                .orElseThrow(() -> new DamagedStoreException(
-                        store + " has the layout '" + line + "' and cannot be opened as '" + line(format)
-                                + "'. Rename the store or delete the folder.",
-                        null));
+        if (unrecorded == null) {
+            throw new DamagedStoreException(
+                    describe(folder) + " was written by a version that did not record its value format. Start once with"
+                            + " its previous builder before you add headers, or delete the folder.",
+                    null);
+        }
+        return unrecorded;
+    }
+
+    /** Throws if the folder records this kind of store with richer values. */
+    void refuseDowngrade(Path folder) {
+        ValueFormat found = lineIn(folder).flatMap(this::parse).orElse(format);
         if (!format.covers(found)) {
-            throw new ProcessorStateException(store + " holds " + found.description + " values, but its builder and"
-                    + " supplier ask for " + format.description + " ones. Downgrades would lose data. Go back to the"
-                    + " previous builder, or call cleanUp() to restore the store from its changelog.");
+            throw new ProcessorStateException(describe(folder) + " holds " + found.description + " values, but its"
+                    + " builder and supplier ask for " + format.description
+                    + " ones. Downgrades would lose data. Go back"
+                    + " to the previous builder, or call cleanUp() to restore the store from its changelog.");
         }
-        return found;
+    }
+
+    private static String describe(Path folder) {
+        return "Store " + folder.getFileName() + " in " + folder.getParent();
+    }
+
+    private static Optional<String> lineIn(Path folder) {
+        try {
+            return Optional.of(
+                    Utils.utf8(Files.readAllBytes(folder.resolve(FILE))).strip());
+        } catch (NoSuchFileException unrecordedLayout) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new ProcessorStateException("Cannot read " + folder.resolve(FILE) + ": " + e, e);
+        }
+    }
+
+    /** Empty if the line is of another kind or version. */
+    private Optional<ValueFormat> parse(String line) {
+        return Arrays.stream(ValueFormat.values())
+                .filter(candidate -> line(candidate).equals(line))
+                .findFirst();
     }
 
     private String line(ValueFormat values) {

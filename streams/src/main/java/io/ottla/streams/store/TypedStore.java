@@ -100,14 +100,27 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
 
     /** Turns changelog records into entries of the byte store. */
     RecordRestoreCallback restoring(StateRestoreCallback callback) {
-        return (key, value, timestamp, headers) -> {
-            long began = meters.start();
-            RecordRestoreCallback.restoreInto(
-                    callback, key, stored.encode(value, timestamp, headers), timestamp, headers);
-            if (logsPosition) {
-                position.restore(PositionFormat.positionIn(headers));
+        return new RecordRestoreCallback() {
+            @Override
+            public void restore(byte[] key, byte @Nullable [] value, long timestamp, Headers headers) {
+                long began = meters.start();
+                RecordRestoreCallback.restoreInto(
+                        callback, key, stored.encode(value, timestamp, headers), timestamp, headers);
+                if (logsPosition) {
+                    position.restore(PositionFormat.positionIn(headers));
+                }
+                meters.restored(began);
             }
-            meters.restored(began);
+
+            @Override
+            public void together(Runnable restores) {
+                // A versioned store reads its own writes, and a position must not run ahead of its data.
+                if (inner instanceof ByteStore builtIn && !(inner instanceof VersionedBytesStore) && !logsPosition) {
+                    builtIn.data.batch(restores);
+                } else {
+                    restores.run();
+                }
+            }
         };
     }
 

@@ -1,5 +1,7 @@
 package io.ottla.streams.store;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -165,6 +167,20 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
                     sum(versions.historyRetentionMs(), COMPACTION_MARGIN_MS));
         }
         return Map.of("cleanup.policy", "compact");
+    }
+
+    /** Throws ProcessorStateException if a task's files of a built-in store hold richer values than the builder asks for. */
+    public static void refuseDowngrade(StoreBuilder<?> builder, Path taskFolder) {
+        Path folder = RocksBytes.folder(builder.name(), taskFolder);
+        // Custom suppliers are not called, because their stores may take resources.
+        if (builder instanceof TypedStoreBuilder<?> typed
+                && typed.supplier.getClass().getEnclosingClass() == StoreSuppliers.class
+                && Files.isDirectory(folder)
+                && typed.build() instanceof TypedStore<?, ?> store
+                && store.inner instanceof ByteStore bytes
+                && bytes.persistent()) {
+            new StoreLayout(bytes.kind(), store.stored, store.stored).refuseDowngrade(folder);
+        }
     }
 
     /** Makes the changelog records of a built-in store carry the headers of the record being processed. */

@@ -1,13 +1,16 @@
 package io.ottla.streams.store;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.query.MultiVersionedKeyQuery;
+import org.apache.kafka.streams.query.PositionBound;
 import org.apache.kafka.streams.query.Query;
+import org.apache.kafka.streams.query.QueryConfig;
 import org.apache.kafka.streams.query.QueryResult;
 import org.apache.kafka.streams.query.ResultOrder;
 import org.apache.kafka.streams.query.VersionedKeyQuery;
@@ -89,11 +92,14 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
                     rawKey(one.key()),
                     one.asOfTimestamp().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE)));
         }
-        if (query instanceof MultiVersionedKeyQuery<?, ?> range && inner instanceof ByteVersionedStore builtIn) {
+        if (query instanceof MultiVersionedKeyQuery<?, ?> range) {
             long from = range.fromTime().map(Instant::toEpochMilli).orElse(Long.MIN_VALUE);
             long to = range.toTime().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
             if (from > to) {
                 throw new IllegalArgumentException("fromTime must not be after toTime");
+            }
+            if (!(inner instanceof ByteVersionedStore builtIn)) {
+                return askCustomStore(range, from, to);
             }
             List<VersionedRecord<V>> found = builtIn.history(rawKey(range.key()), from, to, this::value);
             if (range.resultOrder() == ResultOrder.ASCENDING) {
@@ -102,6 +108,34 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
             return QueryResult.forResult(new Versions<>(found.iterator()));
         }
         return null;
+    }
+
+    /** The interface of byte stores has no history, so a custom one gets the query with a serialized key. */
+    @SuppressWarnings("unchecked") // The value serde gives a V.
+    private QueryResult<?> askCustomStore(MultiVersionedKeyQuery<?, ?> range, long from, long to) {
+        MultiVersionedKeyQuery<Bytes, byte[]> raw = MultiVersionedKeyQuery.<Bytes, byte[]>withKey(rawKey(range.key()))
+                .fromTime(Instant.ofEpochMilli(from))
+                .toTime(Instant.ofEpochMilli(to));
+        raw = switch (range.resultOrder()) {
+            case ASCENDING -> raw.withAscendingTimestamps();
+            case DESCENDING -> raw.withDescendingTimestamps();
+            case ANY -> raw;
+        };
+        QueryResult<VersionedRecordIterator<byte[]>> answer =
+                inner.query(raw, PositionBound.unbounded(), new QueryConfig(false));
+        if (answer.isFailure()) {
+            return answer;
+        }
+        List<VersionedRecord<V>> found = new ArrayList<>();
+        try (var versions = answer.getResult()) {
+            versions.forEachRemaining(version -> {
+                V value = (V) deserialize(version.value(), headers());
+                found.add(version.validTo()
+                        .map(end -> new VersionedRecord<>(value, version.timestamp(), end))
+                        .orElseGet(() -> new VersionedRecord<>(value, version.timestamp())));
+            });
+        }
+        return QueryResult.forResult(new Versions<>(found.iterator()));
     }
 
     /** Only the built-in store tells when a version was replaced. */

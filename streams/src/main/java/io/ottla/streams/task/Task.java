@@ -67,7 +67,12 @@ public final class Task {
 
     /** Writes changelog records into a store, in their order. */
     public void restore(String store, List<ConsumerRecord<byte[], byte[]>> records) {
-        records.forEach(record -> restore(store, record));
+        Runnable restores = () -> records.forEach(record -> restore(store, record));
+        if (context.restorers.get(store) instanceof RecordRestoreCallback batching) {
+            batching.together(restores);
+        } else {
+            restores.run();
+        }
     }
 
     /** Writes a changelog record into a store. One without a key is ignored. */

@@ -13,9 +13,16 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.SessionWindow;
 import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.query.MultiVersionedKeyQuery;
+import org.apache.kafka.streams.query.Position;
+import org.apache.kafka.streams.query.PositionBound;
+import org.apache.kafka.streams.query.QueryConfig;
+import org.apache.kafka.streams.query.QueryResult;
 import org.apache.kafka.streams.state.KeyValueBytesStoreSupplier;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.SessionBytesStoreSupplier;
@@ -23,6 +30,10 @@ import org.apache.kafka.streams.state.SessionStore;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.StoreSupplier;
 import org.apache.kafka.streams.state.Stores;
+import org.apache.kafka.streams.state.VersionedBytesStore;
+import org.apache.kafka.streams.state.VersionedBytesStoreSupplier;
+import org.apache.kafka.streams.state.VersionedRecord;
+import org.apache.kafka.streams.state.VersionedRecordIterator;
 import org.apache.kafka.streams.state.WindowBytesStoreSupplier;
 import org.apache.kafka.streams.state.WindowStore;
 import org.junit.jupiter.api.Test;
@@ -144,6 +155,42 @@ class CustomStoreTest {
             assertThat(store.managesOffsets()).isTrue();
             assertThat(store.committedOffset(new TopicPartition("app-s-changelog", 0)))
                     .isEqualTo(41);
+        }
+    }
+
+    @Test
+    void aCustomVersionedStoreAnswersForItsHistoryWithBytes() {
+        var history = List.of(new VersionedRecord<>(Utils.utf8("v"), 1, 2)).iterator();
+        VersionedBytesStoreSupplier builtIn = Stores.persistentVersionedKeyValueStore("s", DAY);
+        StateStore files = builtIn.get();
+        Object versions = proxy(
+                VersionedRecordIterator.class,
+                (self, method, arguments) ->
+                        method.getName().equals("close") ? null : method.invoke(history, arguments));
+        Object bytes = proxy(VersionedBytesStore.class, (self, method, arguments) -> {
+            if (!method.getName().equals("query")) {
+                return method.getName().equals("getPosition")
+                        ? Position.emptyPosition()
+                        : method.invoke(files, arguments);
+            }
+            assertThat(((MultiVersionedKeyQuery<?, ?>) arguments[0]).key()).isEqualTo(Bytes.wrap(Utils.utf8("k")));
+            return QueryResult.forResult(versions);
+        });
+        var supplier = proxy(
+                VersionedBytesStoreSupplier.class,
+                (self, method, arguments) ->
+                        method.getName().equals("get") ? bytes : method.invoke(builtIn, arguments));
+        try (var task = RunningTask.withStore(
+                Stores.versionedKeyValueStoreBuilder(supplier, Serdes.String(), Serdes.String()),
+                folder,
+                Map.of(),
+                (store, record) -> {})) {
+            var answer = task.<StateStore>store("s")
+                    .query(
+                            MultiVersionedKeyQuery.<String, String>withKey("k"),
+                            PositionBound.unbounded(),
+                            new QueryConfig(false));
+            assertThat(answer.getResult().next()).isEqualTo(new VersionedRecord<>("v", 1, 2));
         }
     }
 }

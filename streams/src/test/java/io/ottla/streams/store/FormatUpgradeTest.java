@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.streams.task.RunningTask;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Properties;
 import java.util.function.Consumer;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.errors.ProcessorStateException;
+import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.SessionWindow;
@@ -87,6 +92,29 @@ class FormatUpgradeTest {
         run(timestamped(), store -> store.put("a", ValueAndTimestamp.make(VALUE, 7)));
         run(withHeaders(), store -> assertThat(store.get("a")).isEqualTo(ValueTimestampHeaders.make(VALUE, 7, null)));
         assertThatThrownBy(() -> run(timestamped(), store -> {})).hasMessageContaining("headers-aware");
+    }
+
+    @Test
+    void startRefusesADowngradeBeforeItNeedsABroker(@TempDir Path stateDir) throws IOException {
+        run(timestamped(), store -> {});
+        Files.move(
+                folder.resolve("rocksdb"),
+                Files.createDirectories(stateDir.resolve("app/ottla/0_0")).resolve("rocksdb"));
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("in", Consumed.with(TEXT, TEXT), Materialized.as(Stores.persistentKeyValueStore("s")));
+        Properties settings = new Properties();
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            settings.putAll(Map.of(
+                    "application.id",
+                    "app",
+                    "bootstrap.servers",
+                    "localhost:" + silent.getLocalPort(),
+                    "state.dir",
+                    stateDir.toString()));
+            try (KafkaStreams streams = new KafkaStreams(builder.build(), settings)) {
+                assertThatThrownBy(streams::start).hasMessageContaining("holds timestamped values");
+            }
+        }
     }
 
     @Test

@@ -82,6 +82,8 @@ class RetentionTest {
                 copy.restore("s", task);
                 assertThat(task.metric("dropped-records-total")).containsExactly(1.0);
                 assertThat(copy.metric("dropped-records-total")).containsExactly(0.0);
+                assertThat(RunningTask.texts(copy.<WindowStore<?, ?>>store("s").all()))
+                        .hasSize(1);
             }
         }
     }
@@ -101,6 +103,31 @@ class RetentionTest {
             IntStream.range(8_000, 24_000).forEach(minute -> task.pipe("in", "k", "v", minute * MINUTE.toMillis()));
             task.commit();
             assertThat(store.fetch("k", 0)).isNull();
+        }
+    }
+
+    @Test
+    void aBatchOfTheChangelogDeletesAndExpiresInItsOrder() {
+        var builder = Stores.windowStoreBuilder(
+                Stores.persistentWindowStore("s", MINUTE, MINUTE, false), Serdes.String(), Serdes.String());
+        try (var task = RunningTask.withStore(
+                        builder,
+                        folder.resolve("a"),
+                        Map.of(),
+                        (store, record) -> store.put(record.key(), record.value(), record.timestamp()));
+                var copy = RunningTask.withStore(builder, folder.resolve("b"), Map.of(), (store, record) -> {})) {
+            task.pipe("in", "expired", "v", 1);
+            task.pipe("in", "deleted", "v", FAR_AHEAD);
+            task.pipe("in", "kept", "v", FAR_AHEAD);
+            task.pipe("in", "deleted", null, FAR_AHEAD);
+            copy.restore("s", task);
+            copy.commit();
+        }
+        try (var copy = RunningTask.withStore(builder, folder.resolve("b"), Map.of(), (store, record) -> {})) {
+            assertThat(RunningTask.texts(copy.<WindowStore<?, ?>>store("s").all()))
+                    .singleElement()
+                    .asString()
+                    .startsWith("[kept@");
         }
     }
 }

@@ -110,7 +110,11 @@ public final class RunningTask implements AutoCloseable {
 
     /** Applies the records of a store's changelog that another task has sent. */
     public void restore(String store, RunningTask writer) {
-        writer.sentTo("app-" + store + "-changelog").forEach(record -> task.restore(store, consumed(record)));
+        task.restore(
+                store,
+                writer.sentTo("app-" + store + "-changelog").stream()
+                        .map(this::consumed)
+                        .toList());
     }
 
     private ConsumerRecord<byte[], byte[]> consumed(ProducerRecord<byte[], byte[]> record) {

@@ -1,5 +1,6 @@
 package io.ottla.streams.runtime.restore;
 
+import io.ottla.streams.store.TypedStoreBuilder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.errors.LockException;
 import org.apache.kafka.streams.errors.ProcessorStateException;
 import org.apache.kafka.streams.processor.TaskId;
+import org.apache.kafka.streams.state.StoreBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** The files of an instance, in a folder of their own beside those of Kafka's library. Without persistent stores nothing is written. */
@@ -85,6 +87,11 @@ public final class StateDirectory implements AutoCloseable {
 
     List<TaskId> storedTasks() {
         return tasksIn(root).map(TaskId::parse).toList();
+    }
+
+    /** Throws ProcessorStateException if a task has files of this store with richer values than its builder asks for. */
+    public void refuseDowngrade(StoreBuilder<?> store) {
+        tasksIn(root).forEach(task -> TypedStoreBuilder.refuseDowngrade(store, folder(task)));
     }
 
     private static Stream<String> tasksIn(Path folder) {

@@ -178,6 +178,7 @@ public final class Supervisor {
             if (state() != KafkaStreams.State.CREATED) {
                 throw new IllegalStateException("The client is " + state() + " and can be started only once");
             }
+            app.parts().forEach(part -> part.stores().values().forEach(localState.directory()::refuseDowngrade));
             lifecycle.move(KafkaStreams.State.REBALANCING);
             global().ifPresent(Thread::start);
         }

@@ -20,7 +20,7 @@ public final class VersionedKeyQuery<K, V> implements Query<VersionedRecord<V>> 
     }
 
     public VersionedKeyQuery<K, V> asOf(Instant time) {
-        return new VersionedKeyQuery<>(key, Objects.requireNonNull(time, "time cannot be null"));
+        return new VersionedKeyQuery<>(key, Objects.requireNonNull(time, "asOf cannot be null"));
     }
 
     public K key() {

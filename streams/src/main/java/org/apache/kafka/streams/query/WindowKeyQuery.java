@@ -1,6 +1,7 @@
 package org.apache.kafka.streams.query;
 
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.streams.state.WindowStoreIterator;
 
@@ -17,7 +18,10 @@ public class WindowKeyQuery<K, V> implements Query<WindowStoreIterator<V>> {
     }
 
     public static <K, V> WindowKeyQuery<K, V> withKeyAndWindowStartRange(K key, Instant from, Instant to) {
-        return new WindowKeyQuery<>(key, from, to);
+        return new WindowKeyQuery<>(
+                key,
+                Objects.requireNonNull(from, "from cannot be null"),
+                Objects.requireNonNull(to, "to cannot be null"));
     }
 
     public K getKey() {
@@ -30,5 +34,10 @@ public class WindowKeyQuery<K, V> implements Query<WindowStoreIterator<V>> {
 
     public Optional<Instant> getTimeTo() {
         return Optional.ofNullable(to);
+    }
+
+    @Override
+    public String toString() {
+        return "WindowKeyQuery{key=" + key + ", from=" + from + ", to=" + to + "}";
     }
 }

@@ -40,4 +40,9 @@ public class WindowRangeQuery<K, V> implements Query<KeyValueIterator<Windowed<K
     public Optional<Instant> getTimeTo() {
         return Optional.ofNullable(to);
     }
+
+    @Override
+    public String toString() {
+        return "WindowRangeQuery{key=" + key + ", from=" + from + ", to=" + to + "}";
+    }
 }

@@ -10,7 +10,7 @@ public class DslKeyValueParams {
     private final DslStoreFormat dslStoreFormat;
 
     public DslKeyValueParams(String name, DslStoreFormat dslStoreFormat) {
-        this.name = name;
+        this.name = Objects.requireNonNull(name, "name cannot be null");
         this.dslStoreFormat = dslStoreFormat;
     }
 

@@ -12,7 +12,7 @@ import org.apache.kafka.streams.state.WindowStore;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a table. Only versioned tables use the time. */
-public interface Rows {
+public interface TableReader {
     /** The time that asks for the newest version. */
     long LATEST = Long.MAX_VALUE;
 
@@ -43,7 +43,7 @@ public interface Rows {
 
     /** Reads a store of any built-in kind. */
     @SuppressWarnings("unchecked") // The DSL has built the store for this table.
-    static Rows of(StateStore store) {
+    static TableReader of(StateStore store) {
         if (store instanceof VersionedKeyValueStore) {
             var versions = (VersionedKeyValueStore<Object, Object>) store;
             return (key, time) -> {
