@@ -3,6 +3,7 @@ package io.ottla.streams.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -44,6 +45,19 @@ class ErrorHandlersTest extends OnCluster {
                 .mapValues(value -> value.toString())
                 .to(id + "-out");
         assertSkipped();
+    }
+
+    @Test
+    void theRecordBeforeAnUnreadableOneIsNeitherProcessedNorCommitted() throws Exception {
+        createTopic(id + "-in");
+        writeTo(id + "-in", "1234", "bad");
+        List<String> seen = new CopyOnWriteArrayList<>();
+        builder.stream(id + "-in", Consumed.with(Serdes.String(), Serdes.Integer()))
+                .foreach((key, value) -> seen.add(key));
+        start(builder);
+        assertThat(failure.get()).hasMessageContaining("deserialization");
+        assertThat(seen).isEmpty();
+        assertThat(committed(id + "-in")).isLessThan(1);
     }
 
     @Test

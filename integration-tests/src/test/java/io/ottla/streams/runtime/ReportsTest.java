@@ -9,14 +9,19 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TaskMetadata;
+import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.streams.processor.api.Processor;
+import org.apache.kafka.streams.processor.api.Record;
 import org.junit.jupiter.api.Test;
 
 /** What an instance tells about its threads and tasks. */
@@ -71,6 +76,25 @@ class ReportsTest extends OnCluster {
         assertThatThrownBy(() -> streams.removeStreamThread(Duration.ofMillis(-1)))
                 .isInstanceOf(TimeoutException.class);
         await(() -> streams.metadataForLocalThreads().isEmpty());
+    }
+
+    @Test
+    void aSupplierThatFailsDoesSoInTheConstructor() {
+        AtomicBoolean broken = new AtomicBoolean();
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream(id).process(() -> {
+            if (broken.get()) {
+                throw new IllegalStateException("planned");
+            }
+            return new Processor<Object, Object, Object, Object>() {
+                @Override
+                public void process(Record<Object, Object> record) {}
+            };
+        });
+        Topology topology = builder.build();
+        broken.set(true);
+        assertThatThrownBy(() -> new KafkaStreams(topology, new StreamsConfig(settings)))
+                .hasMessage("planned");
     }
 
     @Test

@@ -55,13 +55,23 @@ final class InputQueue {
     }
     /** The timestamp of the first usable record, or -1 if there is none. */
     long headTime() {
+        ConsumerRecord<byte[], byte[]> lastDropped = dropUnusable();
+        if (lastDropped != null) {
+            passed(lastDropped);
+        }
+        return head == null ? -1 : head.timestamp();
+    }
+
+    /** Deserializes records until one is usable. Returns the last of those that were dropped. */
+    private @Nullable ConsumerRecord<byte[], byte[]> dropUnusable() {
+        ConsumerRecord<byte[], byte[]> dropped = null;
         while (head == null && !records.isEmpty()) {
             head = decode(records.element());
             if (head == null) {
-                passed(records.remove());
+                dropped = records.remove();
             }
         }
-        return head == null ? -1 : head.timestamp();
+        return dropped;
     }
 
     private @Nullable Record<Object, Object> decode(ConsumerRecord<byte[], byte[]> raw) {
@@ -105,25 +115,29 @@ final class InputQueue {
         return new Record<>(key, value, time, raw.headers());
     }
 
+    /**
+     * As in Kafka Streams, the next record is deserialized first. If that fails the task, the head is not processed either,
+     * and stays uncommitted.
+     */
     void processHead() {
-        Objects.requireNonNull(head);
-        ConsumerRecord<byte[], byte[]> raw = records.element();
-        partitionTime = Math.max(partitionTime, head.timestamp());
+        Record<Object, Object> record = Objects.requireNonNull(head);
+        ConsumerRecord<byte[], byte[]> raw = records.remove();
+        head = null;
+        partitionTime = Math.max(partitionTime, record.timestamp());
+        ConsumerRecord<byte[], byte[]> lastDropped = dropUnusable();
         task.streamTime = Math.max(task.streamTime, partitionTime);
         task.worker.claim();
-        task.current = Origin.of(raw, head.timestamp());
+        task.current = Origin.of(raw, record.timestamp());
         consumed.record(raw.key(), raw.value(), raw.headers());
-        age.record(task.currentSystemTimeMs(), head.timestamp());
+        age.record(task.currentSystemTimeMs(), record.timestamp());
         processed.record();
-        task.meters.lateness.record((double) (task.streamTime - head.timestamp()));
+        task.meters.lateness.record((double) (task.streamTime - record.timestamp()));
         try {
-            source.forward(head);
+            source.forward(record);
         } finally {
             task.current = null;
-            head = null;
-            records.remove();
         }
-        passed(raw);
+        passed(lastDropped == null ? raw : lastDropped);
     }
 
     private void passed(ConsumerRecord<?, ?> record) {

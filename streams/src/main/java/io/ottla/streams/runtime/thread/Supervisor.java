@@ -11,6 +11,9 @@ import io.ottla.streams.runtime.restore.StateDirectory;
 import io.ottla.streams.runtime.topics.EarlierRuns;
 import io.ottla.streams.runtime.topics.WindowedKeys;
 import io.ottla.streams.task.Placement;
+import io.ottla.streams.topology.NodeSpec;
+import io.ottla.streams.topology.ProcessorSpec;
+import io.ottla.streams.topology.Subtopology;
 import io.ottla.streams.topology.TopologyPlan;
 import java.util.List;
 import java.util.Objects;
@@ -71,6 +74,7 @@ public final class Supervisor {
         if (plan.subtopologies().isEmpty() && plan.global() == null) {
             throw new TopologyException("it reads no topic; add a source or a global table");
         }
+        trySuppliers(plan);
         Optional<Placement> placement = WindowedKeys.configured(config);
         boolean persistent = Stream.concat(plan.subtopologies().stream(), Stream.ofNullable(plan.global()))
                 .flatMap(part -> part.stores().values().stream())
@@ -92,6 +96,17 @@ public final class Supervisor {
             throw e;
         }
         return supervisor;
+    }
+
+    /** As in Kafka Streams, a supplier that fails does so in the constructor. The processors are discarded without a start. */
+    private static void trySuppliers(TopologyPlan plan) {
+        for (Subtopology part : plan.subtopologies()) {
+            for (NodeSpec node : part.nodes()) {
+                if (node instanceof ProcessorSpec processor) {
+                    var unused = processor.supplier().get();
+                }
+            }
+        }
     }
 
     private void createThreads(String description) {
