@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test lint test-system long coverage compile peers simulate oracle multi-node operator starve soak twin fuzz scale bench format run dist
+.PHONY: help build install test lint test-system long coverage compile peers simulate oracle streams-oracle multi-node operator starve soak twin fuzz scale bench format run dist
 .NOTPARALLEL:
 
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
@@ -44,6 +44,9 @@ simulate:        ## the simulations alone, with SEEDS=n seeds each
 
 oracle:          ## Streams against the published Kafka Streams jars, SEEDS=n generated topologies from seed FIRST=n
 	$(SOME) -pl streams -Dtest=OracleTest -Dtest.jit= -Dottla.seeds=$(or $(SEEDS),20000) -Dottla.firstSeed=$(or $(FIRST),0)
+
+streams-oracle:  ## the same on brokers, through restarts, pauses, kills and swaps: SEEDS=n from FIRST=n; SELF=true disturbs Kafka's library
+	$(PROCESSES) -Dit.test=StreamsOracleIT -Dottla.seeds=$(or $(SEEDS),200) -Dottla.firstSeed=$(or $(FIRST),0) -Dottla.oracle.self=$(or $(SELF),false)
 
 multi-node:      ## the process tests of `make long`, IT=Name for some of them, ROUNDS=n for more rounds
 	$(PROCESSES) -Dottla.long=true $(if $(IT),-Dit.test='$(IT)') $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS))

@@ -49,6 +49,11 @@ public final class Build {
         return MODULE.resolve("peers");
     }
 
+    /** The compiled classes of these tests. */
+    static Path testClasses() {
+        return TARGET.resolve("test-classes");
+    }
+
     /** The jars of a peer, resolved by the build; absent when they could not be had. */
     public static Path peerJars(String peer) {
         return TARGET.resolve("peers").resolve(peer);

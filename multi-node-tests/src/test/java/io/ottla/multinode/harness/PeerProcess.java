@@ -50,6 +50,16 @@ public final class PeerProcess {
         awaitEnd();
     }
 
+    /** Halts it where it stands; its sockets stay open and nobody answers. */
+    public void sigstop() {
+        ClientProcess.command("kill", "-STOP", String.valueOf(process.pid())).output();
+    }
+
+    /** Lets it go on. */
+    public void sigcont() {
+        ClientProcess.command("kill", "-CONT", String.valueOf(process.pid())).output();
+    }
+
     /** Starts it again after its end. */
     public void restart() {
         if (process.isAlive()) {

@@ -35,6 +35,19 @@ public final class Peers implements AfterTestExecutionCallback, AfterEachCallbac
 
     /** Starts a program like {@link #startSource}, with Ottla's jar in place of the kafka-streams jar. */
     public PeerProcess startOnOttlaStreams(Path dir, String source, String... arguments) {
+        return launch(dir, onOttlaStreams(), Build.peerSources().resolve(source).toString(), arguments);
+    }
+
+    /** Starts a class of the tests with Ottla's Streams or with Kafka's, and with a heap for many applications. */
+    public PeerProcess startWithStreams(Path dir, boolean ottla, Class<?> main) {
+        List<String> words = new ArrayList<>(ottla ? onOttlaStreams() : Clients.javaWords("kafka-streams"));
+        int classPath = words.indexOf("-cp") + 1;
+        words.set(classPath, words.get(classPath) + File.pathSeparator + Build.testClasses());
+        words.addAll(List.of("-Xms256m", "-Xmx1536m"));
+        return launch(dir, words, main.getName(), new String[0]);
+    }
+
+    private static List<String> onOttlaStreams() {
         List<String> words = new ArrayList<>(Clients.javaWords("kafka-streams"));
         List<String> jars = new ArrayList<>();
         jars.add(Objects.requireNonNull(System.getProperty("ottla.streams.jar"), "set ottla.streams.jar"));
@@ -45,7 +58,7 @@ public final class Peers implements AfterTestExecutionCallback, AfterEachCallbac
             }
         }
         words.set(words.indexOf("-cp") + 1, String.join(File.pathSeparator, jars));
-        return launch(dir, words, Build.peerSources().resolve(source).toString(), arguments);
+        return words;
     }
 
     /** Starts a main class of a peer. */

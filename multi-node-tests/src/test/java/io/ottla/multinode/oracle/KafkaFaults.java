@@ -1,0 +1,42 @@
+package io.ottla.multinode.oracle;
+
+/**
+ * Faults of Kafka Streams 4.3.1 that make its results wrong or dependent on timing, so that it is no reference there. The code that
+ * avoids one names it.
+ */
+enum KafkaFaults {
+    /**
+     * With {@code onWindowClose()}, a window can expire from the store before it is emitted. Such stores get an endless retention,
+     * and emit after each record instead of once a second.
+     */
+    EXPIRED_BEFORE_EMITTED,
+    /** A late record finds expired sessions and sliding windows while they are cached. Such stores get an endless retention. */
+    EXPIRED_BUT_CACHED,
+    /** Suppression emits a session or sliding window 1 ms before it closes, and again after a late record. It gets none. */
+    SUPPRESSED_TOO_EARLY,
+    /** A second record at the instant of a session of one record is forwarded without the old value, which is never subtracted. */
+    SESSION_OF_ONE_INSTANT,
+    /** Operators forget their stream time when their task moves, and accept late records until it has advanced again. */
+    FORGOTTEN_STREAM_TIME,
+    /**
+     * An inner foreign-key join keeps an old result if the answer to a change is dropped as stale, and the next change finds no
+     * partner.
+     */
+    STALE_FOREIGN_KEY,
+    /** A table join reads cached rows that have not been forwarded, and so can keep a result of rows that are deleted. */
+    CACHED_JOIN,
+    /** A left stream-table join with a grace period throws at a null key, so it gets none. */
+    NULL_KEY_WITH_GRACE,
+    /**
+     * Restoring the buffer of a stream-table join with a grace period garbles its keys, so records stay in it or leave too early.
+     * Scripts that swap to Kafka's library get no such join, and the self-check leaves out the seeds that have one.
+     */
+    GARBLED_GRACE_BUFFER,
+    /** A table that is restored from its input takes unreadable records into its store. Such inputs have none. */
+    RAW_RESTORE,
+    /**
+     * Under at least once, a fenced instance overwrites newer state in the changelog with the records that it still holds. So it
+     * is paused between two phases, and gets no record until it has rejoined.
+     */
+    ZOMBIE_WRITES
+}
