@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransformerContext extends BaseContext implements ProcessorContext {
     private final OperatorContext context;
 
+    /** Wraps the context of the operator that runs the transformer. */
     public TransformerContext(OperatorContext context) {
         super(context.task());
         this.context = context;
@@ -75,7 +76,7 @@ public final class TransformerContext extends BaseContext implements ProcessorCo
         throw new StreamsException("A value transformer cannot forward; return the value instead");
     }
 
-    @SuppressWarnings("TypeParameterUnusedInFormals")
+    @SuppressWarnings("TypeParameterUnusedInFormals") // Kafka's signature.
     @Override
     public <S extends StateStore> S getStateStore(String name) {
         return context.api().getStateStore(name);

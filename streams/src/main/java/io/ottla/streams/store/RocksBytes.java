@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +22,8 @@ import org.apache.kafka.streams.state.RocksDBConfigSetter;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
-import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 import org.slf4j.LoggerFactory;
@@ -43,7 +39,7 @@ final class RocksBytes implements SortedBytes {
     private static final int ENTRY_OVERHEAD_BYTES = 32;
     private static final int REPORT_EVERY_BYTES = 32 << 10;
 
-    private final Set<Scan> scans = new HashSet<>();
+    private final Set<RocksScan> scans = new HashSet<>();
     private final ArrayDeque<Runnable> releases = new ArrayDeque<>();
     private @Nullable Handles handles;
     private @Nullable WriteBatch batch;
@@ -215,13 +211,13 @@ final class RocksBytes implements SortedBytes {
     @Override
     public KeyValueIterator<byte[], byte[]> scan(byte[] from, byte @Nullable [] until, boolean reverse) {
         return call(open -> {
-            Scan scan = new Scan(open.db(), from, until, reverse);
+            RocksScan scan = new RocksScan(open.db(), from, until, reverse);
             scans.add(scan);
             return new Cursor<byte[], byte[]>(() -> next(scan), () -> release(scan));
         });
     }
 
-    private synchronized @Nullable KeyValue<byte[], byte[]> next(Scan scan) {
+    private synchronized @Nullable KeyValue<byte[], byte[]> next(RocksScan scan) {
         if (!scans.contains(scan)) {
             throw new InvalidStateStoreException("The store in " + directory + " was closed during the iteration");
         }
@@ -232,7 +228,7 @@ final class RocksBytes implements SortedBytes {
         }
     }
 
-    private synchronized void release(Scan scan) {
+    private synchronized void release(RocksScan scan) {
         if (scans.remove(scan)) {
             scan.close();
         }
@@ -297,50 +293,6 @@ final class RocksBytes implements SortedBytes {
         List.copyOf(scans).forEach(this::release);
         while (!releases.isEmpty()) {
             releases.pop().run();
-        }
-    }
-
-    private static final class Scan {
-        private final ReadOptions options = new ReadOptions();
-        private final List<Slice> bounds = new ArrayList<>();
-        private final RocksIterator iterator;
-        private final boolean reverse;
-
-        Scan(RocksDB db, byte[] from, byte @Nullable [] until, boolean reverse) {
-            this.reverse = reverse;
-            bounds.add(new Slice(from));
-            options.setIterateLowerBound(bounds.get(0));
-            if (until != null) {
-                bounds.add(new Slice(until));
-                options.setIterateUpperBound(bounds.get(1));
-            }
-            iterator = db.newIterator(options);
-            if (reverse) {
-                iterator.seekToLast();
-            } else {
-                iterator.seek(from);
-            }
-        }
-
-        @Nullable
-        KeyValue<byte[], byte[]> next() throws RocksDBException {
-            if (!iterator.isValid()) {
-                iterator.status();
-                return null;
-            }
-            KeyValue<byte[], byte[]> entry = KeyValue.pair(iterator.key(), iterator.value());
-            if (reverse) {
-                iterator.prev();
-            } else {
-                iterator.next();
-            }
-            return entry;
-        }
-
-        void close() {
-            iterator.close();
-            options.close();
-            bounds.forEach(Slice::close);
         }
     }
 }
