@@ -199,7 +199,7 @@ public final class RestoreThread extends Thread {
     }
 
     private void handBackRestored() {
-        for (LocalTask task : reading) {
+        for (LocalTask task : List.copyOf(reading)) {
             boolean standby = task.phase() == LocalTask.Phase.STANDBY;
             task.setLag(reader.lag(task), standby);
             if (!standby && reader.finished(task)) {
