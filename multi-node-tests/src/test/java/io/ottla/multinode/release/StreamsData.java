@@ -10,17 +10,23 @@ import io.ottla.multinode.harness.Version;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An application that was compiled against a release of Streams, and the state folder that it wrote with that release. */
+/** Applications that were compiled against a release of Streams, and the state folder that they wrote with that release. */
 record StreamsData(Path folder) {
     private static final int RECORDS = 1_000;
 
     static StreamsData write(OttlaProcess node, Path folder) {
         Version release = node.settings().version();
-        Plugins.buildJar("StreamsUser.java", classPath(release), folder.resolve("classes"), folder.resolve("app.jar"));
+        for (String program : List.of("StreamsUser", "StreamsShapes")) {
+            Plugins.buildJar(
+                    program + ".java", classPath(release), folder.resolve(program), folder.resolve(program + ".jar"));
+        }
+        JavaClients.createTopic(node.bootstrap(), "visits", 4, Map.of());
+        JavaClients.createTopic(node.bootstrap(), "people", 2, Map.of());
         JavaClients.createTopic(node.bootstrap(), "clicks", 2, Map.of());
         StreamsData data = new StreamsData(folder);
         data.assertCounts(node, RECORDS);
@@ -46,19 +52,29 @@ record StreamsData(Path folder) {
     private void assertCounts(OttlaProcess node, int total) {
         JavaClients.produce(node.bootstrap(), "clicks", 0, RECORDS / 2);
         JavaClients.produce(node.bootstrap(), "clicks", 1, RECORDS / 2);
-        String output = ClientProcess.command(
+        assertThat(run("StreamsUser", node, total))
+                .isEqualTo("keys %1$d, windows %1$d, sessions %1$d, restored 0".formatted(total));
+        for (int partition = 0; partition < 4; partition++) {
+            JavaClients.produce(node.bootstrap(), "visits", partition, RECORDS / 4);
+        }
+        assertThat(run("StreamsShapes", node, total))
+                .isEqualTo("counts [%d], processed from [visits]".formatted(total));
+    }
+
+    private String run(String program, OttlaProcess node, int total) {
+        return ClientProcess.command(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
-                        folder.resolve("app.jar")
+                        folder.resolve(program + ".jar")
                                 + File.pathSeparator
                                 + classPath(node.settings().version()),
-                        "StreamsUser",
+                        program,
                         node.bootstrap(),
                         folder.resolve("state").toString(),
                         String.valueOf(total))
                 .within(Duration.ofMinutes(2))
-                .output();
-        assertThat(output.strip()).isEqualTo("keys %1$d, windows %1$d, sessions %1$d, restored 0".formatted(total));
+                .output()
+                .strip();
     }
 }
