@@ -3,6 +3,7 @@ package io.ottla.streams.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.streams.task.OffsetMetadata;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -17,6 +19,7 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
 import org.junit.jupiter.api.Test;
@@ -79,6 +82,26 @@ class DeploymentTest extends OnCluster {
         KafkaStreams added = startAnother(counter());
         await(() -> added.state() == KafkaStreams.State.RUNNING
                 && activeTasks(added).count() == 1);
+    }
+
+    @Test
+    void anInstanceWithAnAddedRepartitionCreatesItsTopicBesideALeaderWithoutIt() {
+        Brokers.await(
+                admin.createPartitions(Map.of(id, NewPartitions.increaseTo(4))).all());
+        KafkaStreams old = startAnother(reading("old"));
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream(id)
+                .repartition(Repartitioned.as("added"))
+                .foreach((key, value) -> seen.add(key));
+        KafkaStreams added = startAnother(builder);
+        await(() -> activeTasks(added).count() == 2);
+        List<String> keys = IntStream.range(0, 20).mapToObj(i -> "k" + i).toList();
+        write(keys.toArray(String[]::new));
+        await(() ->
+                commits().values().stream().mapToLong(OffsetAndMetadata::offset).sum() == keys.size());
+        old.close();
+        await(() -> seen.containsAll(keys));
+        assertThat(failure).isNotDone();
     }
 
     private StreamsBuilder counting(String... stores) {
@@ -148,6 +171,16 @@ class DeploymentTest extends OnCluster {
         run(optimized(), 1);
         run(optimized(), 2);
         assertThat(seen).containsExactly("task 1_0");
+    }
+
+    @Test
+    void commitsOfAnOldKafkaLibraryBesideItsFilesNeedTheSetting() throws Exception {
+        run(optimized(), 1);
+        removeMarks();
+        settings.put("state.dir", folder.resolve("kafka").toString());
+        Files.createDirectories(folder.resolve("kafka/" + id + "/1_0"));
+        start(optimized());
+        assertThat(failure.get()).hasMessageContaining("topology.layout=kafka");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
@@ -188,6 +189,17 @@ class LocalStateTest extends OnCluster {
         awaitValue(second, "b", "b");
         second.close();
         assertThat(libraryCopy).doesNotExist();
+    }
+
+    @Test
+    void aTableIsRestoredUpToItsEndIfTheCommitLiesBehindThat() {
+        write("a");
+        Brokers.await(
+                admin.alterConsumerGroupOffsets(id, Map.of(new TopicPartition(id, 0), new OffsetAndMetadata(1000)))
+                        .all());
+        KafkaStreams streams = start(optimizedTable());
+        await(() -> streams.state() == KafkaStreams.State.RUNNING);
+        awaitValue(streams, "a", "a");
     }
 
     private StreamsBuilder optimizedTable() {

@@ -42,6 +42,9 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
         this.delay = delay;
         store = Objects.requireNonNull(out.store);
         finals = onClose ? new Finals() : null;
+        if (!onClose) {
+            out.context.task().progress().remove(store.name());
+        }
     }
 
     abstract void add(Record<Object, Object> record, long closeTime);
@@ -124,6 +127,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
         Finals() {
             context.closers().add(hold::release);
             context.beforeCommit(this::emitOverdue);
+            context.task().afterCommit().add(this::letGo);
         }
 
         void accept(Record<Object, Object> record) {
@@ -132,6 +136,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
             }
             last = record;
             lastSource = context.task().recordContext();
+            hold.observe(streamTime);
             add(record, streamTime - delay);
             long now = context.api().currentSystemTimeMs();
             if (triggersEmit(record.timestamp(), streamTime - delay) && now >= nextEmit) {
@@ -146,6 +151,12 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
 
         private void keepFrom(long closeTime) {
             hold.keepFrom(firstOpen(closeTime));
+        }
+
+        private void letGo() {
+            if (last != null) {
+                keepFrom(emittedUntil());
+            }
         }
 
         private boolean emitOverdue() {
@@ -174,7 +185,10 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
                 latency.record((double) (context.api().currentSystemTimeMs() - began));
             }
             context.task().progress().put(store.name(), closeTime);
-            keepFrom(closeTime);
+            // Files outlive a kill, and the replay from the last commit needs the windows that were open then.
+            if (!store.persistent()) {
+                letGo();
+            }
         }
     }
 }

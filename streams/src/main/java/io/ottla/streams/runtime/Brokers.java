@@ -24,20 +24,17 @@ import org.apache.kafka.streams.errors.StreamsException;
 public record Brokers(Admin admin, String applicationId) {
     /** The application's commits. Blocks. */
     public Map<TopicPartition, OffsetAndMetadata> commits() {
-        Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>(
-                await(admin.listConsumerGroupOffsets(applicationId).partitionsToOffsetAndMetadata()));
-        commits.values().removeIf(Objects::isNull);
-        return commits;
+        return await(commits(new ListConsumerGroupOffsetsOptions()));
     }
 
-    /** The offsets of the application's commits. */
-    public Future<Map<TopicPartition, Long>> committedOffsets(ListConsumerGroupOffsetsOptions options) {
+    /** The application's commits. */
+    public Future<Map<TopicPartition, OffsetAndMetadata>> commits(ListConsumerGroupOffsetsOptions options) {
         return admin.listConsumerGroupOffsets(applicationId, options)
                 .partitionsToOffsetAndMetadata()
                 .thenApply(found -> {
-                    Map<TopicPartition, Long> offsets = new HashMap<>();
-                    found.forEach((partition, offset) -> offsets.put(partition, offset == null ? 0L : offset.offset()));
-                    return offsets;
+                    Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>(found);
+                    commits.values().removeIf(Objects::isNull);
+                    return commits;
                 });
     }
 

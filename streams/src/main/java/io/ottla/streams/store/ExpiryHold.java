@@ -6,14 +6,16 @@ import org.apache.kafka.streams.processor.StateStore;
 
 /**
  * Keeps the windows of a built-in store beyond their retention until their final results are emitted (KIP-825).
- * Only the emitter sees them. Times are window starts or session ends.
+ * Only the emitter, and an aggregation that replays their records, see them. Times are window starts or session ends.
  */
 public final class ExpiryHold {
     private static final long NOTHING = Long.MAX_VALUE;
 
     private volatile long keptFrom = NOTHING;
     private volatile boolean revealed;
+    private volatile long operatorTime = NOTHING;
     private BooleanSupplier overdue = () -> false;
+    private long retentionMs;
 
     /** The hold on a store. For a store from a custom builder it has no effect. */
     public static ExpiryHold on(StateStore store) {
@@ -28,6 +30,17 @@ public final class ExpiryHold {
     /** Lets all windows expire by their retention again. */
     public void release() {
         keptFrom = NOTHING;
+        operatorTime = NOTHING;
+    }
+
+    /** Keeps, while the store is restored, every window that may lack its result at this committed close time. */
+    public void keepOpenAt(long closeTime) {
+        keepFrom(closeTime - retentionMs);
+    }
+
+    /** Sets the aggregation's stream time. After a kill the store can be ahead of it, and must still show the open windows. */
+    public void observe(long streamTime) {
+        operatorTime = streamTime;
     }
 
     /** Runs a read that also finds the kept windows. */
@@ -45,7 +58,8 @@ public final class ExpiryHold {
         return overdue.getAsBoolean();
     }
 
-    void overdueWhen(BooleanSupplier condition) {
+    void attach(long storeRetentionMs, BooleanSupplier condition) {
+        retentionMs = storeRetentionMs;
         overdue = condition;
     }
 
@@ -54,6 +68,6 @@ public final class ExpiryHold {
     }
 
     long readableFrom() {
-        return revealed ? keptFrom : NOTHING;
+        return revealed ? keptFrom : Math.max(keptFrom, operatorTime - retentionMs + 1);
     }
 }

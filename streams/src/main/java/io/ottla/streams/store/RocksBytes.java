@@ -90,6 +90,9 @@ final class RocksBytes implements SortedBytes {
             metrics = group == null ? null : new RocksMetrics(group, options);
             RocksDB db = RocksDB.open(options, directory.toString());
             releases.push(db::close);
+            if (StoreLayout.lineIn(directory).isEmpty() && UnrecordedValues.doubt(db, layout, found)) {
+                distrust(context, found);
+            }
             new FormatUpgrade(directory, layout, db, options).from(found);
             if (metrics != null) {
                 metrics.register(db);
@@ -109,6 +112,18 @@ final class RocksBytes implements SortedBytes {
                 close();
             }
         }
+    }
+
+    private void distrust(StateStoreContext context, ValueFormat assumed) {
+        String doubt =
+                "The values in " + directory + " do not record their format and may not be " + assumed.description;
+        if (context instanceof ByteStoreContext below
+                && below.task() instanceof StoreContext owner
+                && owner.restorable()) {
+            throw new DamagedStoreException(doubt, null);
+        }
+        LoggerFactory.getLogger(RocksBytes.class)
+                .warn("{}. If the store's builder has changed with this deployment, call cleanUp()", doubt);
     }
 
     private Handles requireOpen() {

@@ -49,7 +49,7 @@ abstract class SegmentedStore extends ByteStore {
     public void init(StateStoreContext context, StateStore root) {
         if (context instanceof ByteStoreContext below) {
             hold = below.owner().hold;
-            hold.overdueWhen(() -> {
+            hold.attach(retentionMs, () -> {
                 Long oldestKept = segments.ceiling(hold.keptFrom() / segmentMs);
                 return oldestKept != null && oldestKept < oldestSegment(streamTime);
             });

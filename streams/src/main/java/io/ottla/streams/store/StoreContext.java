@@ -24,6 +24,9 @@ public interface StoreContext extends StateStoreContext {
     void runWith(@Nullable RecordContext record, Runnable action);
 
     /** The budget that the caches of this thread share. */
+    /** Whether every store of the task has a changelog. */
+    boolean restorable();
+
     CacheBudget cacheBudget();
 
     /** The metrics of the task. */

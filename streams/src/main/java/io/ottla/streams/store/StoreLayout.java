@@ -74,7 +74,7 @@ record StoreLayout(Kind kind, ValueFormat format, @Nullable ValueFormat unrecord
         return "Store " + folder.getFileName() + " in " + folder.getParent();
     }
 
-    private static Optional<String> lineIn(Path folder) {
+    static Optional<String> lineIn(Path folder) {
         try {
             return Optional.of(
                     Utils.utf8(Files.readAllBytes(folder.resolve(FILE))).strip());

@@ -2,6 +2,7 @@ package io.ottla.streams.task;
 
 import io.ottla.streams.metrics.TaskMetrics;
 import io.ottla.streams.store.CachedStore;
+import io.ottla.streams.store.ExpiryHold;
 import io.ottla.streams.store.RecordRestoreCallback;
 import io.ottla.streams.topology.NodeSpec;
 import io.ottla.streams.topology.ProcessorSpec;
@@ -10,6 +11,7 @@ import io.ottla.streams.topology.Subtopology;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -88,6 +90,26 @@ public final class Task {
                             record.headers()));
         }
     }
+    /**
+     * Makes a restore keep the windows whose final results these commits do not cover. Under at least once a changelog can
+     * be ahead of the commits by more than the retention.
+     */
+    public void keepWindowsFor(Collection<OffsetAndMetadata> commits) {
+        Map<String, Long> closeTimes = new HashMap<>();
+        commits.forEach(commit -> OffsetMetadata.decode(commit.metadata(), closeTimes));
+        context.stores.forEach((name, store) -> {
+            Long closeTime = closeTimes.get(name);
+            if (closeTime != null) {
+                ExpiryHold.on(store).keepOpenAt(closeTime);
+            }
+        });
+    }
+
+    /** Tells the processors that all they have done is committed. */
+    public void afterCommit() {
+        context.afterCommit().forEach(Runnable::run);
+    }
+
     /** Continues from the metadata of a committed offset. */
     public void resume(TopicPartition partition, String metadata) {
         long time = OffsetMetadata.decode(metadata, context.progress);
@@ -96,6 +118,7 @@ public final class Task {
     }
     /** Creates, connects and initializes the processors. */
     public void start() {
+        context.stores.values().forEach(store -> ExpiryHold.on(store).release());
         List<ProcessorNode> processors = new ArrayList<>();
         for (NodeSpec spec : context.topology.nodes()) {
             NodeContext node = new NodeContext(
@@ -276,6 +299,7 @@ public final class Task {
 
     /** Flushes the stores, given the offset of the last record of each changelog. */
     public void committed(Map<TopicPartition, Long> changelogOffsets) {
+        afterCommit();
         context.stores.forEach((name, store) -> {
             Map<TopicPartition, Long> own = new HashMap<>(changelogOffsets);
             own.keySet().removeIf(partition -> !partition.topic().equals(context.changelogTopic(name)));

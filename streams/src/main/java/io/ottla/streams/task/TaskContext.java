@@ -42,6 +42,7 @@ public class TaskContext extends BaseContext implements StoreContext {
 
     long streamTime = -1;
     boolean commitRequested;
+    private final List<Runnable> afterCommit = new ArrayList<>();
     private final Map<String, Object> shared = new HashMap<>();
     private final List<BooleanSupplier> beforeCommit = new ArrayList<>();
 
@@ -70,11 +71,22 @@ public class TaskContext extends BaseContext implements StoreContext {
         commitRequested = false;
         progress.clear();
         shared.clear();
+        afterCommit.clear();
     }
 
     /** Actions that run before each commit, when the caches are clean. Each returns whether it forwarded records. */
     public List<BooleanSupplier> beforeCommit() {
         return beforeCommit;
+    }
+
+    /** Actions that run after each commit, until the processors are closed. */
+    public List<Runnable> afterCommit() {
+        return afterCommit;
+    }
+
+    @Override
+    public boolean restorable() {
+        return topology.changelogs().keySet().containsAll(topology.stores().keySet());
     }
 
     /** Runs the actions until one forwards records, which may fill the caches again. Returns whether one did. */

@@ -106,6 +106,53 @@ class FinalResultsTest {
     }
 
     @Test
+    void aReplayAfterAKillCompletesTheWindowThatWasOpenAtTheCommit() {
+        Map<String, Object> uncached =
+                Map.of("__emit.interval.ms.kstreams.windowed.aggregation__", 0L, "statestore.cache.max.bytes", 0L);
+        for (boolean keepsFiles : List.of(true, false)) {
+            Path files = folder.resolve("killed" + keepsFiles);
+            RunningTask killed = RunningTask.start(finalCounts(), files, uncached);
+            killed.pipe("in", "k", "v", 10 * MINUTE.toMillis());
+            killed.commit();
+            var commits = killed.task.offsets();
+            replay(killed);
+            killed.close();
+            try (RunningTask next =
+                    RunningTask.start(finalCounts(), keepsFiles ? files : folder.resolve("other"), uncached)) {
+                next.task.stop();
+                if (!keepsFiles) {
+                    next.task.keepWindowsFor(commits.values());
+                    next.restore("counts", killed);
+                }
+                commits.forEach((input, commit) -> next.task.resume(input, commit.metadata()));
+                next.task.start();
+                replay(next);
+                // The two replayed records count twice. The one before the commit is not lost.
+                assertThat(next.output()).first().isEqualTo("[k@600000/660000]=5");
+            }
+        }
+    }
+
+    private static StreamsBuilder finalCounts() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream("in")
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(MINUTE))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .count(Materialized.as("counts"))
+                .toStream()
+                .map((window, count) -> KeyValue.pair(window.toString(), count.toString()))
+                .to("out");
+        return builder;
+    }
+
+    private static void replay(RunningTask task) {
+        for (long minute : new long[] {10, 10, 20, 30, 40}) {
+            task.pipe("in", "k", "v", minute * MINUTE.toMillis());
+        }
+    }
+
+    @Test
     void aSuppressedWindowIsEmittedOnceWhenItCloses() {
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream("in")

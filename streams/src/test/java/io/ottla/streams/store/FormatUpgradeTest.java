@@ -133,6 +133,24 @@ class FormatUpgradeTest {
     }
 
     @Test
+    void unrecordedValuesOfTheOtherFormatAskForARestore(@TempDir Path other) throws IOException {
+        ValueAndTimestamp<String> stamped = ValueAndTimestamp.make(VALUE, 1_790_000_000_000L);
+        run(timestamped(), store -> store.put("a", stamped));
+        Files.delete(database().resolve("LAYOUT"));
+        assertThatThrownBy(() -> RunningTask.withStore(plain(), folder, Map.of(), (store, record) -> {}))
+                .isInstanceOf(DamagedStoreException.class);
+        RunningTask.withStore(timestamped(), folder, Map.of(), (store, record) -> {})
+                .close();
+
+        folder = other;
+        run(plain(), store -> store.put("a", VALUE));
+        Files.delete(database().resolve("LAYOUT"));
+        assertThatThrownBy(() -> RunningTask.withStore(timestamped(), folder, Map.of(), (store, record) -> {}))
+                .isInstanceOf(DamagedStoreException.class);
+        RunningTask.withStore(plain(), folder, Map.of(), (store, record) -> {}).close();
+    }
+
+    @Test
     void sessionsGainHeaders() {
         var session = new Windowed<>("k", new SessionWindow(1, 2));
         var plain = Stores.sessionStoreBuilder(Stores.persistentSessionStore("s", DAY), TEXT, TEXT);
@@ -168,13 +186,13 @@ class FormatUpgradeTest {
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("in", Materialized.as("s"));
         try (var task = RunningTask.start(builder, folder, Map.of())) {
-            task.pipe("in", "a", VALUE, 7);
+            task.pipe("in", "a", VALUE, 1_790_000_000_000L);
             task.commit();
         }
         Files.delete(database().resolve("LAYOUT"));
         try (var task = RunningTask.start(builder, folder, Map.of("dsl.store.format", "HEADERS"))) {
             assertThat(task.<KeyValueStore<String, ?>>store("s").get("a"))
-                    .isEqualTo(ValueTimestampHeaders.make(VALUE, 7, null));
+                    .isEqualTo(ValueTimestampHeaders.make(VALUE, 1_790_000_000_000L, null));
         }
     }
 

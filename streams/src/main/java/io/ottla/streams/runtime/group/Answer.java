@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the member is refused, or else why it gets only some kinds of tasks; usually empty
  * @param settled false while tasks wait for their old owners, which causes another rebalance
  * @param recipient the fingerprint of the member, or its incarnation in a refusal
- * @param leaderChangelogs a hash of the changelogs that the leader has created; empty if unknown
+ * @param leaderTopics a hash of the internal topics that the leader has created; empty if unknown
  * @param followUpMs the time at which the member asks for the next rebalance, or {@link #NEVER}
  */
 public record Answer(
@@ -25,7 +25,7 @@ public record Answer(
         TaskMap taskMap,
         boolean settled,
         String recipient,
-        String leaderChangelogs,
+        String leaderTopics,
         long followUpMs) {
     static final long NEVER = Long.MAX_VALUE;
 
@@ -61,7 +61,7 @@ public record Answer(
                 hosts(taskMap.standby()),
                 Boolean.toString(settled),
                 recipient,
-                leaderChangelogs,
+                leaderTopics,
                 Long.toString(followUpMs));
     }
 

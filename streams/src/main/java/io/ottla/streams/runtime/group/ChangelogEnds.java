@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.streams.processor.TaskId;
@@ -34,10 +35,14 @@ final class ChangelogEnds {
             tasks.forEach(task -> app.ownChangelogs(task)
                     .forEach(changelog -> sums.merge(task, ends.getOrDefault(changelog, 0L), Long::sum)));
             if (tasks.stream().anyMatch(task -> !app.sourceChangelogs(task).isEmpty())) {
-                Map<TopicPartition, Long> committed = Brokers.await(app.brokers()
-                        .committedOffsets(new ListConsumerGroupOffsetsOptions().timeoutMs(LOOKUP_TIMEOUT_MS)));
+                Map<TopicPartition, OffsetAndMetadata> commits = Brokers.await(
+                        app.brokers().commits(new ListConsumerGroupOffsetsOptions().timeoutMs(LOOKUP_TIMEOUT_MS)));
                 tasks.forEach(task -> app.sourceChangelogs(task)
-                        .forEach(input -> sums.merge(task, committed.getOrDefault(input, 0L), Long::sum)));
+                        .forEach(input -> sums.merge(
+                                task,
+                                commits.getOrDefault(input, new OffsetAndMetadata(0))
+                                        .offset(),
+                                Long::sum)));
             }
         } catch (RetriableException e) {
             tasks.stream()

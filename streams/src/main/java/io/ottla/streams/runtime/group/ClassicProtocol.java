@@ -4,7 +4,6 @@ import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.restore.LocalState;
 import io.ottla.streams.runtime.restore.LocalTask;
 import io.ottla.streams.runtime.topics.InternalTopics;
-import io.ottla.streams.topology.Subtopology;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,6 +39,7 @@ final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener
     private final Optional<TaskAssignor> assignor;
     private final String incarnation = UUID.randomUUID().toString();
     private boolean shutdown;
+    private boolean ownTopicsExist;
 
     ClassicProtocol(Instance app, LocalState state, Membership member) {
         this.app = app;
@@ -74,7 +75,7 @@ final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener
         }
     }
 
-    static String hash(String text) {
+    private static String hash(String text) {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
@@ -159,18 +160,19 @@ final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener
         });
     }
 
+    /** A broker would otherwise create a missing topic at the first send, with the wrong partitions and settings. */
     private void accept(Answer received) {
-        if (!received.leaderChangelogs().equals(hash(app.changelogTopics().toString()))) {
-            List<Subtopology> assigned = Stream.concat(
-                            received.share().active().stream(), received.share().standby().stream())
-                    .map(TaskId::subtopology)
-                    .distinct()
-                    .map(number -> app.part(new TaskId(number, 0)))
-                    .toList();
-            new InternalTopics(app, state)
-                    .addChangelogs(assigned, received.taskMap().partitions());
+        if (!ownTopicsExist && !received.leaderTopics().equals(internalTopics(app))) {
+            new InternalTopics(app, state).prepareBesideLeader();
         }
+        ownTopicsExist = true;
         member.assign(received);
+    }
+
+    /** A hash of the names of the internal topics. */
+    static String internalTopics(Instance app) {
+        return hash(app.changelogTopics() + " "
+                + new TreeSet<>(app.plan().repartitionTopics().keySet()));
     }
 
     @Override

@@ -142,7 +142,7 @@ final class Rebalance {
             Map<String, StickyAssignment.Share> shares, TaskMap taskMap, Map<String, Long> followUps) {
         shares.forEach((id, share) ->
                 announce(Objects.requireNonNull(joins.get(id)).endpoint().trim(), share, taskMap));
-        String changelogs = ClassicProtocol.hash(app.changelogTopics().toString());
+        String topics = ClassicProtocol.internalTopics(app);
         shares.forEach((id, share) -> {
             Join join = Objects.requireNonNull(joins.get(id));
             boolean settled = !holdBack(id, share);
@@ -156,7 +156,7 @@ final class Rebalance {
                     taskMap,
                     settled,
                     join.fingerprint(),
-                    changelogs,
+                    topics,
                     followUps.getOrDefault(id, Answer.NEVER));
             result.put(id, new Assignment(partitions, answer.encode()));
         });

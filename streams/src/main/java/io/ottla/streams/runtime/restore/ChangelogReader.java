@@ -19,6 +19,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.streams.errors.TaskCorruptedException;
 import org.apache.kafka.streams.processor.StandbyUpdateListener;
+import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.state.SessionStore;
+import org.apache.kafka.streams.state.WindowStore;
 
 /** Reads changelogs into stores: up to given ends for an active task, and without end for a standby. Not thread-safe. */
 public final class ChangelogReader {
@@ -34,6 +37,9 @@ public final class ChangelogReader {
         /** Whether a standby follows an input, where it must stop at the committed offset. */
         final boolean limited;
 
+        /** Whether a standby must learn from the commits which windows to keep. */
+        final boolean windowed;
+
         long count;
 
         Reading(LocalTask task, TopicPartition changelog, long end, boolean limited) {
@@ -42,6 +48,8 @@ public final class ChangelogReader {
             this.end = end;
             this.limited = limited;
             store = Objects.requireNonNull(task.changelogs().get(changelog));
+            StateStore target = task.core().stores().get(store);
+            windowed = standby() && (target instanceof WindowStore<?, ?> || target instanceof SessionStore<?, ?>);
         }
 
         boolean standby() {
@@ -72,6 +80,7 @@ public final class ChangelogReader {
     /** Keeps a standby up to date. */
     void follow(LocalTask task) {
         List<TopicPartition> inputs = app.sourceChangelogs(task.id());
+        limits.forget();
         task.changelogs()
                 .keySet()
                 .forEach(changelog -> add(new Reading(task, changelog, ENDLESS, inputs.contains(changelog))));
@@ -172,7 +181,8 @@ public final class ChangelogReader {
         if (readings.isEmpty()) {
             return ConsumerRecords.empty();
         }
-        readings.values().stream().filter(reading -> reading.limited).forEach(this::pauseAtLimit);
+        followCommits();
+        pauseStandbys();
         try {
             return consumer.poll(wait);
         } catch (InvalidOffsetException e) {
@@ -186,12 +196,29 @@ public final class ChangelogReader {
         }
     }
 
-    private void pauseAtLimit(Reading reading) {
-        limits.update();
-        if (reading.position() < limits.limit(reading.changelog)) {
-            consumer.resume(Set.of(reading.changelog));
-        } else {
-            consumer.pause(Set.of(reading.changelog));
+    private void followCommits() {
+        if (readings.values().stream().anyMatch(reading -> reading.limited || reading.windowed) && limits.update()) {
+            readings.values().stream()
+                    .filter(reading -> reading.windowed)
+                    .map(reading -> reading.task)
+                    .distinct()
+                    .forEach(task -> task.core().keepWindowsFor(limits.commitsOf(task)));
+        }
+    }
+
+    /** Standbys wait while an active task restores, because processing waits for that. */
+    private void pauseStandbys() {
+        boolean restoring = readings.values().stream().anyMatch(reading -> !reading.standby());
+        Set<TopicPartition> paused = consumer.paused();
+        for (Reading reading : readings.values()) {
+            boolean wait = (reading.standby() && restoring)
+                    || (reading.windowed && !limits.known())
+                    || (reading.limited && reading.position() >= limits.limit(reading.changelog));
+            if (wait && !paused.contains(reading.changelog)) {
+                consumer.pause(Set.of(reading.changelog));
+            } else if (!wait && paused.contains(reading.changelog)) {
+                consumer.resume(Set.of(reading.changelog));
+            }
         }
     }
 

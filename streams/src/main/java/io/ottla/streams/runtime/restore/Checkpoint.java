@@ -1,5 +1,6 @@
 package io.ottla.streams.runtime.restore;
 
+import io.ottla.streams.store.StoreFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,9 @@ import org.apache.kafka.streams.errors.ProcessorStateException;
 /** The changelog offsets up to which a task's files are complete. It also names the databases, to notice a deleted one. */
 public record Checkpoint(Path folder) {
     private static final String HEADER = "ottla-checkpoint 1";
+    /** The same format for a task whose values have headers. Release 0.1.0 would misread them, and does not trust this line. */
+    private static final String HEADER_OF_NEWER_STORES = "ottla-checkpoint 2";
+
     private static final String REQUIRES = "+";
 
     private Path file() {
@@ -31,7 +35,7 @@ public record Checkpoint(Path folder) {
     Optional<Map<TopicPartition, Long>> read() {
         try {
             List<String> lines = Files.readAllLines(file());
-            if (!lines.get(0).equals(HEADER)) {
+            if (!List.of(HEADER, HEADER_OF_NEWER_STORES).contains(lines.get(0))) {
                 return Optional.empty();
             }
             Map<TopicPartition, Long> offsets = new HashMap<>();
@@ -51,7 +55,7 @@ public record Checkpoint(Path folder) {
 
     /** Replaces the checkpoint in one step. */
     public void write(Map<TopicPartition, Long> offsets, Set<String> stores) {
-        List<String> lines = new ArrayList<>(List.of(HEADER));
+        List<String> lines = new ArrayList<>(List.of(anyHasHeaders(stores) ? HEADER_OF_NEWER_STORES : HEADER));
         stores.stream()
                 .map(store -> "rocksdb/" + store + "/CURRENT")
                 .filter(path -> Files.exists(folder.resolve(path)))
@@ -71,6 +75,10 @@ public record Checkpoint(Path folder) {
         } catch (IOException e) {
             throw new ProcessorStateException("Cannot write " + file() + ": " + e, e);
         }
+    }
+
+    boolean anyHasHeaders(Set<String> stores) {
+        return stores.stream().anyMatch(store -> StoreFolders.holdsHeaders(folder, store));
     }
 
     void delete() {

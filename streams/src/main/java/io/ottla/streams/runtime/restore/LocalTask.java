@@ -145,6 +145,10 @@ public final class LocalTask implements TaskHost {
         }
         Map<TopicPartition, Long> saved = files.checkpoint().read().orElse(Map.of());
         changelogs.keySet().forEach(changelog -> positions.put(changelog, savedPosition(changelog, saved)));
+        if (!saved.isEmpty() && files.checkpoint().anyHasHeaders(part.stores().keySet())) {
+            // The values may have gained their headers just now.
+            files.checkpoint().write(saved, part.stores().keySet());
+        }
         phase = Phase.STANDBY;
     }
 

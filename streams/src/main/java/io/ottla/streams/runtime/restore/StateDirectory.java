@@ -117,6 +117,18 @@ public final class StateDirectory implements AutoCloseable {
                 > folder(task).toFile().lastModified();
     }
 
+    /** Whether Kafka's library has used some task more recently than this one has used any. */
+    public boolean libraryRanLast() {
+        return lastUse(application) > lastUse(root);
+    }
+
+    private static long lastUse(Path folder) {
+        return tasksIn(folder)
+                .mapToLong(task -> folder.resolve(task).toFile().lastModified())
+                .max()
+                .orElse(0);
+    }
+
     void deleteLibraryCopy(String task) {
         delete(application.resolve(task));
     }

@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -99,7 +101,15 @@ final class ActiveTask implements TaskMetadata {
     }
 
     private void requestChangelogEnds() {
-        changelogEnds = app.brokers().endOffsets(app.ownChangelogs(local.id()), new ListOffsetsOptions());
+        changelogEnds = app.brokers().endOffsets(existingChangelogs(), new ListOffsetsOptions());
+    }
+
+    /** A table can have fewer partitions than its sub-topology has tasks. */
+    private List<TopicPartition> existingChangelogs() {
+        return Stream.concat(
+                        app.ownChangelogs(local.id()).stream(),
+                        app.sourceChangelogs(local.id()).stream().filter(inputs::contains))
+                .toList();
     }
 
     /** Takes the next step towards running, without waiting for a broker. */
@@ -143,10 +153,10 @@ final class ActiveTask implements TaskMetadata {
             requestChangelogEnds();
             return;
         }
-        Map<TopicPartition, Long> committed = offsets.committedOffsets();
-        local.changelogs()
-                .keySet()
-                .forEach(changelog -> ends.putIfAbsent(changelog, committed.getOrDefault(changelog, 0L)));
+        // An input that serves as a changelog counts up to its commit. After a truncation it can end before that.
+        offsets.committedOffsets()
+                .forEach((input, offset) -> ends.computeIfPresent(input, (same, end) -> Math.min(end, offset)));
+        local.core().keepWindowsFor(offsets.committed().values());
         restorer.restore(local, ends);
     }
 
@@ -276,6 +286,7 @@ final class ActiveTask implements TaskMetadata {
         changed = !touched.isEmpty();
         ran = false;
         local.committed();
+        local.core().afterCommit();
     }
 
     /**

@@ -88,7 +88,8 @@ public final class Supervisor {
             throw e;
         }
         placement.ifPresent(app::setPlacement);
-        Supervisor supervisor = new Supervisor(app, new LocalState(directory), new EarlierRuns(app), listener);
+        Supervisor supervisor =
+                new Supervisor(app, new LocalState(directory), new EarlierRuns(app, directory), listener);
         try {
             supervisor.createThreads(topology.describe().toString());
         } catch (RuntimeException e) {

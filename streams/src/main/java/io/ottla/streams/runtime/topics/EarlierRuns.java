@@ -1,10 +1,14 @@
 package io.ottla.streams.runtime.topics;
 
 import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.restore.StateDirectory;
 import io.ottla.streams.task.OffsetMetadata;
 import io.ottla.streams.topology.Layout;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.streams.errors.StreamsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,11 +20,13 @@ public final class EarlierRuns {
     private static final Logger LOG = LoggerFactory.getLogger(EarlierRuns.class);
 
     private final Instance app;
+    private final StateDirectory directory;
     private boolean layoutKnown;
 
     /** Asks the cluster only about what matters for the topology and is not configured. */
-    public EarlierRuns(Instance app) {
+    public EarlierRuns(Instance app, StateDirectory directory) {
         this.app = app;
+        this.directory = directory;
         layoutKnown =
                 !app.plan().layoutsDiffer() || Layout.configured(app.config()).isPresent();
     }
@@ -30,30 +36,53 @@ public final class EarlierRuns {
         if (layoutKnown) {
             return;
         }
-        Layout found = layoutOf(PastCommits.of(app));
+        List<OffsetAndMetadata> commits = PastCommits.of(app);
+        Layout found =
+                named(commits).orElseGet(() -> commits.isEmpty() ? withoutCommits() : withUnmarkedCommits(commits));
         if (found == Layout.EARLIER) {
             LOG.warn(
                     "Application {} keeps the optimized topology of Ottla 0.1.0, because its state and its unread records fit that one."
                             + " Kafka Streams would not find that state. To change over, stop all instances and reset the application,"
-                            + " or use a new application.id. topology.layout=0.1.0 keeps the topology without this warning",
+                            + " or use a new application.id. topology.layout=0.1.0 keeps the topology without this warning."
+                            + " If the application comes from Kafka Streams 3, stop it and set topology.layout=kafka",
                     app.settings().applicationId());
         }
         app.setPlan(app.plan().in(found));
         layoutKnown = true;
     }
 
-    /** This engine names its layout in each commit. Of the commits that name none, only Kafka's have a leader epoch. */
-    static Layout layoutOf(List<OffsetAndMetadata> commits) {
+    private static Optional<Layout> named(List<OffsetAndMetadata> commits) {
         return commits.stream()
                 .flatMap(commit -> OffsetMetadata.marks(commit.metadata()).layout().stream())
-                .reduce((first, second) -> first == second ? first : Layout.EARLIER)
-                .orElse(
-                        commits.isEmpty()
-                                        || commits.stream()
-                                                .anyMatch(commit ->
-                                                        commit.leaderEpoch().isPresent())
-                                ? Layout.KAFKA
-                                : Layout.EARLIER);
+                .reduce((first, second) -> first == second ? first : Layout.EARLIER);
+    }
+
+    /** Kafka Streams commits a leader epoch since 4.0. Its earlier commits look like those of Ottla 0.1.0. */
+    private Layout withUnmarkedCommits(List<OffsetAndMetadata> commits) {
+        if (commits.stream().anyMatch(commit -> commit.leaderEpoch().isPresent())) {
+            return Layout.KAFKA;
+        }
+        if (directory.libraryRanLast()) {
+            // Local files decide nothing, because instances without them would decide otherwise.
+            throw new StreamsException(
+                    "The commits of " + app.settings().applicationId()
+                            + " do not tell which library made them, and its state.dir has files of"
+                            + " Kafka's. Set topology.layout=kafka on all instances, or 0.1.0 if that release of Ottla ran it last");
+        }
+        return Layout.EARLIER;
+    }
+
+    private Layout withoutCommits() {
+        Set<String> existing =
+                app.brokers().partitionCounts(app.changelogTopics()).keySet();
+        if (!existing.isEmpty()) {
+            LOG.warn(
+                    "Application {} has the changelogs {} but no commits yet, and gets the topology of Kafka Streams. If Ottla 0.1.0 wrote"
+                            + " its state, stop it and set topology.layout=0.1.0",
+                    app.settings().applicationId(),
+                    existing);
+        }
+        return Layout.KAFKA;
     }
 
     /** Call before a task starts. The first call waits for the brokers if a sink depends on the placement. */

@@ -4,9 +4,7 @@ import io.ottla.streams.assignment.PartitionCounts;
 import io.ottla.streams.runtime.Brokers;
 import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.restore.LocalState;
-import io.ottla.streams.topology.Subtopology;
 import io.ottla.streams.topology.TopologyPlan;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +30,15 @@ public record InternalTopics(Instance app, LocalState state) {
      *     the consumer rejoins only when its metadata changes, so nothing would correct an assignment without them.
      */
     public Map<String, Integer> prepare(Cluster seen) {
+        return prepare(seen, app.streamsGroup());
+    }
+
+    /** Creates the internal topics that the leader's version of the application does not have. Blocks. */
+    public void prepareBesideLeader() {
+        prepare(Cluster.empty(), true);
+    }
+
+    private Map<String, Integer> prepare(Cluster seen, boolean racing) {
         Set<String> named = new TreeSet<>();
         app.plan().subtopologies().forEach(part -> named.addAll(part.sourceTopics()));
         named.removeAll(app.plan().repartitionTopics().keySet());
@@ -48,7 +55,7 @@ public record InternalTopics(Instance app, LocalState state) {
                         .filter(listing.names()::contains)
                         .toList());
         Map<String, Integer> counts = counts(app.plan(), listing.inputs(), existing);
-        createMissing(new TopicDefinitions(app).internal(counts), existing, listing.names(), app.streamsGroup());
+        createMissing(new TopicDefinitions(app).internal(counts), existing, listing.names(), racing);
         return counts;
     }
 
@@ -61,14 +68,6 @@ public record InternalTopics(Instance app, LocalState state) {
                 StageOrder.of(plan.subtopologies(), inputs.keySet()),
                 plan.copartitionGroups(),
                 existing);
-    }
-
-    /** Creates the changelogs of sub-topologies for which a leader with other stores has assigned tasks. Blocks. */
-    public void addChangelogs(Collection<Subtopology> parts, Map<String, Integer> counts) {
-        Map<String, NewTopic> wanted = new TreeMap<>();
-        parts.forEach(part -> wanted.putAll(new TopicDefinitions(app).ownChangelogs(part, counts)));
-        Map<String, Integer> existing = app.brokers().partitionCounts(wanted.keySet());
-        createMissing(wanted, existing, topicNames(), true);
     }
 
     private Set<String> topicNames() {

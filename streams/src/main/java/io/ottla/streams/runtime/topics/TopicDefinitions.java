@@ -35,7 +35,7 @@ public record TopicDefinitions(Instance app) {
         return all;
     }
 
-    Map<String, NewTopic> ownChangelogs(Subtopology part, Map<String, Integer> counts) {
+    private Map<String, NewTopic> ownChangelogs(Subtopology part, Map<String, Integer> counts) {
         Map<String, NewTopic> own = changelogs(part, TaskMap.of(counts).taskCount(part));
         own.keySet().removeAll(part.sourceTopics());
         return own;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
@@ -15,6 +16,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CheckpointTest {
     private static final TopicPartition CHANGELOG = new TopicPartition("changelog", 0);
+
+    @Test
+    void theFirstReleaseDoesNotTrustTheCheckpointOfAStoreWithHeaders(@TempDir Path folder) throws IOException {
+        Path layout = Files.createDirectories(folder.resolve("rocksdb/s")).resolve("LAYOUT");
+        Checkpoint checkpoint = new Checkpoint(folder);
+        for (String format : List.of("TIMESTAMPED", "HEADERS")) {
+            Files.writeString(layout, "ottla-store 1 KEY_VALUE " + format + "\n");
+            checkpoint.write(Map.of(CHANGELOG, 5L), Set.of("s"));
+            assertThat(checkpoint.read()).contains(Map.of(CHANGELOG, 5L));
+            assertThat(Files.readAllLines(folder.resolve("checkpoint")).get(0))
+                    .isEqualTo(format.equals("HEADERS") ? "ottla-checkpoint 2" : "ottla-checkpoint 1");
+        }
+    }
 
     @Test
     void aFailedWriteNamesTheFileAndKeepsThePreviousOffsets(@TempDir Path folder) throws IOException {
