@@ -63,7 +63,7 @@
     <tests.large>
       storage/LargestSegmentTest, storage/RecoveryProperties, api/ManyGroupsTest, api/ForgottenTest, broker/HttpRightsTest,
       broker/MisroutedClientTest, mirror/SecuredMirrorTest, rest/GroupMemberTest, rest/MemberDeliveryTest,
-      streamsnode/HostedApplicationTest
+      streamsnode/HostedApplicationTest, runtime/DeploymentTest, runtime/InputsTest, runtime/RestoringTest
     </tests.large>
     <!-- These break nodes of a cluster inside the JVM. `make test-system` runs them one at a time. -->
     <tests.faults>

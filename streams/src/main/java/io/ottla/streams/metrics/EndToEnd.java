@@ -15,6 +15,7 @@ public final class EndToEnd {
         sensor = node.range("record-e2e-latency");
     }
 
+    /** Notes a record of this timestamp that passes now. */
     public void record(long nowMs, long timestamp) {
         long ageMs = nowMs - timestamp;
         if (nowMs != currentMs) {

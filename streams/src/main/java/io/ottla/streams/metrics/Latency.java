@@ -12,10 +12,12 @@ public final class Latency {
         enabled = sensor.shouldRecord();
     }
 
+    /** Returns what {@link #stop} needs. */
     public long start() {
         return enabled ? System.nanoTime() : 0;
     }
 
+    /** Records the time since {@link #start}. */
     public void stop(long start) {
         if (enabled) {
             sensor.record((double) (System.nanoTime() - start));

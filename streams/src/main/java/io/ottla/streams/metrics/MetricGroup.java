@@ -35,10 +35,12 @@ public final class MetricGroup {
         this.level = level;
     }
 
+    /** A group whose sensors record at every level. */
     public MetricGroup(Metrics registry, String group, Map<String, String> tags) {
         this(registry, group, tags, Sensor.RecordingLevel.INFO);
     }
 
+    /** A value that is read on demand, from any thread. */
     public <T> void gauge(String name, Supplier<T> value) {
         Gauge<T> gauge = (config, now) -> value.get();
         registry.addMetricIfAbsent(name(name), null, gauge);
@@ -64,6 +66,7 @@ public final class MetricGroup {
         return child;
     }
 
+    /** Whether the configured recording level includes this group's. */
     public boolean enabled() {
         return level.shouldRecord(registry.config().recordLevel().id);
     }
@@ -138,6 +141,7 @@ public final class MetricGroup {
         return new MetricName(name, group, "", new TreeMap<>(tags));
     }
 
+    /** Removes all metrics of this group and its children. The group can be filled again. */
     public void remove() {
         removals.forEach(Runnable::run);
         removals.clear();

@@ -14,6 +14,7 @@ import org.apache.kafka.streams.processor.TaskId;
 public final class MetricsRegistry implements StreamsMetrics {
     private final Metrics registry;
 
+    /** Wraps the registry of an instance or a test driver. */
     public MetricsRegistry(Metrics registry) {
         this.registry = registry;
     }
@@ -62,6 +63,7 @@ public final class MetricsRegistry implements StreamsMetrics {
         registry.removeSensor(sensor.name());
     }
 
+    /** Registers the metrics of a task under the name of the calling thread. */
     public TaskMetrics forTask(TaskId task) {
         return new TaskMetrics(registry, task);
     }

@@ -49,14 +49,17 @@ public final class TaskMetrics {
         nodes.remove();
     }
 
+    /** The metrics of a node, until the processors are closed. */
     public MetricGroup node(String node, Sensor.RecordingLevel level) {
         return nodes.child("stream-processor-node-metrics", Map.of("processor-node-id", node), level);
     }
 
+    /** The metrics of a store. The scope names its kind, such as "rocksdb". */
     public MetricGroup store(String scope, String store, Sensor.RecordingLevel level) {
         return info.child("stream-state-metrics", Map.of(scope + "-state-id", store), level);
     }
 
+    /** The age of the records that pass a node. */
     public EndToEnd endToEnd(String node) {
         return new EndToEnd(node(node, Sensor.RecordingLevel.INFO));
     }

@@ -19,6 +19,7 @@ public final class Traffic {
         group.gauge("bytes-" + direction + "-total", bytes::doubleValue);
     }
 
+    /** Counts one serialized record. */
     public void record(byte @Nullable [] key, byte @Nullable [] value, Headers headers) {
         long size = overheadBytes + length(key) + length(value);
         for (var header : headers.toArray()) {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 public final class Causes {
     private Causes() {}
 
+    /** The error comes first. */
     public static Stream<Throwable> of(Throwable error) {
         return Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(20);
     }

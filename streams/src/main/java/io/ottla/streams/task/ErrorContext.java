@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells an error handler where a failure happened. */
 public record ErrorContext(RecordContext source, String processorNodeId, TaskId taskId) implements ErrorHandlerContext {
+    /** A failure at a node. The source is null outside a record or punctuation. */
     public ErrorContext(@Nullable RecordContext source, String processorNodeId, TaskId taskId) {
         this.source = source == null ? Origin.at(-1) : source;
         this.processorNodeId = processorNodeId;

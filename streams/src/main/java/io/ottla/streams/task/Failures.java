@@ -17,9 +17,13 @@ import org.apache.kafka.streams.errors.TaskCorruptedException;
 import org.apache.kafka.streams.errors.TaskMigratedException;
 import org.apache.kafka.streams.processor.api.Record;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Asks the error handlers, sends their dead letters, and throws unless they resume. */
 final class Failures {
+    private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
+
     private final TaskContext task;
     private final DeserializationExceptionHandler reading;
     private final ProcessingExceptionHandler processing;
@@ -118,6 +122,12 @@ final class Failures {
                     cause,
                     task.taskId()));
         }
+        dropped(where, "the " + stage + " exception handler chose so");
+    }
+
+    /** Counts and logs a record that goes no further. */
+    void dropped(ErrorContext where, String reason) {
+        LOG.warn("A record is dropped ({}) because {}", where, reason);
         task.dropped();
     }
 }

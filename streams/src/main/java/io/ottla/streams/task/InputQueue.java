@@ -109,7 +109,8 @@ final class InputQueue {
             }
         }
         if (time < 0) {
-            task.dropped();
+            task.failures.dropped(
+                    new ErrorContext(Origin.of(raw, time), spec.name(), task.taskId()), "its timestamp is negative");
             return null;
         }
         return new Record<>(key, value, time, raw.headers());

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public interface NeedsDefaults {
     Object bind(BaseContext context);
     /** Returns the given (de)serializer ready for use, or the fallback if none is given. */
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // The caller names the kind of serializer or deserializer that it was given.
     static <T> T resolve(@Nullable Object given, BaseContext context, Supplier<?> fallback, Class<? super T> type) {
         try {
             return (T) type.cast(

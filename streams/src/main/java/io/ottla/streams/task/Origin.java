@@ -8,7 +8,7 @@ import org.apache.kafka.streams.processor.api.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /** The input record that caused the current work. A punctuation has no topic. */
-@SuppressWarnings("ArrayRecordComponent")
+@SuppressWarnings("ArrayRecordComponent") // The bytes are passed on and never compared.
 public record Origin(
         @Nullable String topic,
         int partition,
@@ -18,6 +18,7 @@ public record Origin(
         byte @Nullable [] sourceRawKey,
         byte @Nullable [] sourceRawValue)
         implements RecordContext, RecordMetadata {
+    /** The origin of what a punctuator forwards. */
     public static Origin at(long timestamp) {
         return new Origin(null, -1, -1, timestamp, new RecordHeaders(), null, null);
     }
@@ -37,6 +38,7 @@ public record Origin(
                 source.sourceRawValue());
     }
 
+    /** The same origin without the bytes of its record, for keeping it in a cache. */
     public static Origin withoutBytes(RecordContext source) {
         return new Origin(
                 source.topic(), source.partition(), source.offset(), source.timestamp(), source.headers(), null, null);

@@ -16,7 +16,7 @@ final class ProcessorNode implements Receiver {
     private final @Nullable Processor<Object, Object, Object, Object> processor;
     private final @Nullable FixedKeyProcessor<Object, Object, Object> fixedKey;
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // Records hold plain objects.
     ProcessorNode(NodeContext context, Object made) {
         this.context = context;
         processor = made instanceof Processor ? (Processor<Object, Object, Object, Object>) made : null;

@@ -30,7 +30,7 @@ final class SinkNode implements Receiver {
     private final @Nullable StreamPartitioner<Object, Object> partitioner;
     private final @Nullable TopicNameExtractor<Object, Object> extractor;
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // Records hold plain objects.
     SinkNode(TaskContext task, SinkSpec spec) {
         this.task = task;
         this.spec = spec;
@@ -62,7 +62,8 @@ final class SinkNode implements Receiver {
         if (partitions == null) {
             send(topic, null, record);
         } else if (partitions.isEmpty()) {
-            task.dropped();
+            task.failures.dropped(
+                    new ErrorContext(task.current, name(), task.taskId()), "its partitioner chose no partition");
         } else {
             partitions.forEach(partition -> send(topic, partition, record));
         }
