@@ -83,6 +83,7 @@ final class RocksBytes implements SortedBytes {
                 releases.push(() -> setter.close(name, options));
             }
             Files.createDirectories(directory);
+            long lastWrittenMs = Files.getLastModifiedTime(directory).toMillis();
             ValueFormat found = layout.formatIn(directory);
             if (!Files.exists(directory.resolve("CURRENT"))) {
                 layout.recordIn(directory);
@@ -90,7 +91,9 @@ final class RocksBytes implements SortedBytes {
             metrics = group == null ? null : new RocksMetrics(group, options);
             RocksDB db = RocksDB.open(options, directory.toString());
             releases.push(db::close);
-            if (StoreLayout.lineIn(directory).isEmpty() && UnrecordedValues.doubt(db, layout, found)) {
+            if (StoreLayout.lineIn(directory).isEmpty()
+                    && !holdsBufferedRecords(context)
+                    && UnrecordedValues.doubt(db, layout, found, lastWrittenMs)) {
                 distrust(context, found);
             }
             new FormatUpgrade(directory, layout, db, options).from(found);
@@ -112,6 +115,12 @@ final class RocksBytes implements SortedBytes {
                 close();
             }
         }
+    }
+
+    /** The buffer of a join with a grace period has one format, whose values begin with a timestamp. */
+    private static boolean holdsBufferedRecords(StateStoreContext context) {
+        return context instanceof ByteStoreContext below
+                && below.owner().options.stamp() == StoreOptions.Stamp.SEND_TIME;
     }
 
     private void distrust(StateStoreContext context, ValueFormat assumed) {

@@ -1,8 +1,10 @@
 package io.ottla.streams.store;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksIterator;
 
@@ -18,10 +20,13 @@ final class UnrecordedValues {
 
     private static final long LATEST_MS = 10_000_000_000_000L;
 
+    private static final int BEHIND_SCHEMA_ID = 3 * Byte.SIZE;
+    private static final long RECENT_MS = Duration.ofDays(7).toMillis();
+
     private UnrecordedValues() {}
 
     /** Whether the values may have another format than the assumed one. */
-    static boolean doubt(RocksDB db, StoreLayout layout, ValueFormat assumed) {
+    static boolean doubt(RocksDB db, StoreLayout layout, ValueFormat assumed, long lastWrittenMs) {
         if (layout.kind() != StoreLayout.Kind.KEY_VALUE && layout.kind() != StoreLayout.Kind.WINDOW) {
             return false;
         }
@@ -33,12 +38,25 @@ final class UnrecordedValues {
                 }
             }
         }
-        boolean timestamped = values.stream()
-                        .allMatch(value -> value.length >= Long.BYTES && first(value) >= ValueFormat.NO_TIMESTAMP)
-                && values.stream()
-                        .anyMatch(value ->
-                                value.length > Long.BYTES && first(value) >= EARLIEST_MS && first(value) < LATEST_MS);
-        return !values.isEmpty() && timestamped != assumed.hasTimestamp;
+        return !values.isEmpty() && looksTimestamped(values, lastWrittenMs) != assumed.hasTimestamp;
+    }
+
+    /**
+     * A schema registry's values begin with a zero and a schema id, which can read as a time. Then all begin with the same
+     * five bytes. So do timestamps within a few hours, but those are usually recent.
+     */
+    static boolean looksTimestamped(List<byte[]> values, long lastWrittenMs) {
+        if (!values.stream()
+                .allMatch(value -> value.length >= Long.BYTES && first(value) >= ValueFormat.NO_TIMESTAMP)) {
+            return false;
+        }
+        LongSummaryStatistics times = values.stream()
+                .filter(value -> value.length > Long.BYTES)
+                .mapToLong(UnrecordedValues::first)
+                .filter(time -> time >= EARLIEST_MS && time < LATEST_MS)
+                .summaryStatistics();
+        boolean samePrefix = times.getMin() >> BEHIND_SCHEMA_ID == times.getMax() >> BEHIND_SCHEMA_ID;
+        return times.getCount() > 0 && (!samePrefix || Math.abs(lastWrittenMs - times.getMax()) < RECENT_MS);
     }
 
     private static long first(byte[] value) {

@@ -7,9 +7,11 @@ import io.ottla.streams.task.RunningTask;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.Consumer;
@@ -20,6 +22,7 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.errors.ProcessorStateException;
 import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.streams.kstream.Joined;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.SessionWindow;
@@ -38,6 +41,7 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 
 class FormatUpgradeTest {
+    private static final long NOW_MS = System.currentTimeMillis();
     private static final Duration DAY = Duration.ofDays(1);
     private static final Serde<String> TEXT = Serdes.String();
     private static final String VALUE = "longer than a timestamp";
@@ -134,7 +138,7 @@ class FormatUpgradeTest {
 
     @Test
     void unrecordedValuesOfTheOtherFormatAskForARestore(@TempDir Path other) throws IOException {
-        ValueAndTimestamp<String> stamped = ValueAndTimestamp.make(VALUE, 1_790_000_000_000L);
+        ValueAndTimestamp<String> stamped = ValueAndTimestamp.make(VALUE, NOW_MS);
         run(timestamped(), store -> store.put("a", stamped));
         Files.delete(database().resolve("LAYOUT"));
         assertThatThrownBy(() -> RunningTask.withStore(plain(), folder, Map.of(), (store, record) -> {}))
@@ -148,6 +152,46 @@ class FormatUpgradeTest {
         assertThatThrownBy(() -> RunningTask.withStore(timestamped(), folder, Map.of(), (store, record) -> {}))
                 .isInstanceOf(DamagedStoreException.class);
         RunningTask.withStore(plain(), folder, Map.of(), (store, record) -> {}).close();
+    }
+
+    @Test
+    void aSchemaIdIsNotTakenForATimestamp() {
+        List<byte[]> framed = List.of(
+                ByteBuffer.allocate(20).put((byte) 0).putInt(100_001).putLong(7).array(),
+                ByteBuffer.allocate(20)
+                        .put((byte) 0)
+                        .putInt(100_001)
+                        .putLong(-7)
+                        .array());
+        assertThat(UnrecordedValues.looksTimestamped(framed, NOW_MS)).isFalse();
+        List<byte[]> old = List.of(
+                ByteBuffer.allocate(9).putLong(1_700_000_000_000L).array(),
+                ByteBuffer.allocate(9).putLong(1_710_000_000_000L).array());
+        assertThat(UnrecordedValues.looksTimestamped(old, NOW_MS)).isTrue();
+    }
+
+    @Test
+    void theUnrecordedBufferOfAJoinWithAGracePeriodIsTrusted() throws IOException {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream("in")
+                .join(
+                        builder.table(
+                                "table",
+                                Materialized.<String, String>as(
+                                        Stores.persistentVersionedKeyValueStore("versions", DAY))),
+                        (left, right) -> left,
+                        Joined.<String, String, String>as("late").withGracePeriod(Duration.ofHours(1)))
+                .to("out");
+        try (var task = RunningTask.start(builder, folder, Map.of())) {
+            task.pipe("table", "k", "row", NOW_MS);
+            task.pipe("in", "k", VALUE, NOW_MS);
+            task.commit();
+        }
+        Files.delete(folder.resolve("rocksdb/late-Buffer/LAYOUT"));
+        try (var task = RunningTask.start(builder, folder, Map.of())) {
+            task.pipe("in", "other", VALUE, NOW_MS + Duration.ofHours(2).toMillis());
+            assertThat(task.output()).containsExactly("k=" + VALUE);
+        }
     }
 
     @Test
@@ -186,13 +230,13 @@ class FormatUpgradeTest {
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("in", Materialized.as("s"));
         try (var task = RunningTask.start(builder, folder, Map.of())) {
-            task.pipe("in", "a", VALUE, 1_790_000_000_000L);
+            task.pipe("in", "a", VALUE, NOW_MS);
             task.commit();
         }
         Files.delete(database().resolve("LAYOUT"));
         try (var task = RunningTask.start(builder, folder, Map.of("dsl.store.format", "HEADERS"))) {
             assertThat(task.<KeyValueStore<String, ?>>store("s").get("a"))
-                    .isEqualTo(ValueTimestampHeaders.make(VALUE, 1_790_000_000_000L, null));
+                    .isEqualTo(ValueTimestampHeaders.make(VALUE, NOW_MS, null));
         }
     }
 
