@@ -39,12 +39,12 @@ public final class Peers implements AfterTestExecutionCallback, AfterEachCallbac
     }
 
     /** Starts a class of the tests with Ottla's Streams or with Kafka's, and with a heap for many applications. */
-    public PeerProcess startWithStreams(Path dir, boolean ottla, Class<?> main) {
+    public PeerProcess startWithStreams(Path dir, boolean ottla, Class<?> main, String... arguments) {
         List<String> words = new ArrayList<>(ottla ? onOttlaStreams() : Clients.javaWords("kafka-streams"));
         int classPath = words.indexOf("-cp") + 1;
         words.set(classPath, words.get(classPath) + File.pathSeparator + Build.testClasses());
         words.addAll(List.of("-Xms256m", "-Xmx1536m"));
-        return launch(dir, words, main.getName(), new String[0]);
+        return launch(dir, words, main.getName(), arguments);
     }
 
     private static List<String> onOttlaStreams() {

@@ -24,6 +24,8 @@ import org.apache.kafka.streams.state.DslStoreSuppliers;
 /** The topology, topics and settings of a seed. The test and each instance generate it anew, with the public API alone. */
 final class Application {
     private static final int MOST_PARTITIONS = 6;
+    private static final String CACHE = "statestore.cache.max.bytes";
+    private static final int LARGE_CACHE_BYTES = 10_000_000;
 
     final int seed;
     final String id;
@@ -36,11 +38,14 @@ final class Application {
     final StreamsBuilder builder = new StreamsBuilder();
     final List<Input> inputs = new ArrayList<>();
     final List<Output> outputs = new ArrayList<>();
-    final Map<String, Object> settings = new TreeMap<>();
+    private final Map<String, Object> settings = new TreeMap<>();
     final StreamShapes streams = new StreamShapes(this);
     final TableShapes tables = new TableShapes(this);
     final WindowShapes windows = new WindowShapes(this);
-    boolean joinsWithGrace;
+    /** Whether it has a buffer that Kafka's library restores wrongly. */
+    boolean buffers;
+
+    boolean slides;
     private final SplittableRandom random;
     private int names;
 
@@ -60,7 +65,7 @@ final class Application {
     }
 
     private void pipeline(int depth) {
-        Need need = Need.only(partitions());
+        Need need = oneIn(3) ? Need.only(partitions()).uniformly() : Need.only(partitions());
         switch (below(9)) {
             case 0, 1, 2 -> writeStream(streams.any(depth, need));
             case 3, 4, 5 -> writeTable(tables.any(depth, need));
@@ -77,7 +82,7 @@ final class Application {
         settings.put("topology.optimization", optimized ? "all" : "none");
         settings.put("num.stream.threads", threads);
         settings.put("num.standby.replicas", oneOf(0, 0, 1));
-        settings.put("statestore.cache.max.bytes", oneOf(0, 2_000, 20_000, 10_000_000));
+        settings.put(CACHE, oneOf(0, 2_000, 20_000, LARGE_CACHE_BYTES));
         settings.put("commit.interval.ms", oneOf(100, 300));
         settings.put("max.poll.records", oneOf(7, 1_000));
         boolean synchronizes = inputs.stream().anyMatch(input -> input.is(Trait.SYNCHRONIZED));
@@ -90,6 +95,15 @@ final class Application {
         if (oneIn(3)) {
             settings.put(oneOf("topic.retention.ms", "topic.segment.bytes"), 86_400_000);
         }
+    }
+
+    Map<String, Object> settings(Library library) {
+        Map<String, Object> own = new TreeMap<>(settings);
+        // KafkaFaults.SLIDING_WITH_SMALL_CACHE
+        if (library == Library.KAFKA && slides && !own.get(CACHE).equals(0)) {
+            own.put(CACHE, LARGE_CACHE_BYTES);
+        }
+        return own;
     }
 
     int below(int bound) {

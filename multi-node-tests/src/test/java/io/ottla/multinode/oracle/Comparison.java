@@ -86,9 +86,12 @@ record Comparison(List<Output> outputs, Map<String, Topic> expected, Map<String,
     }
 
     private static Map<String, ?> state(String name, List<Row> rows) {
-        Function<Row, String> describe =
-                row -> UNCERTAIN_VALUES.matcher(name).find() ? "present" : row.value() + " " + row.headers();
-        if (!NUMBERED.matcher(name).find()) {
+        boolean numbered = NUMBERED.matcher(name).find();
+        // A join logs the headers of a record. Those of a sum can stem from any of its terms.
+        Function<Row, String> describe = row -> UNCERTAIN_VALUES.matcher(name).find()
+                ? "present"
+                : row.value() + " " + (numbered && Tally.names(row.value()).size() > 1 ? "" : row.headers());
+        if (!numbered) {
             Map<String, String> last = last(rows, describe);
             last.values().removeIf(value -> value.startsWith(COUNT_OF_ZERO + " "));
             return last;

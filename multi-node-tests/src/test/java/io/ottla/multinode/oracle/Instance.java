@@ -31,11 +31,11 @@ final class Instance {
     private volatile Throwable failure;
     private volatile boolean commitRefused;
 
-    Instance(String name, int seed, String bootstrap, String stateFolder) {
+    Instance(Library library, String name, int seed, String bootstrap, String stateFolder) {
         app = new Application(seed);
         phases = new Phases(app, Script.of(seed));
         Properties settings = commonSettings();
-        settings.putAll(app.settings);
+        settings.putAll(app.settings(library));
         settings.putAll(Map.of(
                 "application.id", app.id, "client.id", name, "bootstrap.servers", bootstrap, "state.dir", stateFolder));
         streams = new KafkaStreams(app.builder.build(settings), settings, new WatchedClients());
@@ -72,6 +72,15 @@ final class Instance {
                 && app.inputs.stream()
                         .filter(input -> input.is(Trait.GLOBAL))
                         .allMatch(input -> phases.table(input, phase).equals(rows(input.topic())));
+    }
+
+    @Override
+    public String toString() {
+        return streams.state()
+                + streams.metadataForLocalThreads().stream()
+                        .map(thread -> thread.threadName() + " " + thread.threadState())
+                        .toList()
+                        .toString();
     }
 
     /** Returns whether the broker has ever refused one of its commits outside a transaction. */

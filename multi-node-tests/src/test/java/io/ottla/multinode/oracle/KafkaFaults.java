@@ -16,6 +16,23 @@ enum KafkaFaults {
     SUPPRESSED_TOO_EARLY,
     /** A second record at the instant of a session of one record is forwarded without the old value, which is never subtracted. */
     SESSION_OF_ONE_INSTANT,
+    /**
+     * A left or outer stream join emits a record without a partner at once if stream time has passed its window, even within the
+     * grace period. Such joins get windows that are longer than a phase.
+     */
+    UNMATCHED_WITHIN_GRACE,
+    /**
+     * A new left sliding window is forwarded with the aggregate of its neighbour as its old value, which a regrouping subtracts.
+     * Ottla's library does the same. Only time windows are regrouped.
+     */
+    OLD_VALUE_OF_NEW_WINDOW,
+    /** A sliding aggregate loses records when its cache is small. Kafka's library gets a large one for it, and Ottla's does not. */
+    SLIDING_WITH_SMALL_CACHE,
+    /**
+     * A join with a grace period logs that a record has left its buffer while the result may still be in a cache. A kill under at
+     * least once then loses it, also in Ottla's library. Aggregates of such a join are not compared for loss.
+     */
+    RELEASED_INTO_A_CACHE,
     /** Operators forget their stream time when their task moves, and accept late records until it has advanced again. */
     FORGOTTEN_STREAM_TIME,
     /**
@@ -32,6 +49,17 @@ enum KafkaFaults {
      * Scripts that swap to Kafka's library get no such join, and the self-check leaves out the seeds that have one.
      */
     GARBLED_GRACE_BUFFER,
+    /**
+     * The repartition topics of a cogroup, and those of a join with its result, do not get the partition count of their partners.
+     * Records then miss their state. Ottla's library gives them that count, so neither takes over such an application from the
+     * other. Cogroups occur only where all inputs have the same count.
+     */
+    COGROUP_NOT_COPARTITIONED,
+    /**
+     * An optimized application never starts if a table's input has fewer partitions than another input of its task, because a task
+     * waits for a partition that does not exist. Under the optimizer, only plain inputs are merged with unequal counts.
+     */
+    MISSING_CHANGELOG_PARTITION,
     /** A table that is restored from its input takes unreadable records into its store. Such inputs have none. */
     RAW_RESTORE,
     /**

@@ -7,8 +7,9 @@ package io.ottla.multinode.oracle;
  * @param timing the phases in which it may change
  * @param timely its records are within {@link Phases#WIDE_GRACE} of each other until the last phase, and a stream has no null values
  * @param uncached each update of a table is forwarded at once
+ * @param uniform its inputs have that partition count even if it is rekeyed
  */
-record Need(int partitions, Timing timing, boolean timely, boolean uncached) {
+record Need(int partitions, Timing timing, boolean timely, boolean uncached, boolean uniform) {
     /** A table that is looked up changes only in phases in which the records that look it up rest. */
     enum Timing {
         ANY,
@@ -17,19 +18,23 @@ record Need(int partitions, Timing timing, boolean timely, boolean uncached) {
     }
 
     static Need only(int partitions) {
-        return new Need(partitions, Timing.ANY, false, false);
+        return new Need(partitions, Timing.ANY, false, false, false);
     }
 
     Need with(int count) {
-        return new Need(count, timing, timely, uncached);
+        return new Need(uniform ? partitions : count, timing, timely, uncached, uniform);
+    }
+
+    Need uniformly() {
+        return new Need(partitions, timing, timely, uncached, true);
     }
 
     Need inTime() {
-        return new Need(partitions, timing, true, uncached);
+        return new Need(partitions, timing, true, uncached, uniform);
     }
 
     Need withoutCaches() {
-        return new Need(partitions, timing, timely, true);
+        return new Need(partitions, timing, timely, true, uniform);
     }
 
     boolean mayLookUp() {
@@ -37,10 +42,10 @@ record Need(int partitions, Timing timing, boolean timely, boolean uncached) {
     }
 
     Need lookingUp() {
-        return new Need(partitions, Timing.LOOKING_UP, timely, uncached);
+        return new Need(partitions, Timing.LOOKING_UP, timely, uncached, uniform);
     }
 
     Need lookedUp() {
-        return new Need(partitions, Timing.LOOKED_UP, true, uncached);
+        return new Need(partitions, Timing.LOOKED_UP, true, uncached, uniform);
     }
 }

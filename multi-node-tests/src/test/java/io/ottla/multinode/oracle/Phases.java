@@ -33,7 +33,7 @@ final class Phases {
     private static final long FAR_FUTURE_MS =
             Instant.parse("2150-01-01T00:00:00Z").toEpochMilli();
     /** The records of a phase cover 30 s. The rest keeps the timestamps of two phases apart. */
-    private static final long PHASE_MS = 34_000;
+    static final long PHASE_MS = 34_000;
 
     private static final long COVERED_MS = 30_000;
     private static final int STEP_MS = 500;

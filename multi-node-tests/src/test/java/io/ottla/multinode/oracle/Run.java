@@ -218,8 +218,17 @@ final class Run {
                     ? ""
                     : "; uncommitted: " + progress.lag() + "; group "
                             + broker.group(app).groupState();
-            throw new IllegalStateException("waited " + PATIENCE + " for " + what + lag, e);
+            throw new IllegalStateException("waited " + PATIENCE + " for " + what + lag + "; " + states(), e);
         }
+    }
+
+    /** Leaves out the workers that may be paused. */
+    private List<String> states() {
+        return instances.keySet().stream()
+                .filter(i -> fate(i) == Fate.STEADY && !script.at(phase).pauses(i))
+                .map(instances::get)
+                .map(started -> started.worker().ask("describe", started.name()))
+                .toList();
     }
 
     private void cleanUp() {

@@ -1,6 +1,7 @@
 package io.ottla.multinode.oracle;
 
 import static io.ottla.multinode.oracle.Certain.HEADERS;
+import static io.ottla.multinode.oracle.Certain.MADE_AGAIN;
 import static io.ottla.multinode.oracle.Certain.NO_LOSS;
 import static io.ottla.multinode.oracle.Certain.ONLY_REPEATS;
 import static io.ottla.multinode.oracle.Certain.ORDER;
@@ -106,7 +107,9 @@ record StreamShapes(Application app) {
     }
 
     /** A merge does not check the partitioning of its operands, so they are inputs or are rekeyed. */
-    private Flow<KStream<String, String>> merged(int depth, Need need) {
+    private Flow<KStream<String, String>> merged(int depth, Need asked) {
+        // KafkaFaults.MISSING_CHANGELOG_PARTITION
+        Need need = app.optimized && depth > 0 ? asked.uniformly() : asked;
         return switch (app.below(3)) {
             case 0 -> merge(ordered(need), ordered(need));
             case 1 -> merge(rekeyed(depth, need), rekeyed(0, need));
@@ -156,33 +159,43 @@ record StreamShapes(Application app) {
         return name;
     }
 
-    /** Every update of an aggregate without a cache. */
+    /** Every update of an aggregate without a cache. A replay changes their timestamps, and so their windows. */
     private Flow<KStream<String, String>> updates(Need need) {
         var table = app.tables.aggregate(ordered(need), need.withoutCaches());
-        return table.then("toStream", table.dsl().toStream()).without(ONLY_REPEATS);
+        return table.then("toStream", table.dsl().toStream()).without(NO_LOSS, ONLY_REPEATS);
     }
 
     private Flow<KStream<String, String>> joined(int depth, Need need) {
         var left = any(depth, need.inTime());
         boolean self = app.oneIn(6);
         var right = self ? left : any(app.below(depth + 1) - 1, need.inTime());
-        JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(Duration.ofSeconds(6), Phases.WIDE_GRACE)
-                .before(Duration.ofSeconds(app.oneOf(2, 6)));
         StreamJoined<String, String, String> how = StreamJoined.with(app.storeType());
         if (app.oneIn(2)) {
             how = how.withName(app.name()).withStoreName(app.name());
         }
-        var joined =
-                switch (need.timely() || self ? 0 : app.below(3)) {
-                    case 0 -> left.then("join", right, left.dsl().join(right.dsl(), JOIN, windows, how));
-                    case 1 ->
-                        left.then("leftJoin", right, left.dsl().leftJoin(right.dsl(), JOIN, windows, how))
-                                .without(ONLY_REPEATS);
-                    default ->
-                        left.then("outerJoin", right, left.dsl().outerJoin(right.dsl(), JOIN, windows, how))
-                                .without(ONLY_REPEATS);
-                };
-        return joined.without(ORDER, HEADERS);
+        if (need.timely() || self || app.oneIn(3)) {
+            return left.then("join", right, left.dsl().join(right.dsl(), JOIN, joinWindows(Duration.ofSeconds(2)), how))
+                    .without(ORDER, HEADERS);
+        }
+        // KafkaFaults.UNMATCHED_WITHIN_GRACE
+        JoinWindows windows = joinWindows(Duration.ofMillis(Phases.PHASE_MS));
+        left = thinned(left);
+        right = thinned(right);
+        var joined = app.oneIn(2)
+                ? left.then("leftJoin", right, left.dsl().leftJoin(right.dsl(), JOIN, windows, how))
+                : left.then("outerJoin", right, left.dsl().outerJoin(right.dsl(), JOIN, windows, how));
+        return joined.without(ORDER, HEADERS, ONLY_REPEATS);
+    }
+
+    private JoinWindows joinWindows(Duration least) {
+        return JoinWindows.ofTimeDifferenceAndGrace(least.plusSeconds(4), Phases.WIDE_GRACE)
+                .before(least.plusSeconds(app.oneOf(0, 4)));
+    }
+
+    /** Leaves some records without a partner, even in a long window. */
+    private static Flow<KStream<String, String>> thinned(Flow<KStream<String, String>> in) {
+        return in.then("thinned", in.dsl().filter((key, value) -> Tally.choice(value, 4) == 0))
+                .chosenByValue();
     }
 
     private Flow<KStream<String, String>> lookingUp(int depth, Need need) {
@@ -207,7 +220,7 @@ record StreamShapes(Application app) {
         if (Script.of(app.seed).swapsToKafka()) {
             return lookingUp(depth, need);
         }
-        app.joinsWithGrace = true;
+        app.buffers = true;
         boolean tight = app.oneIn(2);
         Need timely = need.lookingUp().inTime();
         var in = tight ? source(timely, Trait.LATE) : any(depth, timely);
@@ -217,14 +230,15 @@ record StreamShapes(Application app) {
         var table = Flow.source(app.builder.table(input.topic(), versions), input);
         Joined<String, String, String> how = Joined.<String, String, String>as(app.name())
                 .withGracePeriod(tight ? Phases.TIGHT_GRACE : Phases.WIDE_GRACE);
+        // KafkaFaults.RELEASED_INTO_A_CACHE
         if (app.oneIn(2)) {
             return in.then("joinWithGrace", table, in.dsl().join(table.dsl(), JOIN, how))
-                    .without(ORDER);
+                    .without(ORDER, MADE_AGAIN);
         }
         // KafkaFaults.NULL_KEY_WITH_GRACE
         KStream<String, String> keyed = in.dsl().filter((key, value) -> key != null);
         return in.then("leftJoinWithGrace", table, keyed.leftJoin(table.dsl(), JOIN, how))
-                .without(ORDER);
+                .without(ORDER, MADE_AGAIN);
     }
 
     private Flow<KStream<String, String>> lookingUpGlobally(int depth, Need need) {

@@ -49,8 +49,8 @@ class StreamsOracleIT {
         List<Verdict> verdicts = new ArrayList<>();
         for (int first = FIRST; first < FIRST + SEEDS; first += SEEDS_OF_A_WAVE) {
             List<Integer> seeds = IntStream.range(first, Math.min(first + SEEDS_OF_A_WAVE, FIRST + SEEDS))
-                    // KafkaFaults.GARBLED_GRACE_BUFFER
-                    .filter(seed -> !(SELF_CHECK && new Application(seed).joinsWithGrace))
+                    // KafkaFaults.GARBLED_GRACE_BUFFER and STALE_BUFFER_TIME
+                    .filter(seed -> !(SELF_CHECK && new Application(seed).buffers))
                     .boxed()
                     .toList();
             try (Broker reference = new Broker(REFERENCE.bootstrap());

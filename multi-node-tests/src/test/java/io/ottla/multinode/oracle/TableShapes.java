@@ -38,17 +38,17 @@ record TableShapes(Application app) {
         int next = depth - 1;
         Flow<KTable<String, String>> table =
                 switch (app.below(15)) {
-                    case 0, 1, 2 -> aggregate(app.streams.any(next, need), need);
+                    case 0, 1 -> aggregate(app.streams.any(next, need), need);
                     case 3 -> app.oneIn(2) ? mapped(any(next, need), need) : converted(need);
                     case 4 -> filtered(any(next, need), need);
-                    case 5 -> cogrouped(next, need);
+                    case 2, 5 -> cogrouped(next, need);
                     case 6, 7 -> regrouped(any(next, need.with(app.partitions())), need);
                     case 8, 9 -> joined(next, need);
                     case 10 -> leftJoinedByForeignKey(next, need);
                     case 11 -> need.mayLookUp() ? joinedByForeignKey(next, need) : joined(next, need);
                     case 12 -> app.windows.regrouped(next, need);
                     case 13 -> aggregate(app.streams.collected(app.streams.rekeyed(next, need)), need);
-                    default -> need.mayLookUp() ? groupedBehindAJoin(need) : cogrouped(next, need);
+                    default -> need.mayLookUp() && !need.uniform() ? groupedBehindAJoin(need) : cogrouped(next, need);
                 };
         if (app.oneIn(5)) {
             app.writeTable(table);
@@ -112,11 +112,15 @@ record TableShapes(Application app) {
     }
 
     private Flow<KTable<String, String>> cogrouped(int depth, Need need) {
+        // KafkaFaults.COGROUP_NOT_COPARTITIONED
+        if (!need.uniform()) {
+            return aggregate(app.streams.any(depth, need), need);
+        }
         var one = app.streams.any(depth, need);
         var other = app.streams.any(app.below(depth + 1), need);
         KTable<String, String> table =
                 group(one).cogroup(ADD).cogroup(group(other), ADD).aggregate(() -> "", store(need));
-        return one.then("cogroup", other, table).without(ORDER, HEADERS);
+        return one.then("cogroup", other, table).without(ORDER).aggregated();
     }
 
     private KGroupedTable<String, String> regroup(Flow<KTable<String, String>> in) {

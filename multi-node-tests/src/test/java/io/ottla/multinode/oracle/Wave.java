@@ -56,6 +56,7 @@ final class Wave {
         List<CompletableFuture<Verdict>> verdicts = new ArrayList<>();
         for (Application app : seeds.stream().map(Application::new).toList()) {
             Path state = folder.resolve(app.id);
+            Folders.make(state);
             verdicts.add(CompletableFuture.supplyAsync(
                     () -> {
                         Verdict verdict = judge(

@@ -68,15 +68,15 @@ record WindowShapes(Application app) {
         var table = aggregate(depth, need, shape, Emit.UPDATES);
         switch (app.below(3)) {
             case 0 -> table = repartitioned(table, shape, need);
-            case 1 -> table = shape == Shape.SESSION ? table : regroupedByWindow(table, shape, need);
+            case 1 -> table = shape.readsNeighbours() ? table : regroupedByWindow(table, shape, need);
             default -> {}
         }
         app.write(Kind.TABLE, table, shape.keys());
     }
 
-    /** Sessions are not regrouped: {@link KafkaFaults#SESSION_OF_ONE_INSTANT}. */
+    /** Only time windows: {@link KafkaFaults#SESSION_OF_ONE_INSTANT}, {@link KafkaFaults#OLD_VALUE_OF_NEW_WINDOW}. */
     Flow<KTable<String, String>> regrouped(int depth, Need need) {
-        Shape shape = Shape.values()[app.below(Shape.SESSION.ordinal())];
+        Shape shape = app.oneIn(2) ? Shape.TUMBLING : Shape.HOPPING;
         var in = aggregate(depth, need.with(app.partitions()), shape, Emit.UPDATES);
         KTable<String, String> table = in.dsl()
                 .groupBy(
@@ -88,7 +88,9 @@ record WindowShapes(Application app) {
 
     /** Final results or suppressed updates. They come late, so no operator that heeds time may follow. */
     Flow<KStream<String, String>> delayed(int depth, Need need) {
-        if (app.oneIn(5)) {
+        // KafkaFaults.STALE_BUFFER_TIME
+        if (app.oneIn(5) && !Script.of(app.seed).swapsToKafka()) {
+            app.buffers = true;
             return rateLimited(need);
         }
         Shape shape = Shape.values()[app.below(Shape.values().length)];
@@ -117,6 +119,7 @@ record WindowShapes(Application app) {
         var in = late
                 ? app.streams.source(need.inTime(), Trait.LATE)
                 : tight ? app.streams.source(need.inTime()) : app.streams.any(depth, need.inTime());
+        app.slides |= shape == Shape.SLIDING;
         Duration grace = tight ? Phases.TIGHT_GRACE : Phases.WIDE_GRACE;
         // KafkaFaults.EXPIRED_BEFORE_EMITTED and EXPIRED_BUT_CACHED
         boolean keep = emit == Emit.ON_CLOSE || (late && shape.readsNeighbours());

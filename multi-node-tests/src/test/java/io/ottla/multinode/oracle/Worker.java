@@ -27,12 +27,16 @@ public final class Worker {
 
     private final Map<String, Instance> instances = new ConcurrentHashMap<>();
 
-    private Worker() {}
+    private final Library library;
+
+    private Worker(Library library) {
+        this.library = library;
+    }
 
     public static void main(String[] arguments) throws IOException {
         Map.of("defaultLogLevel", System.getenv().getOrDefault("ORACLE_LOG", "warn"), "showDateTime", "true")
                 .forEach((name, value) -> System.setProperty("org.slf4j.simpleLogger." + name, value));
-        Worker worker = new Worker();
+        Worker worker = new Worker(Library.valueOf(arguments[0]));
         try (ServerSocket server = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress())) {
             System.out.println(LISTENING + server.getLocalPort() + ".");
             while (true) {
@@ -65,10 +69,11 @@ public final class Worker {
         String name = request[1];
         return switch (request[0]) {
             case "start" -> {
-                instances.put(name, new Instance(name, Integer.parseInt(request[2]), request[3], request[4]));
+                instances.put(name, new Instance(library, name, Integer.parseInt(request[2]), request[3], request[4]));
                 yield "";
             }
             case "ready" -> String.valueOf(instances.get(name).isReady(Integer.parseInt(request[2])));
+            case "describe" -> instances.get(name).toString();
             case "stop" -> String.valueOf(instances.remove(name).stop());
             default -> throw new IllegalArgumentException("unknown request " + request[0]);
         };

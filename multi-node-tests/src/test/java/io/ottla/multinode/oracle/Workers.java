@@ -89,7 +89,11 @@ final class Workers {
 
     private Handle start(Role role) {
         Path folder = peers.folder((role.library() + "-" + role.fate()).toLowerCase(Locale.ROOT));
-        PeerProcess process = peers.startWithStreams(folder, role.library() == Library.OTTLA, Worker.class);
+        PeerProcess process = peers.startWithStreams(
+                folder,
+                role.library() == Library.OTTLA,
+                Worker.class,
+                role.library().name());
         Matcher line =
                 Awaitility.await("the port of " + folder).until(() -> PORT.matcher(process.log()), Matcher::find);
         return new Handle(process, Integer.parseInt(line.group(1)));
