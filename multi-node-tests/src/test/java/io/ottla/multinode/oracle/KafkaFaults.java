@@ -60,6 +60,13 @@ enum KafkaFaults {
      * waits for a partition that does not exist. Under the optimizer, only plain inputs are merged with unequal counts.
      */
     MISSING_CHANGELOG_PARTITION,
+    /** Two unnamed repartition topics of a cogroup get the same name, and the topology is refused. The second gets a name. */
+    COGROUP_NAMES_COLLIDE,
+    /**
+     * A key that left a suppression buffer and returned between two commits is restored with its first time, and leaves too early.
+     * Scripts with a swap get no {@code untilTimeLimit}, and the self-check leaves out the seeds that have one.
+     */
+    STALE_BUFFER_TIME,
     /** A table that is restored from its input takes unreadable records into its store. Such inputs have none. */
     RAW_RESTORE,
     /**

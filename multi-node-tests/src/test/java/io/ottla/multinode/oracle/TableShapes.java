@@ -65,7 +65,11 @@ record TableShapes(Application app) {
     }
 
     KGroupedStream<String, String> group(Flow<KStream<String, String>> in) {
-        return app.oneIn(3)
+        return group(in, false);
+    }
+
+    private KGroupedStream<String, String> group(Flow<KStream<String, String>> in, boolean named) {
+        return app.oneIn(3) || named
                 ? in.dsl().groupByKey(Grouped.as(app.name()))
                 : in.dsl().groupByKey();
     }
@@ -112,14 +116,14 @@ record TableShapes(Application app) {
     }
 
     private Flow<KTable<String, String>> cogrouped(int depth, Need need) {
-        // KafkaFaults.COGROUP_NOT_COPARTITIONED
+        // KafkaFaults.COGROUP_NOT_COPARTITIONED and COGROUP_NAMES_COLLIDE
         if (!need.uniform()) {
             return aggregate(app.streams.any(depth, need), need);
         }
         var one = app.streams.any(depth, need);
         var other = app.streams.any(app.below(depth + 1), need);
         KTable<String, String> table =
-                group(one).cogroup(ADD).cogroup(group(other), ADD).aggregate(() -> "", store(need));
+                group(one).cogroup(ADD).cogroup(group(other, true), ADD).aggregate(() -> "", store(need));
         return one.then("cogroup", other, table).without(ORDER).aggregated();
     }
 

@@ -89,7 +89,7 @@ record WindowShapes(Application app) {
     /** Final results or suppressed updates. They come late, so no operator that heeds time may follow. */
     Flow<KStream<String, String>> delayed(int depth, Need need) {
         // KafkaFaults.STALE_BUFFER_TIME
-        if (app.oneIn(5) && !Script.of(app.seed).swapsToKafka()) {
+        if (app.oneIn(5) && !Script.of(app.seed).steps().contains(Script.Step.SWAP)) {
             app.buffers = true;
             return rateLimited(need);
         }
