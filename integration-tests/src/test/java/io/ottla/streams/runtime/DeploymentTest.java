@@ -3,7 +3,6 @@ package io.ottla.streams.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.streams.task.OffsetMetadata;
-import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -173,24 +172,46 @@ class DeploymentTest extends OnCluster {
         assertThat(seen).containsExactly("task 1_0");
     }
 
-    @Test
-    void commitsOfAnOldKafkaLibraryBesideItsFilesNeedTheSetting() throws Exception {
-        run(optimized(), 1);
-        removeMarks();
-        settings.put("state.dir", folder.resolve("kafka").toString());
-        Files.createDirectories(folder.resolve("kafka/" + id + "/1_0"));
-        start(optimized());
-        assertThat(failure.get()).hasMessageContaining("topology.layout=kafka");
-    }
-
-    @Test
-    void anApplicationOfTheFirstReleaseKeepsItsLayout() {
+    /** Runs like release 0.1.0, on the files that the next instance finds. */
+    private void runFirstRelease() {
         settings.put("topology.layout", "0.1.0");
         run(optimized(), 1);
         removeMarks();
         settings.remove("topology.layout");
+    }
+
+    @Test
+    void anApplicationOfTheFirstReleaseKeepsItsLayout() {
+        runFirstRelease();
+        instances--;
         run(optimized(), 2);
         run(optimized(), 3);
         assertThat(seen).containsExactly("task 0_0");
+    }
+
+    @Test
+    void anInstanceWithoutFilesTakesTheLayoutOfTheGroupThatItJoins() {
+        runFirstRelease();
+        // An instance of 0.1.0 would not mark its commits. This one makes none before the other has joined.
+        settings.put("commit.interval.ms", 600_000);
+        instances--;
+        KafkaStreams first = startAnother(optimized());
+        KafkaStreams joined = startAnother(optimized());
+        first.close();
+        write("a");
+        awaitValue(joined, "a", 2L);
+        assertThat(seen).containsExactly("task 0_0");
+    }
+
+    @Test
+    void commitsThatMayBeOfKafkaStreams3NeedTheSetting() throws Exception {
+        runFirstRelease();
+        settings.put("state.dir", folder.resolve("empty").toString());
+        start(optimized());
+        assertThat(failure.get()).hasMessageContaining("Set topology.layout on all instances");
+        settings.put("topology.layout", "0.1.0");
+        settings.put("state.dir", folder.resolve("other").toString());
+        write("a");
+        awaitValue(start(optimized()), "a", 2L);
     }
 }

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What the threads of one instance share, apart from its local state. Thread-safe. */
 public final class Instance implements AutoCloseable {
+    /** The name of the engine's assignor in a classic group. */
+    public static final String ASSIGNOR = "ottla-stream";
+
     private final StreamsConfig config;
     private final Settings settings;
     private final KafkaClientSupplier clients;

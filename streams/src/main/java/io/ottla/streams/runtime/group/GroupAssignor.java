@@ -1,5 +1,6 @@
 package io.ottla.streams.runtime.group;
 
+import io.ottla.streams.runtime.Instance;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ public final class GroupAssignor implements ConsumerPartitionAssignor, Configura
 
     @Override
     public String name() {
-        return "ottla-stream";
+        return Instance.ASSIGNOR;
     }
 
     @Override

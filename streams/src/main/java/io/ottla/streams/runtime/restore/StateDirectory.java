@@ -117,9 +117,9 @@ public final class StateDirectory implements AutoCloseable {
                 > folder(task).toFile().lastModified();
     }
 
-    /** Whether Kafka's library has used some task more recently than this one has used any. */
-    public boolean libraryRanLast() {
-        return lastUse(application) > lastUse(root);
+    /** Whether this engine has files of a task here, and Kafka's library has none that are newer. */
+    public boolean ranLast() {
+        return lastUse(root) > lastUse(application);
     }
 
     private static long lastUse(Path folder) {

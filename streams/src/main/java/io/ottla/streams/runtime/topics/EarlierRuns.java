@@ -1,12 +1,15 @@
 package io.ottla.streams.runtime.topics;
 
+import io.ottla.streams.runtime.Brokers;
 import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.restore.StateDirectory;
 import io.ottla.streams.task.OffsetMetadata;
 import io.ottla.streams.topology.Layout;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.streams.errors.StreamsException;
 import org.slf4j.Logger;
@@ -14,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes an instance place its keys and lay out its topology as the application did before, because its state is only
- * found that way. All evidence is in the cluster, so every instance decides alike. Thread-safe.
+ * found that way. An instance that finds no evidence does not guess. Thread-safe.
  */
 public final class EarlierRuns {
     private static final Logger LOG = LoggerFactory.getLogger(EarlierRuns.class);
@@ -43,8 +46,7 @@ public final class EarlierRuns {
             LOG.warn(
                     "Application {} keeps the optimized topology of Ottla 0.1.0, because its state and its unread records fit that one."
                             + " Kafka Streams would not find that state. To change over, stop all instances and reset the application,"
-                            + " or use a new application.id. topology.layout=0.1.0 keeps the topology without this warning."
-                            + " If the application comes from Kafka Streams 3, stop it and set topology.layout=kafka",
+                            + " or use a new application.id. topology.layout=0.1.0 keeps the topology without this warning",
                     app.settings().applicationId());
         }
         app.setPlan(app.plan().in(found));
@@ -62,14 +64,28 @@ public final class EarlierRuns {
         if (commits.stream().anyMatch(commit -> commit.leaderEpoch().isPresent())) {
             return Layout.KAFKA;
         }
-        if (directory.libraryRanLast()) {
-            // Local files decide nothing, because instances without them would decide otherwise.
-            throw new StreamsException(
-                    "The commits of " + app.settings().applicationId()
-                            + " do not tell which library made them, and its state.dir has files of"
-                            + " Kafka's. Set topology.layout=kafka on all instances, or 0.1.0 if that release of Ottla ran it last");
+        if (directory.ranLast() || runsInGroup()) {
+            return Layout.EARLIER;
         }
-        return Layout.EARLIER;
+        // A wrong guess would leave the state of a processor in other partitions than its keys.
+        throw new StreamsException(
+                "The commits of " + app.settings().applicationId()
+                        + " do not tell which library made them, and its topology depends on that."
+                        + " Set topology.layout on all instances: kafka after Kafka Streams, 0.1.0 after that release of Ottla");
+    }
+
+    /** Whether instances of this engine are in the group, as in a rolling upgrade. The group names no assignor while it rebalances. */
+    private boolean runsInGroup() {
+        String id = app.settings().applicationId();
+        ConsumerGroupDescription group = TopicLookup.untilFound(
+                app.time(),
+                () -> Objects.requireNonNull(Brokers.await(app.brokers()
+                                .admin()
+                                .describeConsumerGroups(List.of(id))
+                                .all())
+                        .get(id)),
+                found -> found.members().isEmpty() || !found.partitionAssignor().isEmpty());
+        return !group.members().isEmpty() && group.partitionAssignor().equals(Instance.ASSIGNOR);
     }
 
     private Layout withoutCommits() {
