@@ -26,6 +26,11 @@ enum KafkaFaults {
      * Ottla's library does the same. Only time windows are regrouped.
      */
     OLD_VALUE_OF_NEW_WINDOW,
+    /**
+     * An aggregate without a cache forwards its initial value as the old value of a new key, which a regrouping subtracts. A count
+     * can so become negative. That value gets no group.
+     */
+    INITIAL_AS_OLD_VALUE,
     /** A sliding aggregate loses records when its cache is small. Kafka's library gets a large one for it, and Ottla's does not. */
     SLIDING_WITH_SMALL_CACHE,
     /**

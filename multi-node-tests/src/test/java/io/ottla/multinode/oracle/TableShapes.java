@@ -128,7 +128,8 @@ record TableShapes(Application app) {
     }
 
     private KGroupedTable<String, String> regroup(Flow<KTable<String, String>> in) {
-        return in.dsl().groupBy((key, value) -> KeyValue.pair(app.keyOf(value), value));
+        // KafkaFaults.INITIAL_AS_OLD_VALUE
+        return in.dsl().groupBy((key, value) -> KeyValue.pair(value.isEmpty() ? null : app.keyOf(value), value));
     }
 
     private Flow<KTable<String, String>> regrouped(Flow<KTable<String, String>> in, Need need) {
