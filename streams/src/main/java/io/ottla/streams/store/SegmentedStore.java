@@ -26,13 +26,16 @@ abstract class SegmentedStore extends ByteStore {
     record Slot(Bytes key, long time, long second) {}
 
     private static final long ENTRY_OVERHEAD_BYTES = 96;
+    /** The counter that records the segment length of the entries. */
+    private static final long SEGMENT_LENGTH = -100;
+
     private final ExpiryTime expiry = new ExpiryTime();
     private ExpiryHold hold = new ExpiryHold();
     private @Nullable CacheBudget cacheAbove;
     private long threadBytesSeen;
     private final NavigableSet<Long> segments = new ConcurrentSkipListSet<>();
     private final long retentionMs;
-    private final long segmentMs;
+    private volatile long segmentMs;
     private volatile long streamTime = -1;
 
     SegmentedStore(String name, boolean persistent, long retentionMs) {
@@ -62,6 +65,9 @@ abstract class SegmentedStore extends ByteStore {
         streamTime = -1;
         expiry.reset(streamTime);
         segments.clear();
+        if (persistent()) {
+            adoptSegmentLength();
+        }
         for (long next = 0; next >= 0; next = segments.last() + 1) {
             try (var entries = data.scan(OrderedKeys.bytesOf(next), OrderedKeys.bytesOf(Long.MIN_VALUE), false)) {
                 if (!entries.hasNext()) {
@@ -69,6 +75,27 @@ abstract class SegmentedStore extends ByteStore {
                 }
                 segments.add(ByteBuffer.wrap(entries.peekNextKey()).getLong());
             }
+        }
+    }
+
+    /** The keys of existing entries depend on their segment length, so it stays when the retention changes. */
+    private void adoptSegmentLength() {
+        try (var entries = data.scan(OrderedKeys.bytesOf(0), OrderedKeys.bytesOf(Long.MIN_VALUE), false)) {
+            if (entries.hasNext()) {
+                segmentMs = counter(SEGMENT_LENGTH, segmentMs);
+                byte[] key = entries.peekNextKey();
+                if (OrderedKeys.longFromEnd(key, 2 * Long.BYTES) / segmentMs
+                        != ByteBuffer.wrap(key).getLong()) {
+                    throw new DamagedStoreException(
+                            "Store " + name()
+                                    + " was written with another retention by a release that did not record it."
+                                    + " Start once with the previous retention, or call cleanUp().",
+                            null);
+                }
+            }
+        }
+        if (counter(SEGMENT_LENGTH, 0) != segmentMs) {
+            saveCounter(SEGMENT_LENGTH, segmentMs);
         }
     }
 

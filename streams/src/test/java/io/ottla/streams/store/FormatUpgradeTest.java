@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Consumer;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -191,6 +192,25 @@ class FormatUpgradeTest {
         try (var task = RunningTask.start(builder, folder, Map.of())) {
             task.pipe("in", "other", VALUE, NOW_MS + Duration.ofHours(2).toMillis());
             assertThat(task.output()).containsExactly("k=" + VALUE);
+        }
+    }
+
+    @Test
+    void windowsAreFoundAfterTheirRetentionHasChanged() {
+        for (long minutes : new long[] {60, 120, 30}) {
+            run(
+                    Stores.windowStoreBuilder(
+                            Stores.persistentWindowStore(
+                                    "s", Duration.ofMinutes(minutes), Duration.ofMinutes(1), false),
+                            TEXT,
+                            TEXT),
+                    store -> {
+                        store.put("k", Objects.toString(store.fetch("k", NOW_MS), "") + minutes + " ", NOW_MS);
+                        if (minutes == 30) {
+                            assertThat(RunningTask.texts(store.fetch("k", 0, NOW_MS)))
+                                    .containsExactly(NOW_MS + "=60 120 30 ");
+                        }
+                    });
         }
     }
 
