@@ -3,8 +3,10 @@ package io.ottla.streams.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,11 +15,20 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.processor.StandbyUpdateListener;
 import org.apache.kafka.streams.processor.StateRestoreListener;
 import org.apache.kafka.streams.processor.TaskId;
+import org.apache.kafka.streams.processor.api.ContextualProcessor;
+import org.apache.kafka.streams.processor.api.ProcessorSupplier;
+import org.apache.kafka.streams.processor.api.Record;
+import org.apache.kafka.streams.state.KeyValueStore;
+import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -129,6 +140,47 @@ class RestoringTest extends OnCluster {
         write("k1");
         awaitValue(streams, "k1", 2L);
         assertThat(restored).hasValue(0);
+    }
+
+    /** Neither store sends a changelog record, so no send shows its write. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFencedTaskLosesAnUncommittedWriteThatWasNotLogged(boolean inputIsChangelog) {
+        settings.put("processing.guarantee", "exactly_once_v2");
+        settings.put("max.poll.interval.ms", 2000);
+        List<String> found = new CopyOnWriteArrayList<>();
+        ProcessorSupplier<String, String, Void, Void> writer = () -> new ContextualProcessor<>() {
+            @Override
+            public void process(Record<String, String> record) {
+                KeyValueStore<String, String> store = context().getStateStore("store");
+                found.add(String.valueOf(store.get(record.key())));
+                store.put(record.key(), record.value());
+                await(() -> found.size() > 1 || groupIsEmpty());
+            }
+        };
+        var store = Stores.keyValueStoreBuilder(
+                        Stores.persistentKeyValueStore("store"), Serdes.String(), Serdes.String())
+                .withLoggingDisabled();
+        Topology topology = inputIsChangelog
+                ? new Topology()
+                        .addReadOnlyStateStore(
+                                store,
+                                "source",
+                                new StringDeserializer(),
+                                new StringDeserializer(),
+                                id,
+                                "writer",
+                                writer)
+                : new Topology()
+                        .addSource("source", id)
+                        .addProcessor("writer", writer, "source")
+                        .addStateStore(store, "writer");
+        write("a");
+        try (KafkaStreams streams = new KafkaStreams(topology, new StreamsConfig(settings))) {
+            streams.start();
+            await(() -> committed(id) == 1);
+        }
+        assertThat(found).containsExactly("null", "null");
     }
 
     @Test

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 public final class EarlierRuns {
     private static final Logger LOG = LoggerFactory.getLogger(EarlierRuns.class);
 
+    /** Longer than the default session timeout, after which a rebalance ends without a dead member. */
+    private static final long REBALANCE_MS = 15_000;
+
     private final Instance app;
     private final StateDirectory directory;
     private boolean layoutKnown;
@@ -79,6 +82,7 @@ public final class EarlierRuns {
         String id = app.settings().applicationId();
         ConsumerGroupDescription group = TopicLookup.untilFound(
                 app.time(),
+                REBALANCE_MS,
                 () -> Objects.requireNonNull(Brokers.await(app.brokers()
                                 .admin()
                                 .describeConsumerGroups(List.of(id))

@@ -6,15 +6,19 @@ import org.apache.kafka.common.utils.Time;
 
 /** Looks up the user's topics. A topic that was just created can be unknown to the broker that answers. */
 public final class TopicLookup {
-    private static final int RETRIES = 10;
+    private static final long METADATA_LAG_MS = 2000;
     private static final long BACKOFF_MS = 200;
 
     private TopicLookup() {}
 
     /** The first result that has the topics, or the last one after about 2 s. Blocks. */
     public static <T> T untilFound(Time time, Supplier<T> lookup, Predicate<T> hasTopics) {
+        return untilFound(time, METADATA_LAG_MS, lookup, hasTopics);
+    }
+
+    static <T> T untilFound(Time time, long limitMs, Supplier<T> lookup, Predicate<T> hasTopics) {
         T result = lookup.get();
-        for (int retry = 0; retry < RETRIES && !hasTopics.test(result); retry++) {
+        for (long waitedMs = 0; waitedMs < limitMs && !hasTopics.test(result); waitedMs += BACKOFF_MS) {
             time.sleep(BACKOFF_MS);
             result = lookup.get();
         }
