@@ -8,8 +8,7 @@ enum Certain {
     HEADERS,
     /** A replay under at least once loses no result. */
     NO_LOSS,
-    /** A replay makes each uncommitted result again, so a cache may hold it. */
-    MADE_AGAIN,
+
     /** A replay repeats names in a {@link Tally}, and puts none where it was not. */
     ONLY_REPEATS
 }

@@ -50,7 +50,7 @@ record Flow<T>(T dsl, String text, Set<Certain> certain) {
 
     /** After an aggregation, whose result has the headers of the record that came last. */
     Flow<T> aggregated() {
-        return unless(Certain.ORDER, Certain.HEADERS).unless(Certain.MADE_AGAIN, Certain.NO_LOSS);
+        return unless(Certain.ORDER, Certain.HEADERS);
     }
 
     boolean has(Certain property) {

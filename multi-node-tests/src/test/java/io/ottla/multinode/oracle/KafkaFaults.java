@@ -35,7 +35,7 @@ enum KafkaFaults {
     SLIDING_WITH_SMALL_CACHE,
     /**
      * A join with a grace period logs that a record has left its buffer while the result may still be in a cache. A kill under at
-     * least once then loses it, also in Ottla's library. Aggregates of such a join are not compared for loss.
+     * least once then loses it, which Ottla's library does not. The self-check leaves out the seeds that have such a join.
      */
     RELEASED_INTO_A_CACHE,
     /** Operators forget their stream time when their task moves, and accept late records until it has advanced again. */

@@ -1,7 +1,6 @@
 package io.ottla.multinode.oracle;
 
 import static io.ottla.multinode.oracle.Certain.HEADERS;
-import static io.ottla.multinode.oracle.Certain.MADE_AGAIN;
 import static io.ottla.multinode.oracle.Certain.NO_LOSS;
 import static io.ottla.multinode.oracle.Certain.ONLY_REPEATS;
 import static io.ottla.multinode.oracle.Certain.ORDER;
@@ -230,15 +229,14 @@ record StreamShapes(Application app) {
         var table = Flow.source(app.builder.table(input.topic(), versions), input);
         Joined<String, String, String> how = Joined.<String, String, String>as(app.name())
                 .withGracePeriod(tight ? Phases.TIGHT_GRACE : Phases.WIDE_GRACE);
-        // KafkaFaults.RELEASED_INTO_A_CACHE
         if (app.oneIn(2)) {
             return in.then("joinWithGrace", table, in.dsl().join(table.dsl(), JOIN, how))
-                    .without(ORDER, MADE_AGAIN);
+                    .without(ORDER);
         }
         // KafkaFaults.NULL_KEY_WITH_GRACE
         KStream<String, String> keyed = in.dsl().filter((key, value) -> key != null);
         return in.then("leftJoinWithGrace", table, keyed.leftJoin(table.dsl(), JOIN, how))
-                .without(ORDER, MADE_AGAIN);
+                .without(ORDER);
     }
 
     private Flow<KStream<String, String>> lookingUpGlobally(int depth, Need need) {

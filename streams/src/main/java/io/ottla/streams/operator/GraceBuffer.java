@@ -19,6 +19,7 @@ final class GraceBuffer implements Consumer<Record<Object, Object>> {
     private final OperatorContext context;
     private final Consumer<Record<Object, Object>> join;
     private final KeyValueStore<Bytes, byte[]> store;
+    private final ReleasedEntries released;
     private final long graceMs;
     private final Codec keys;
     private final Codec values;
@@ -38,6 +39,7 @@ final class GraceBuffer implements Consumer<Record<Object, Object>> {
         this.context = context;
         this.join = join;
         this.store = context.api().getStateStore(store);
+        released = new ReleasedEntries(context, this.store);
         this.graceMs = graceMs;
         this.keys = keys;
         this.values = values;
@@ -78,11 +80,14 @@ final class GraceBuffer implements Consumer<Record<Object, Object>> {
     }
 
     private void release(KeyValue<Bytes, byte[]> row) {
+        if (released.contains(row.key)) {
+            return;
+        }
         BufferedUpdate held = BufferedUpdate.decode(row.value);
         Headers headers = held.source().headers();
         Object key = keys.read(headers, GraceKey.key(row.key));
         context.task()
                 .runWith(held.source(), () -> join.accept(held.toRecord(key, values.read(headers, held.value()))));
-        store.put(row.key, null);
+        released.add(row.key);
     }
 }

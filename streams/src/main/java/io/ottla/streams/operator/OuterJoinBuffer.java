@@ -23,6 +23,7 @@ final class OuterJoinBuffer {
     private final long interval;
     private final StreamJoin join;
     private final KeyValueStore<Bytes, byte[]> store;
+    private final ReleasedEntries released;
     private final Codec keys;
     private final Codec lefts;
     private final Codec rights;
@@ -30,6 +31,7 @@ final class OuterJoinBuffer {
     OuterJoinBuffer(OperatorContext context, StreamJoin join) {
         this.join = join;
         store = context.api().getStateStore(join.sharedStore());
+        released = new ReleasedEntries(context, store);
         String topic = join.sharedStore() + "-changelog";
         keys = context.keys(join.keys(), topic);
         lefts = context.values(join.lefts(), topic);
@@ -45,6 +47,7 @@ final class OuterJoinBuffer {
         Bytes key = key(record.timestamp(), left, record);
 
         byte[] value = Objects.requireNonNull((left ? lefts : rights).write(record.headers(), record.value()));
+        released.deleteNow(key);
         store.put(key, UnmatchedFormat.plus(store.get(key), left, value));
         oldest = Math.min(oldest, record.timestamp());
         awaited = Math.min(awaited, record.timestamp());
@@ -52,7 +55,7 @@ final class OuterJoinBuffer {
 
     void remove(long time, boolean left, Record<Object, Object> record) {
         Bytes bytes = key(time, left, record);
-        if (store.get(bytes) != null) {
+        if (!released.contains(bytes) && store.get(bytes) != null) {
             store.put(bytes, null);
         }
     }
@@ -69,6 +72,9 @@ final class OuterJoinBuffer {
         try (var rows = store.range(UnmatchedFormat.before(oldest), UnmatchedFormat.END)) {
             while (rows.hasNext()) {
                 var row = rows.next();
+                if (released.contains(row.key)) {
+                    continue;
+                }
                 long time = UnmatchedFormat.timeOf(row.key);
                 boolean left = UnmatchedFormat.isLeft(row.key);
                 awaited = time;
@@ -93,6 +99,6 @@ final class OuterJoinBuffer {
             Object own = (left ? lefts : rights).read(cause.headers(), value);
             context.emit(cause, key, join.join(left, key, own, null), UnmatchedFormat.timeOf(row.key));
         }
-        store.put(row.key, null);
+        released.add(row.key);
     }
 }

@@ -79,6 +79,11 @@ public class TaskContext extends BaseContext implements StoreContext {
         return beforeCommit;
     }
 
+    /** Whether a restore can find changelog records whose inputs and results were never committed. */
+    public boolean keepsUncommittedWrites() {
+        return host.keepsUncommittedWrites();
+    }
+
     /** Actions that run after each commit, until the processors are closed. */
     public List<Runnable> afterCommit() {
         return afterCommit;

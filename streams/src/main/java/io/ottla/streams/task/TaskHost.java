@@ -18,6 +18,9 @@ public interface TaskHost {
     /** How sinks without a partitioner place windowed keys. */
     Placement placement();
 
+    /** Whether changelog records count although their commit never comes, as under at least once. */
+    boolean keepsUncommittedWrites();
+
     long wallClockMs();
 
     File stateDir(TaskId task);

@@ -28,6 +28,9 @@ public final class LocalHost implements TaskHost {
     public long now;
     /** The count that partitioners see. All records still go to one task. */
     public int partitions = 1;
+    /** Whether a test may end the task between two commits. */
+    public boolean killable;
+
     /** Set the recording level before the first task is created. */
     public final MetricConfig metricConfig = new MetricConfig();
 
@@ -65,6 +68,11 @@ public final class LocalHost implements TaskHost {
     @Override
     public Placement placement() {
         return Placement.WHOLE;
+    }
+
+    @Override
+    public boolean keepsUncommittedWrites() {
+        return killable;
     }
 
     @Override

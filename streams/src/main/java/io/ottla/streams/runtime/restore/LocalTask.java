@@ -315,6 +315,11 @@ public final class LocalTask implements TaskHost {
     }
 
     @Override
+    public boolean keepsUncommittedWrites() {
+        return !app.settings().exactlyOnce();
+    }
+
+    @Override
     public long wallClockMs() {
         return app.time().milliseconds();
     }
