@@ -22,6 +22,7 @@ import scala.collection.Iterable;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** Kafka's Scala DSL, called from Java. Its counts of streams cast the table to an internal class. */
+@SuppressWarnings("deprecation") // Kafka 4.3 deprecates its Scala DSL, which applications still use.
 class ScalaDslTest extends OnCluster {
     private static final Serde<String> TEXT = Serdes.String();
     private static final Duration DAY = Duration.ofDays(1);
