@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /** Sorted bytes in RocksDB. The changelog replaces the write-ahead log. The lock keeps queries off closed native handles. */
 final class RocksBytes implements SortedBytes {
-    private record Handles(RocksDB db, WriteOptions writes) {}
+    private record Handles(RocksDB db, WriteOptions writes, PointReads reads) {}
 
     private interface Call<T> {
         T on(Handles handles) throws RocksDBException;
@@ -102,7 +102,9 @@ final class RocksBytes implements SortedBytes {
             }
             WriteOptions writes = new WriteOptions().setDisableWAL(true);
             releases.push(writes::close);
-            handles = new Handles(db, writes);
+            PointReads reads = new PointReads(db);
+            releases.push(reads::close);
+            handles = new Handles(db, writes, reads);
             if (memory.manages(options)) {
                 budget = memory;
                 memory.add(this);
@@ -165,7 +167,7 @@ final class RocksBytes implements SortedBytes {
 
     @Override
     public byte @Nullable [] get(byte[] key) {
-        return call(open -> open.db().get(key));
+        return call(open -> open.reads().get(key));
     }
 
     @Override

@@ -156,7 +156,11 @@ abstract class SegmentedStore extends ByteStore {
     }
 
     byte @Nullable [] read(Bytes key, long time, long second) {
-        return time < oldestLiveTime() ? null : data.get(OrderedKeys.encode(time / segmentMs, key, time, second));
+        long segment = time / segmentMs;
+        // A new window is often in a segment that only the cache has seen.
+        return time < oldestLiveTime() || !segments.contains(segment)
+                ? null
+                : data.get(OrderedKeys.encode(segment, key, time, second));
     }
 
     KeyValueIterator<Slot, byte[]> slots(

@@ -1,11 +1,12 @@
 package io.ottla.streams.store;
 
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.metrics.Sensor;
-import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.processor.RecordContext;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,12 @@ final class WriteCache<R> {
         void publish(R key, byte @Nullable [] value, byte @Nullable [] oldValue, @Nullable RecordContext origin);
     }
 
-    private static final class Update {
+    private static final class Update<R> {
+        final R key;
+
+        /** Whether the store lacks the latest value. */
+        boolean unwritten;
+
         byte @Nullable [] value;
         byte @Nullable [] oldValue;
 
@@ -46,11 +52,18 @@ final class WriteCache<R> {
 
         boolean oldValueKnown;
         long bytes;
+
+        Update(R key) {
+            this.key = key;
+        }
     }
 
     private static final int ENTRY_OVERHEAD_BYTES = 96;
-    private final Map<R, Update> updates = new LinkedHashMap<>();
-    private final Map<R, Update> unwritten = new LinkedHashMap<>();
+    private final Map<R, Update<R>> updates = new LinkedHashMap<>();
+
+    /** The updates since the last spill, and until the flush ends also those that it has taken. */
+    private final List<Update<R>> changed = new ArrayList<>();
+
     private final Backing<R> store;
     private final CacheBudget budget;
     private final AtomicLong taskBytes;
@@ -66,7 +79,7 @@ final class WriteCache<R> {
     }
 
     synchronized byte @Nullable [] get(R key) {
-        Update update = updates.get(key);
+        Update<R> update = updates.get(key);
         if (hitRatio.shouldRecord()) {
             reads++;
             hits += update == null ? 0 : 1;
@@ -77,7 +90,8 @@ final class WriteCache<R> {
 
     void put(R key, int keyBytes, byte @Nullable [] value, @Nullable RecordContext origin) {
         synchronized (this) {
-            Update update = Objects.requireNonNullElseGet(updates.remove(key), Update::new);
+            Update<R> known = updates.remove(key);
+            Update<R> update = known == null ? new Update<>(key) : known;
             update.value = value;
             update.origin = origin == null ? null : budget.trimmed(origin);
             long retained = update.origin == null ? 0 : length(update.origin.sourceRawValue());
@@ -85,7 +99,10 @@ final class WriteCache<R> {
             account(bytes - update.bytes);
             update.bytes = bytes;
             updates.put(key, update);
-            unwritten.put(key, update);
+            if (!update.unwritten) {
+                update.unwritten = true;
+                changed.add(update);
+            }
         }
         if (budget.exceeded()) {
             flush();
@@ -104,13 +121,17 @@ final class WriteCache<R> {
     }
 
     synchronized void spill() {
-        if (!unwritten.isEmpty()) {
-            store.stage(() -> unwritten.forEach((key, update) -> write(key, update, true)));
-            unwritten.clear();
+        if (!changed.isEmpty()) {
+            store.stage(() -> changed.forEach(update -> write(update, true)));
+            changed.clear();
         }
     }
 
-    private void write(R key, Update update, boolean keepOldValue) {
+    private void write(Update<R> update, boolean keepOldValue) {
+        if (!update.unwritten) {
+            return;
+        }
+        R key = update.key;
         if (keepOldValue && !update.oldValueKnown) {
             update.oldValue = store.expired(key) ? null : store.read(key);
             update.oldValueKnown = true;
@@ -119,29 +140,28 @@ final class WriteCache<R> {
         if (update.value != null || update.oldValue != null || !keepOldValue || store.read(key) != null) {
             store.write(key, update.value);
         }
+        update.unwritten = false;
     }
 
     /** Publishes outside the lock: listeners run processors, which may use this store again. */
     void flush() {
         for (var next = takeOldest(); next != null; next = takeOldest()) {
-            store.publish(next.key, next.value.value, next.value.oldValue, next.value.origin);
+            store.publish(next.key, next.value, next.oldValue, next.origin);
         }
     }
 
-    private synchronized @Nullable KeyValue<R, Update> takeOldest() {
+    private synchronized @Nullable Update<R> takeOldest() {
         if (updates.isEmpty()) {
+            changed.clear();
             store.persistStaged();
             return null;
         }
-        R key = updates.keySet().iterator().next();
-        Update update = Objects.requireNonNull(updates.get(key));
-        if (unwritten.containsKey(key)) {
-            write(key, update, store.needsOldValue(update.value));
-            unwritten.remove(key);
-        }
-        updates.remove(key);
+        Iterator<Update<R>> oldest = updates.values().iterator();
+        Update<R> update = oldest.next();
+        write(update, store.needsOldValue(update.value));
+        oldest.remove();
         account(-update.bytes);
-        return KeyValue.pair(key, update);
+        return update;
     }
 
     synchronized boolean dirty() {
@@ -159,7 +179,7 @@ final class WriteCache<R> {
         } finally {
             updates.values().forEach(update -> account(-update.bytes));
             updates.clear();
-            unwritten.clear();
+            changed.clear();
         }
     }
 }
