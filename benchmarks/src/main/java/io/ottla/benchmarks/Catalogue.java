@@ -56,6 +56,7 @@ final class Catalogue implements Iterable<String> {
         ALL.put("connect", ConnectBench::measure);
         ALL.put("mirror", MirrorBench::measure);
         ALL.put("streams", StreamsBench::speed);
+        ALL.put("streams-latency", StreamsBench::latency);
         ALL.put("streams-failover", StreamsBench::failover);
         ALL.put("console", ConsoleBench::measure);
     }

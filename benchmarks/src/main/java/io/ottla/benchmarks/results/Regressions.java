@@ -11,6 +11,9 @@ import java.util.Optional;
 
 /** Compares the ratios of a run with the published ones. */
 public final class Regressions {
+    /** This metric says how warm a JVM was, and is not compared. */
+    public static final String JIT_PERCENT = "jit_share_pct";
+
     private static final double TOLERATED = 1.2;
 
     private Regressions() {}
@@ -22,7 +25,8 @@ public final class Regressions {
         // In a sample of seconds, p99.9 depends on a handful of records.
         List<Figure> checked = published.own().stream()
                 .filter(figure -> published.ratio(figure).orElse(0.0) > 0
-                        && !figure.metric().contains("p99.9"))
+                        && !figure.metric().contains("p99.9")
+                        && !figure.metric().equals(JIT_PERCENT))
                 .toList();
         if (checked.isEmpty()) {
             return List.of(measured.name() + ": no ratios are published; run it with --publish");

@@ -1,62 +1,144 @@
 package io.ottla.benchmarks.streams;
 
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LongSummaryStatistics;
 import java.util.Properties;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KafkaStreams;
-import org.apache.kafka.streams.StreamsBuilder;
-import org.apache.kafka.streams.Topology;
-import org.apache.kafka.streams.kstream.KStream;
-import org.apache.kafka.streams.kstream.Materialized;
-import org.apache.kafka.streams.kstream.Produced;
-import org.apache.kafka.streams.kstream.TimeWindows;
-import org.apache.kafka.streams.state.KeyValueStore;
+import org.apache.kafka.streams.processor.StateRestoreListener;
 
 /**
- * The measured application, which runs on either library. Arguments: workload, application id, bootstrap.servers, state.dir, records.
- * It answers each line of input with its readiness for a failover, and ends with its input.
+ * The measured application, which runs on either library. Arguments: workload, bootstrap.servers, state.dir. It answers each
+ * command on its input with one line, and ends with its input. {@link ApplicationProcess} describes the commands.
  */
 public final class Application {
     static final String READY = "ready";
 
-    private final long records;
-    private long seen;
-    private long startNs;
-    private long startCpuNs;
+    private static final String DONE = "done";
+    private static final long POLL_MS = 5;
+    /** The longest time between the first record and the start of a sample. */
+    private static final Duration SETTLING = Duration.ofMillis(500);
 
-    private Application(long records) {
-        this.records = records;
-    }
+    private final String workload;
+    private final KafkaStreams streams;
+    private final AtomicLong seen = new AtomicLong();
+    private final Restored restored = new Restored();
+    private final Usage atStart;
 
-    public static void main(String[] arguments) throws Exception {
+    private Application(String workload, String id, String bootstrap, String stateDirectory) {
+        this.workload = workload;
         Properties settings = new Properties();
-        settings.put("application.id", arguments[1]);
-        settings.put("bootstrap.servers", arguments[2]);
-        settings.put("state.dir", arguments[3]);
+        settings.put("application.id", id);
+        settings.put("bootstrap.servers", bootstrap);
+        settings.put("state.dir", stateDirectory);
         settings.put("commit.interval.ms", 1000);
-        settings.put("num.standby.replicas", arguments[0].equals("failover") ? 1 : 0);
+        settings.put("num.standby.replicas", workload.equals(Topologies.FAILOVER) ? 1 : 0);
         // The smallest allowed value. By default an uneven first assignment can last 10 minutes.
         settings.put("probing.rebalance.interval.ms", 60_000);
+        // This makes a table's topic its changelog, so that every application id restores from the same topic.
+        settings.put("topology.optimization", workload.equals(Topologies.RESTORE) ? "all" : "none");
         settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.ByteArraySerde.class);
-        KafkaStreams streams = new KafkaStreams(
-                new Application(Long.parseLong(arguments[4])).topology(arguments[0], arguments[1]), settings);
+        // Only the one stream thread counts, so it needs no atomic increment.
+        Runnable count = () -> seen.lazySet(seen.get() + 1);
+        streams = new KafkaStreams(Topologies.of(workload, id, count).build(settings), settings);
+        streams.setGlobalStateRestoreListener(restored);
         streams.setUncaughtExceptionHandler(failure -> {
             failure.printStackTrace();
             Runtime.getRuntime().halt(1);
             return null;
         });
+        atStart = Usage.now();
         streams.start();
-        while (System.in.read() >= 0) {
-            try {
-                System.out.println(readiness(streams));
-            } catch (RuntimeException e) {
-                System.out.println(e.toString().replace('\n', ' '));
+    }
+
+    public static void main(String[] arguments) {
+        try {
+            converse(arguments[0], arguments[1], arguments[2]);
+            Runtime.getRuntime().halt(0);
+        } catch (Exception e) {
+            e.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    private static void converse(String workload, String bootstrap, String stateDirectory) throws Exception {
+        LiveMemory memory = new LiveMemory();
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        Application running = null;
+        for (String line = input.readLine(); line != null; line = input.readLine()) {
+            String[] words = line.split(" ");
+            if (words[0].equals("start")) {
+                running = new Application(workload, words[1], bootstrap, stateDirectory);
+                System.out.println(DONE);
+            } else {
+                System.out.println(running.answer(words, memory));
             }
         }
-        Runtime.getRuntime().halt(0);
+    }
+
+    private String answer(String[] words, LiveMemory memory) throws Exception {
+        switch (words[0]) {
+            case "measure" -> {
+                long records = Long.parseLong(words[1]);
+                return workload.equals(Topologies.RESTORE)
+                        ? restoration(records)
+                        : speed(records, Duration.ofMillis(Long.parseLong(words[2]))) + " " + memory.metrics();
+            }
+            case "readiness" -> {
+                try {
+                    return readiness(streams);
+                } catch (RuntimeException e) {
+                    return e.toString().replace('\n', ' ');
+                }
+            }
+            case "await" -> await(Long.parseLong(words[1]), Duration.ofDays(1));
+            case "close" -> {
+                streams.close();
+                streams.cleanUp();
+            }
+            default -> throw new IllegalArgumentException("No command " + words[0]);
+        }
+        return DONE;
+    }
+
+    /** Leaves out the last tenth of the backlog, so that the buffers are still full when the memory is measured. */
+    private String speed(long backlog, Duration limit) throws InterruptedException {
+        await(1, Duration.ofDays(1));
+        await(backlog / 10, SETTLING);
+        long first = seen.get();
+        Usage before = Usage.now();
+        await(backlog - backlog / 10, limit);
+        // The backlog of a smoke run can be gone before the sample begins.
+        long records = Math.max(1, seen.get() - first);
+        Usage used = Usage.now().since(before);
+        return "records_per_s=" + records / used.seconds() + " cpu_s_per_million=" + used.cpuSeconds() * 1e6 / records
+                + " " + used.compilerMetric();
+    }
+
+    private String restoration(long records) throws InterruptedException {
+        restored.partitions.await();
+        while (streams.state() != KafkaStreams.State.RUNNING) {
+            Thread.sleep(POLL_MS);
+        }
+        Usage used = Usage.now().since(atStart);
+        if (restored.records.get() != records) {
+            throw new IllegalStateException(restored.records + " of " + records + " records were restored");
+        }
+        return "restore_s=" + used.seconds() + " cpu_s=" + used.cpuSeconds() + " " + used.compilerMetric();
+    }
+
+    private void await(long records, Duration limit) throws InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (seen.get() < records && System.nanoTime() < deadline) {
+            Thread.sleep(POLL_MS);
+        }
     }
 
     /** Counts copies by their lags, because Kafka Streams updates its list of standbys only when a thread starts running. */
@@ -77,51 +159,20 @@ public final class Application {
                 : active + " active tasks, " + lags.getCount() + " stores, " + lags.getSum() + " records behind";
     }
 
-    private Topology topology(String workload, String id) {
-        StreamsBuilder builder = new StreamsBuilder();
-        String output = id + "-out";
-        if (workload.equals("failover")) {
-            builder.<String, byte[]>stream(id + "-in")
-                    .toTable(Materialized.<String, byte[], KeyValueStore<Bytes, byte[]>>as("state")
-                            .withCachingDisabled())
-                    .toStream()
-                    .mapValues(value -> new byte[1])
-                    .to(output);
-            return builder.build();
-        }
-        KStream<String, byte[]> input = builder.<String, byte[]>stream("input").peek((key, value) -> count());
-        Produced<String, Long> counts = Produced.with(Serdes.String(), Serdes.Long());
-        switch (workload) {
-            case "map" -> input.mapValues(value -> value.clone()).to(output);
-            case "count" -> input.groupByKey().count().toStream().to(output, counts);
-            case "window" ->
-                input.groupByKey()
-                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
-                        .count()
-                        .<String>toStream((window, count) -> window.key())
-                        .to(output, counts);
-            case "join" ->
-                input.join(builder.<String, byte[]>table("table"), (byte[] value, byte[] row) -> row)
-                        .to(output);
-            default -> throw new IllegalArgumentException("No workload " + workload);
-        }
-        return builder.build();
-    }
+    private static final class Restored implements StateRestoreListener {
+        final CountDownLatch partitions = new CountDownLatch(Load.PARTITIONS);
+        final AtomicLong records = new AtomicLong();
 
-    /** Prints records per second and CPU seconds per million records. The first third warms up. */
-    private void count() {
-        seen++;
-        if (seen == records / 3) {
-            startNs = System.nanoTime();
-            startCpuNs = cpuNs();
-        } else if (seen == records) {
-            double measured = records - records / 3;
-            System.out.println(
-                    measured * 1e9 / (System.nanoTime() - startNs) + " " + (cpuNs() - startCpuNs) / 1e3 / measured);
-        }
-    }
+        @Override
+        public void onRestoreStart(TopicPartition partition, String store, long startOffset, long endOffset) {}
 
-    private static long cpuNs() {
-        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+        @Override
+        public void onBatchRestored(TopicPartition partition, String store, long endOffset, long count) {}
+
+        @Override
+        public void onRestoreEnd(TopicPartition partition, String store, long count) {
+            records.addAndGet(count);
+            partitions.countDown();
+        }
     }
 }

@@ -69,7 +69,7 @@ final class Load implements AutoCloseable {
         }
     }
 
-    private static List<TopicPartition> partitions(String topic) {
+    static List<TopicPartition> partitions(String topic) {
         return IntStream.range(0, PARTITIONS)
                 .mapToObj(number -> new TopicPartition(topic, number))
                 .toList();

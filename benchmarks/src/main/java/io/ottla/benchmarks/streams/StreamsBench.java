@@ -1,85 +1,99 @@
 package io.ottla.benchmarks.streams;
 
-import io.ottla.benchmarks.results.Samples;
-import io.ottla.benchmarks.rig.Child;
-import io.ottla.benchmarks.rig.Clients;
+import io.ottla.benchmarks.rig.Machine;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 
 /** One application on Ottla's engine and on Kafka Streams, against the same node of Ottla. */
 public final class StreamsBench implements AutoCloseable {
-    private static final String PEER = "kafka";
-    private static final String PEER_VERSION = "4.3.1";
+    /** With the runner's own start and end, that makes 12 minutes. */
+    private static final Duration BUDGET = Duration.ofSeconds(690);
+    /** One gigabyte. */
+    private static final long RESTORED_RECORDS = 1_000_000;
 
     private final Run run;
-    private final Clients clients;
+    private final Libraries libraries;
     private final Load load;
-    private final Map<String, String> classPaths = new LinkedHashMap<>();
 
-    /** Both libraries get the same kafka-clients and RocksDB. */
     private StreamsBench(Run run) throws Exception {
         this.run = run;
-        Path jars = run.libraries("streams", PEER_VERSION);
-        try (Stream<Path> files = Files.list(jars)) {
-            Stream<Path> shared =
-                    files.filter(file -> file.getFileName().toString().matches("(?!kafka-streams-).*\\.jar"));
-            classPaths.put(
-                    Run.OTTLA,
-                    Stream.concat(Stream.of(Run.CLASSES, Run.CHECKOUT.resolve("streams/target/classes")), shared)
-                            .map(Path::toString)
-                            .collect(Collectors.joining(":")));
-        }
-        classPaths.put(run.comparedWith(PEER), Run.CLASSES + ":" + jars.resolve("*"));
-        clients = run.cluster(Run.OTTLA, 1).start().clients();
-        load = new Load(clients.bootstrap());
+        libraries = new Libraries(run);
+        load = new Load(libraries.node().clients().bootstrap());
     }
 
+    /** Throughput, CPU and memory of warm JVMs, and their time to restore. */
     public static void speed(Run run) throws Exception {
+        long deadline = System.nanoTime() + BUDGET.toNanos();
+        List<String> workloads =
+                run.workloads("map", "count", "window", "join", "join-grace", "stores", Topologies.RESTORE);
+        long backlog = run.size(1_200_000, 30_000);
+        long restored = Math.min(backlog, RESTORED_RECORDS);
+        try (StreamsBench bench = new StreamsBench(run)) {
+            if (!workloads.equals(List.of(Topologies.RESTORE))) {
+                bench.writeBacklog(backlog);
+            }
+            if (workloads.contains(Topologies.RESTORE)) {
+                bench.load.fill(
+                        bench.libraries.create(Topologies.STATE), restored, restored, System.currentTimeMillis());
+            }
+            Machine.sync();
+            int shares = workloads.stream().mapToInt(StreamsBench::sharesOf).sum();
+            for (String workload : workloads) {
+                // What one workload does not need goes to the later ones.
+                Duration share = Duration.ofNanos((deadline - System.nanoTime()) * sharesOf(workload) / shares);
+                shares -= sharesOf(workload);
+                long records = workload.equals(Topologies.RESTORE) ? restored : backlog;
+                new Rounds(run, bench.libraries, workload, records).compare(share);
+            }
+        }
+    }
+
+    /** Rounds that open many stores or restore take longer. */
+    private static int sharesOf(String workload) {
+        return List.of("stores", Topologies.RESTORE).contains(workload) ? 3 : 2;
+    }
+
+    private void writeBacklog(long records) throws Exception {
+        long nowMs = System.currentTimeMillis();
+        load.fill(libraries.create(Topologies.TABLE), Load.KEYS, Load.KEYS, nowMs - records);
+        load.fill(libraries.create(Topologies.INPUT), records, Load.KEYS, nowMs);
+    }
+
+    /** The delay of results under a light load, after a backlog has warmed the JVM. */
+    public static void latency(Run run) throws Exception {
         List<String> workloads = run.workloads("map", "count", "window", "join");
         long records = run.size(1_200_000, 30_000);
         try (StreamsBench bench = new StreamsBench(run)) {
-            long nowMs = System.currentTimeMillis();
-            bench.load.fill(bench.create("table"), Load.KEYS, Load.KEYS, nowMs - records);
-            bench.load.fill(bench.create("input"), records, Load.KEYS, nowMs);
+            bench.writeBacklog(records);
             for (String workload : workloads) {
-                for (String product : bench.classPaths.keySet()) {
+                for (String product : Libraries.PRODUCTS) {
                     TimeLimit.run(
                             product + "'s " + workload,
                             Duration.ofSeconds(180 + records / 5_000),
-                            () -> bench.speed(product, workload, records));
+                            () -> bench.latency(product, workload, records));
                 }
             }
         }
     }
 
-    private void speed(String product, String workload, long records) throws Exception {
+    private void latency(String product, String workload, long records) throws Exception {
         String id = product + "-" + workload;
-        String output = create(id + "-out");
-        try (ApplicationProcess application = start(product, workload, "only", records)) {
-            String[] speed = application.process().readLine().split(" ");
-            Samples.Recorder recorder = run.recorder(product, workload);
-            recorder.add("records_per_s", Double.parseDouble(speed[0]));
-            recorder.add("cpu_s_per_million", Double.parseDouble(speed[1]));
-            recorder.add("peak_rss_MiB", application.peakMemoryMib());
-            recorder.add("p99_ms", load.p99Ms("input", output));
+        String output = libraries.create(id + "-out");
+        try (ApplicationProcess application = libraries.launch(product, workload, workload)) {
+            application.start(id);
+            application.awaitRecords(records);
+            run.recorder(product, workload).add("p99_ms", load.p99Ms(Topologies.INPUT, output));
         }
-        deleteTopicsOf(id);
+        libraries.deleteTopicsOf(id);
     }
 
+    /** The longest silence after one of two instances is killed. */
     public static void failover(Run run) throws Exception {
         int stateMib = run.size(1_024, 8);
         try (StreamsBench bench = new StreamsBench(run)) {
-            for (String product : bench.classPaths.keySet()) {
+            for (String product : Libraries.PRODUCTS) {
                 TimeLimit.run(
                         product + "'s failover",
                         Duration.ofSeconds(400 + stateMib / 2),
@@ -90,10 +104,12 @@ public final class StreamsBench implements AutoCloseable {
 
     private void failover(String product, long keys) throws Exception {
         String id = product + "-failover";
-        String input = create(id + "-in");
-        String output = create(id + "-out");
-        try (ApplicationProcess survivor = start(product, "failover", "survivor", 0);
-                ApplicationProcess victim = start(product, "failover", "victim", 0)) {
+        String input = libraries.create(id + "-in");
+        String output = libraries.create(id + "-out");
+        try (ApplicationProcess survivor = libraries.launch(product, Topologies.FAILOVER, "survivor");
+                ApplicationProcess victim = libraries.launch(product, Topologies.FAILOVER, "victim")) {
+            survivor.start(id);
+            victim.start(id);
             victim.awaitReady();
             survivor.awaitReady();
             load.fill(input, keys, keys, System.currentTimeMillis());
@@ -104,41 +120,7 @@ public final class StreamsBench implements AutoCloseable {
             run.recorder(product, "failover")
                     .add("longest_gap_s", load.longestGapSeconds(input, output, victim::close));
         }
-        deleteTopicsOf(id);
-    }
-
-    private ApplicationProcess start(String product, String workload, String instance, long records)
-            throws IOException {
-        String id = product + "-" + workload;
-        Path state = run.work(instance);
-        return new ApplicationProcess(Child.converse(
-                run.log(id + "-" + instance),
-                Map.of(),
-                List.of(
-                        Child.jdk("java"),
-                        "-Xmx1g",
-                        "-XX:+UseG1GC",
-                        "-Djava.io.tmpdir=" + state,
-                        "-cp",
-                        classPaths.get(product),
-                        "io.ottla.benchmarks.streams.Application",
-                        workload,
-                        id,
-                        clients.bootstrap(),
-                        state.toString(),
-                        Long.toString(records))));
-    }
-
-    private String create(String topic) throws Exception {
-        return clients.create(Clients.topic(topic, Load.PARTITIONS, 1));
-    }
-
-    private void deleteTopicsOf(String id) throws Exception {
-        try (Admin admin = clients.admin()) {
-            clients.delete(admin.listTopics().names().get().stream()
-                    .filter(topic -> topic.startsWith(id))
-                    .toList());
-        }
+        libraries.deleteTopicsOf(id);
     }
 
     @Override

@@ -1,0 +1,149 @@
+package io.ottla.benchmarks.streams;
+
+import io.ottla.benchmarks.results.Regressions;
+import io.ottla.benchmarks.results.Samples;
+import io.ottla.benchmarks.rig.Broker;
+import io.ottla.benchmarks.rig.CpuTimes;
+import io.ottla.benchmarks.rig.Run;
+import io.ottla.benchmarks.rig.TimeLimit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Compares the libraries under one workload. Each has one JVM, in which every round starts an instance with a new application id
+ * on the same input. The JVMs are warmed up, and then measured in alternation.
+ */
+final class Rounds {
+    private static final double MAX_JIT_PERCENT = 5;
+
+    private record Round(Map<String, Double> metrics, double noisePercent) {
+        boolean isWarm() {
+            return metrics.get(Regressions.JIT_PERCENT) < MAX_JIT_PERCENT;
+        }
+    }
+
+    private final Run run;
+    private final Libraries libraries;
+    private final String workload;
+    private final long records;
+    private final int rounds;
+    private final List<ApplicationProcess> applications = new ArrayList<>();
+    /** How long each JVM's last round took, with starting and cleaning up. */
+    private final Map<ApplicationProcess, Long> lastNanos = new HashMap<>();
+
+    private int started;
+
+    Rounds(Run run, Libraries libraries, String workload, long records) {
+        this.run = run;
+        this.libraries = libraries;
+        this.workload = workload;
+        this.records = records;
+        this.rounds = run.rounds(3);
+    }
+
+    /** Cuts the warm-up short so as to end within the share, unless {@code --warm-up} gives it a limit of its own. */
+    void compare(Duration share) throws Exception {
+        try {
+            for (String product : Libraries.PRODUCTS) {
+                applications.add(libraries.launch(product, workload, workload));
+            }
+            warmUp(share);
+            measure();
+        } finally {
+            applications.forEach(ApplicationProcess::close);
+        }
+    }
+
+    private void warmUp(Duration share) throws Exception {
+        long start = System.nanoTime();
+        Duration given = run.warmUp(0);
+        List<ApplicationProcess> cold = new ArrayList<>(applications);
+        boolean hasTime = true;
+        while (!cold.isEmpty() && hasTime) {
+            for (ApplicationProcess application : List.copyOf(cold)) {
+                Round round = round(application);
+                System.err.printf(
+                        "%s %s warms up: %.0f %% of the CPU is compilation%n",
+                        application.product(), workload, round.metrics().get(Regressions.JIT_PERCENT));
+                if (round.isWarm()) {
+                    cold.remove(application);
+                }
+            }
+            long spent = System.nanoTime() - start;
+            hasTime = given.isZero()
+                    ? spent + nanosOf(cold) + rounds * nanosOf(applications) < share.toNanos()
+                    : spent < given.toNanos();
+        }
+    }
+
+    private long nanosOf(List<ApplicationProcess> some) {
+        return some.stream().mapToLong(lastNanos::get).sum();
+    }
+
+    /** A library counts as warm if most of its measured rounds were. */
+    private void measure() throws Exception {
+        List<ApplicationProcess> order = new ArrayList<>(applications);
+        Map<String, Integer> coldRounds = new HashMap<>();
+        for (int number = 1; number <= rounds; number++) {
+            for (ApplicationProcess application : order) {
+                Round round = round(application);
+                Samples.Recorder recorder = run.recorder(application.product(), workload);
+                round.metrics().forEach(recorder::add);
+                recorder.noise(round.noisePercent());
+                if (!round.isWarm() && 2 * coldRounds.merge(application.product(), 1, Integer::sum) >= rounds) {
+                    recorder.notWarm();
+                }
+            }
+            Collections.reverse(order);
+        }
+    }
+
+    private Round round(ApplicationProcess application) throws Exception {
+        long start = System.nanoTime();
+        String id = application.product() + "-" + workload + "-" + ++started;
+        if (workload.equals(Topologies.RESTORE)) {
+            commitAllState(id);
+        } else {
+            libraries.create(id + "-out");
+        }
+        Broker all = libraries.node();
+        for (ApplicationProcess each : applications) {
+            all = all.plus(each.process().pid());
+        }
+        Duration sample = run.sample(3);
+        Map<String, Double> metrics = new LinkedHashMap<>();
+        CpuTimes before = CpuTimes.read(all, List.of(all));
+        TimeLimit.run("round " + id, sample.plusMinutes(3), () -> {
+            application.start(id);
+            metrics.putAll(application.measure(records, sample));
+            application.stop();
+        });
+        double noise = CpuTimes.read(all, List.of(all)).since(before).othersPercent();
+        libraries.deleteTopicsOf(id);
+        lastNanos.put(application, System.nanoTime() - start);
+        return new Round(metrics, noise);
+    }
+
+    /** A table is restored from its own topic as far as the group has committed. */
+    private void commitAllState(String group) throws Exception {
+        Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
+        Load.partitions(Topologies.STATE).forEach(partition -> latest.put(partition, OffsetSpec.latest()));
+        try (Admin admin = libraries.node().clients().admin()) {
+            Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>();
+            admin.listOffsets(latest)
+                    .all()
+                    .get()
+                    .forEach((partition, end) -> ends.put(partition, new OffsetAndMetadata(end.offset())));
+            admin.alterConsumerGroupOffsets(group, ends).all().get();
+        }
+    }
+}
