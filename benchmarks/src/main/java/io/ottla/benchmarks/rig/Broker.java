@@ -28,10 +28,16 @@ public record Broker(String name, Clients clients, List<Long> pids) {
     public double threadSeconds(String partOfName) throws IOException {
         double sum = 0;
         for (long pid : pids) {
-            try (DirectoryStream<Path> threads = Files.newDirectoryStream(file(pid, "task"))) {
-                for (Path thread : threads) {
-                    sum += seconds(thread, partOfName);
-                }
+            sum += threadSeconds(pid, partOfName);
+        }
+        return sum;
+    }
+
+    static double threadSeconds(long pid, String partOfName) throws IOException {
+        double sum = 0;
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(file(pid, "task"))) {
+            for (Path thread : threads) {
+                sum += seconds(thread, partOfName);
             }
         }
         return sum;

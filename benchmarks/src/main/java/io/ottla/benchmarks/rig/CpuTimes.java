@@ -18,9 +18,10 @@ public record CpuTimes(double broker, double compiler, double others, double mac
     public static final double MAX_COMPILER_PERCENT = 10;
 
     private static final double TICKS_PER_SECOND = 100;
+    private static final String COMPILER_THREADS = " CompilerThre";
 
     public static CpuTimes read(Broker measured, List<Broker> all) throws IOException {
-        double compiler = measured.threadSeconds(" CompilerThre");
+        double compiler = measured.threadSeconds(COMPILER_THREADS);
         double ours = secondsOf(Files.readString(Path.of("/proc/self/stat")));
         for (Broker one : all) {
             ours += one.cpuSeconds();
@@ -29,6 +30,11 @@ public record CpuTimes(double broker, double compiler, double others, double mac
         String[] ticks = Files.readAllLines(Path.of("/proc/stat")).get(0).split(" +");
         double busy = sum(ticks, 1, 2, 3, 6, 7, 8);
         return new CpuTimes(measured.cpuSeconds(), compiler, busy - ours, busy + sum(ticks, 4, 5));
+    }
+
+    /** The CPU time of the compiler threads of a JVM. */
+    public static double compilerSeconds(long pid) throws IOException {
+        return Broker.threadSeconds(pid, COMPILER_THREADS);
     }
 
     /** User and system time in the {@code stat} file of a process or thread. */

@@ -1,6 +1,7 @@
 package io.ottla.benchmarks.streams;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -31,7 +32,7 @@ public final class Application {
     private final Restored restored = new Restored();
     private final Usage atStart;
 
-    private Application(String workload, String id, String bootstrap, String stateDirectory) {
+    private Application(String workload, String id, String bootstrap, String stateDirectory) throws IOException {
         this.workload = workload;
         Properties settings = new Properties();
         settings.put("application.id", id);
@@ -109,7 +110,7 @@ public final class Application {
     }
 
     /** Leaves out the last tenth of the backlog, so that the buffers are still full when the memory is measured. */
-    private String speed(long backlog, Duration limit) throws InterruptedException {
+    private String speed(long backlog, Duration limit) throws IOException, InterruptedException {
         await(1, Duration.ofDays(1));
         await(backlog / 10, SETTLING);
         long first = seen.get();
@@ -122,7 +123,7 @@ public final class Application {
                 + " " + used.compilerMetric();
     }
 
-    private String restoration(long records) throws InterruptedException {
+    private String restoration(long records) throws IOException, InterruptedException {
         restored.partitions.await();
         while (streams.state() != KafkaStreams.State.RUNNING) {
             Thread.sleep(POLL_MS);

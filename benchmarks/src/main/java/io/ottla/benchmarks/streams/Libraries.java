@@ -54,7 +54,8 @@ final class Libraries {
     /** A JVM without an instance yet. The name selects its state folder and its log. */
     ApplicationProcess launch(String product, String workload, String name) throws IOException {
         Path state = run.work(product + "-" + name);
-        List<String> command = new ArrayList<>(List.of(Child.jdk("java"), "-Xmx1g", "-XX:+UseG1GC"));
+        List<String> command = new ArrayList<>(
+                List.of(Child.jdk("java"), "-Xmx1g", "-XX:+UseG1GC", "-XX:-UseDynamicNumberOfCompilerThreads"));
         Collections.addAll(command, LiveMemory.JVM_OPTIONS.split(" "));
         Collections.addAll(command, "-Djava.io.tmpdir=" + state, "-cp", classPaths.get(product));
         Collections.addAll(

@@ -23,11 +23,10 @@ import org.apache.kafka.common.TopicPartition;
  * on the same input. The JVMs are warmed up, and then measured in alternation.
  */
 final class Rounds {
-    private static final double MAX_JIT_PERCENT = 5;
 
     private record Round(Map<String, Double> metrics, double noisePercent) {
         boolean isWarm() {
-            return metrics.get(Regressions.JIT_PERCENT) < MAX_JIT_PERCENT;
+            return metrics.get(Regressions.JIT_PERCENT) <= CpuTimes.MAX_COMPILER_PERCENT;
         }
     }
 

@@ -1,21 +1,21 @@
 package io.ottla.benchmarks.streams;
 
 import io.ottla.benchmarks.results.Regressions;
-import java.lang.management.ManagementFactory;
+import io.ottla.benchmarks.rig.CpuTimes;
+import java.io.IOException;
 import java.time.Duration;
 
 /**
  * Readings of this JVM's clocks. Only differences between two readings have a meaning.
  *
- * @param compilerSeconds includes the time in which a compiler waited for a core, so its share of the CPU errs upwards
  */
 record Usage(double seconds, double cpuSeconds, double compilerSeconds) {
-    static Usage now() {
+    static Usage now() throws IOException {
         Duration cpu = ProcessHandle.current().info().totalCpuDuration().orElseThrow();
         return new Usage(
                 System.nanoTime() / 1e9,
                 cpu.toNanos() / 1e9,
-                ManagementFactory.getCompilationMXBean().getTotalCompilationTime() / 1e3);
+                CpuTimes.compilerSeconds(ProcessHandle.current().pid()));
     }
 
     Usage since(Usage start) {
