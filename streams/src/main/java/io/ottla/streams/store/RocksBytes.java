@@ -166,8 +166,12 @@ final class RocksBytes implements SortedBytes {
     }
 
     @Override
-    public byte @Nullable [] get(byte[] key) {
-        return call(open -> open.reads().get(key));
+    public synchronized byte @Nullable [] get(byte[] key) {
+        try {
+            return requireOpen().reads().get(key);
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
     }
 
     @Override
