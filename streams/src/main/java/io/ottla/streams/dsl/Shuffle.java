@@ -35,11 +35,7 @@ record Shuffle(
     }
 
     void write(Graph graph, String[] from, boolean keepNullKeys) {
-        Operator keyed = context -> record -> {
-            if (keepNullKeys || record.key() != null) {
-                context.forward(record);
-            }
-        };
+        Operator keyed = keepNullKeys ? context -> context::forward : Operator.keyed();
         graph.addInternalTopic(topic, explicit == null ? null : explicit.numberOfPartitions());
         graph.addProcessor(filter, keyed.supplier(), from);
         graph.add(

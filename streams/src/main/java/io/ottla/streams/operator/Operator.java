@@ -16,6 +16,15 @@ public interface Operator {
     /** Prepares the step for one task. */
     Consumer<Record<Object, Object>> open(OperatorContext context);
 
+    /** Passes on the records that have a key, and drops the others. */
+    static Operator keyed() {
+        return context -> record -> {
+            if (!context.drop(record.key() == null, "its key is null")) {
+                context.forward(record);
+            }
+        };
+    }
+
     /** This step as a processor. */
     default ProcessorSupplier<Object, Object, Object, Object> supplier() {
         return () -> new Processor<Object, Object, Object, Object>() {

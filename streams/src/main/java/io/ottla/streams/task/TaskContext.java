@@ -91,7 +91,7 @@ public class TaskContext extends BaseContext implements StoreContext {
 
     @Override
     public boolean restorable() {
-        return topology.changelogs().keySet().containsAll(topology.stores().keySet());
+        return topology.restorable();
     }
 
     /** Runs the actions until one forwards records, which may fill the caches again. Returns whether one did. */

@@ -45,6 +45,11 @@ public record Subtopology(
         return sources().anyMatch(source -> source.reads(topic));
     }
 
+    /** Whether every store has a changelog. */
+    public boolean restorable() {
+        return changelogs.keySet().containsAll(stores.keySet());
+    }
+
     /** Whether the store writes a changelog of its own, rather than being restored from an input. */
     public boolean logs(String store) {
         return changelogs.containsKey(store) && !sourceTopics().contains(changelogs.get(store));

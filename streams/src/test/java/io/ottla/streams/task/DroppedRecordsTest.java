@@ -51,4 +51,17 @@ class DroppedRecordsTest {
                         line -> assertThat(line).contains("offset=1", "processing exception handler"),
                         line -> assertThat(line).contains("offset=2", "no partition"));
     }
+
+    @Test
+    void aNullKeyBeforeARepartitionIsCounted(@TempDir Path folder) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream("in")
+                .groupBy((key, value) -> value.isEmpty() ? null : value)
+                .count();
+        try (var task = RunningTask.start(builder, folder, Map.of())) {
+            task.pipe("in", "k", "", 0);
+            task.pipe("in", "k", "v", 0);
+            assertThat(task.metric("dropped-records-total")).containsExactly(1.0);
+        }
+    }
 }

@@ -92,7 +92,7 @@ final class TaskFiles {
 
     /** Whether every store has a changelog. */
     boolean restorable() {
-        return part.changelogs().keySet().containsAll(part.stores().keySet());
+        return part.restorable();
     }
 
     private List<String> unloggedStores() {
