@@ -24,7 +24,8 @@ class DependencyTest {
     @ArchTest
     static final ArchRule decisionsArePure = noClasses()
             .that()
-            .haveNameMatching(".*[.](GroupOffsets|PromoteRule|MirrorStatus|TopicRules|OffsetHistory)([$].*)?")
+            .haveNameMatching(
+                    ".*[.](GroupOffsets|PromoteRule|MirrorStatus|TopicRules|OffsetHistory|Backlog|ProgressLedger|TransactionCutter|TransactionBudget|LostTail)([$].*)?")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("akka..", "java.nio.file..", "java.net..", "java.util.concurrent..")

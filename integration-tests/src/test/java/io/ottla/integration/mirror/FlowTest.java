@@ -127,7 +127,8 @@ class FlowTest {
                 .all());
         Mirror mirror = start("mixed", SOURCE);
         awaitCopy("mixed.mixed-good", 10);
-        soon(() -> assertThat(mirror.status().toString()).contains("partition mixed-bad-0=stopped"));
+        soon(() -> assertThat(mirror.status().toString())
+                .contains("partition mixed-bad-0=stopped", "offset 2 cannot be copied"));
     }
 
     @Test

@@ -124,6 +124,28 @@ class SecuredMirrorTest {
     }
 
     @Test
+    void aFlowCopiesFromASourceThatItMayOnlyReadAndNamesTheMissingTopic() {
+        east.create("invoices", "a");
+        for (AclOperation operation : List.of(AclOperation.READ, AclOperation.DESCRIBE_CONFIGS)) {
+            var carol = new AccessControlEntry("User:carol", "*", operation, AclPermissionType.ALLOW);
+            var topic = new ResourcePattern(ResourceType.TOPIC, "invoices", PatternType.LITERAL);
+            result(east.admin.createAcls(List.of(new AclBinding(topic, carol))).all());
+        }
+        Map<String, String> file = flowFile("invoices");
+        file.put("west.offset.storage.topic", "invoices-progress");
+        login("PLAIN", PlainLoginModule.class, "carol", "secret")
+                .forEach((name, value) -> file.put("east." + name, value));
+        try (Mirror mirror = Mirror.start(file, List.of(), new SimpleMeterRegistry())) {
+            west.awaitRecords("east.invoices", "0:a");
+            assertThat(mirror.status().toString())
+                    .contains(
+                            "east denies creating the topic mm2-offset-syncs.west.internal",
+                            "offset-syncs.topic.location")
+                    .doesNotContain("stalled");
+        }
+    }
+
+    @Test
     void routesNeedRightsOnTheCluster() {
         Optional<String> bob = Optional.of("bob:secret");
         for (String path : List.of(LINKS, "/mirror/flows")) {

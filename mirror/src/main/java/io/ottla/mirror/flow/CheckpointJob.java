@@ -29,7 +29,8 @@ final class CheckpointJob extends FlowJob {
 
     private final Map<TopicPartition, OffsetHistory> histories = new HashMap<>();
     private final Map<Key, Checkpoint> written = new HashMap<>();
-    private final String topic;
+    private final EpochEnds epochEnds = new EpochEnds(source);
+    private String topicId = "";
     private @Nullable Clients clients;
     private @Nullable List<String> groups;
 
@@ -39,11 +40,10 @@ final class CheckpointJob extends FlowJob {
 
     CheckpointJob(Flow flow) {
         super(flow, "checkpoints");
-        topic = flow.rules().policy.checkpointsTopic(settings.source);
     }
 
     @Override
-    protected void step() {
+    void work() {
         if (flow.leaders().isEmpty()) {
             return;
         }
@@ -65,6 +65,10 @@ final class CheckpointJob extends FlowJob {
         Set<String> existing = new HashSet<>(groups);
         written.keySet().removeIf(key -> !existing.contains(key.group()));
         var copies = target.topics(name -> true);
+        topicId = sameTopic(copies, flow.rules().checkpointTopic(), topicId);
+        Map<String, String> sourceIds = new HashMap<>();
+        source.topics(flow.rules()::copies).forEach((name, original) -> sourceIds.put(name, Cluster.topicId(original)));
+        epochEnds.newRound(sourceIds);
         histories
                 .keySet()
                 .removeIf(partition -> !copies.containsKey(flow.rules().remote(partition.topic())));
@@ -86,8 +90,10 @@ final class CheckpointJob extends FlowJob {
     }
 
     private Clients catchUp() {
+        String topic = flow.rules().checkpointTopic();
         if (clients == null) {
             target.ensureCompacted(topic, 1, "checkpoints.topic");
+            target.keepCompacted(topic, flow.problems());
             clients = new Clients(
                     syncCluster().reader(flow.rules().syncTopic(), skippingMalformed(this::addSync)),
                     target.reader(topic, skippingMalformed(this::addCheckpoint)),
@@ -127,6 +133,8 @@ final class CheckpointJob extends FlowJob {
         offsets.keySet()
                 .removeIf(partition -> !flow.rules().copies(partition.topic())
                         || !online.contains(flow.rules().remote(partition)));
+        Map<TopicPartition, Long> lowered = epochEnds.lower(offsets);
+        offsets.keySet().retainAll(lowered.keySet());
         List<TopicPartition> remotes = offsets.keySet().stream()
                 .map(partition -> flow.rules().remote(partition))
                 .toList();
@@ -135,14 +143,15 @@ final class CheckpointJob extends FlowJob {
         List<Checkpoint> checkpoints = new ArrayList<>();
         offsets.forEach((partition, offset) -> {
             TopicPartition remote = flow.rules().remote(partition);
+            long upstream = requireNonNull(lowered.get(partition));
             long downstream = histories
                     .getOrDefault(partition, new OffsetHistory(SYNCS_PER_PARTITION))
                     .resume(
-                            offset.offset(),
+                            upstream,
                             written.get(new Key(group, remote)),
                             result(requireNonNull(starts.get(remote))),
                             result(requireNonNull(ends.get(remote))));
-            checkpoints.add(new Checkpoint(group, remote, offset.offset(), downstream, offset.metadata()));
+            checkpoints.add(new Checkpoint(group, remote, upstream, downstream, offset.metadata()));
         });
         return checkpoints;
     }
@@ -153,7 +162,8 @@ final class CheckpointJob extends FlowJob {
                 .filter(next -> !next.equals(written.get(new Key(next.consumerGroupId(), next.topicPartition()))))
                 .toList();
         List<Future<RecordMetadata>> sends = new ArrayList<>();
-        changed.forEach(next -> sends.add(producer.send(MirrorRecords.checkpoint(topic, next))));
+        changed.forEach(next ->
+                sends.add(producer.send(MirrorRecords.checkpoint(flow.rules().checkpointTopic(), next))));
         sends.forEach(send -> result(send));
         changed.forEach(next -> flow.metrics().checkpointed(next, System.currentTimeMillis() - began));
     }

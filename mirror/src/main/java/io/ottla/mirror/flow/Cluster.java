@@ -1,9 +1,11 @@
 package io.ottla.mirror.flow;
 
 import static io.ottla.clients.KafkaResults.result;
+import static java.util.Objects.requireNonNull;
 
 import io.ottla.clients.ClusterClients;
 import io.ottla.clients.TopicState;
+import io.ottla.mirror.job.Problems;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,14 +17,22 @@ import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.utils.Utils;
@@ -45,6 +55,11 @@ final class Cluster implements AutoCloseable {
             "retries",
             "partitioner.class",
             "partitioner.ignore.keys");
+
+    static final int PROBE_TIMEOUT_MS = 5000;
+
+    /** The newest segment is never compacted, and each start reads it. */
+    private static final String SEGMENT_BYTES = String.valueOf(4 << 20);
 
     private final FlowSettings settings;
     private final String alias;
@@ -92,11 +107,15 @@ final class Cluster implements AutoCloseable {
     /** A reader of all partitions of one of the flow's own topics. */
     TopicState reader(String topic, TopicState.Builder builder) {
         Consumer<byte[], byte[]> consumer = consumer(Map.of("fetch.max.wait.ms", 50));
+        return new TopicState(consumer, partitionsOf(consumer, topic), settings.timeout(), builder);
+    }
+
+    static List<TopicPartition> partitionsOf(Consumer<byte[], byte[]> consumer, String topic) {
         List<TopicPartition> partitions = TopicState.partitionsOf(consumer, topic);
         if (partitions.isEmpty()) {
             throw new KafkaException("topic " + topic + " does not exist yet");
         }
-        return new TopicState(consumer, partitions, settings.timeout(), builder);
+        return partitions;
     }
 
     String id() {
@@ -146,6 +165,36 @@ final class Cluster implements AutoCloseable {
         return offsets;
     }
 
+    /** The ends of those partitions whose leaders answer within five seconds. */
+    Map<TopicPartition, ListOffsetsResultInfo> ends(Collection<TopicPartition> partitions, IsolationLevel isolation) {
+        Map<TopicPartition, OffsetSpec> request = new HashMap<>();
+        partitions.forEach(partition -> request.put(partition, OffsetSpec.latest()));
+        var answers = admin().listOffsets(request, new ListOffsetsOptions(isolation).timeoutMs(PROBE_TIMEOUT_MS));
+        Map<TopicPartition, ListOffsetsResultInfo> ends = new HashMap<>();
+        for (TopicPartition partition : partitions) {
+            try {
+                ends.put(partition, result(answers.partitionResult(partition)));
+            } catch (KafkaException e) {
+                // The caller treats this end as unknown.
+            }
+        }
+        return ends;
+    }
+
+    Config config(String topic) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        return requireNonNull(
+                result(admin().describeConfigs(List.of(resource)).all()).get(resource));
+    }
+
+    void alter(String topic, Collection<AlterConfigOp> changes) {
+        if (!changes.isEmpty()) {
+            result(admin().incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), changes))
+                    .all());
+        }
+    }
+
     /** The configured replication factor, or else the default, lowered to the number of brokers. */
     short replicas(String setting, int fallback) {
         return (short) settings.number(
@@ -153,11 +202,54 @@ final class Cluster implements AutoCloseable {
                 Math.min(fallback, result(admin().describeCluster().nodes()).size()));
     }
 
+    /** Creates one of the flow's own topics if it is missing. */
     void ensureCompacted(String topic, int partitions, String settingPrefix) {
-        if (!result(admin().listTopics().names()).contains(topic)) {
-            create(new NewTopic(topic, partitions, replicas(settingPrefix + ".replication.factor", 3))
-                    .configs(Map.of("cleanup.policy", "compact")));
+        if (result(admin().listTopics().names()).contains(topic)) {
+            return;
         }
+        Map<String, String> configs = topic.equals(settings.progressTopic())
+                ? Map.of("cleanup.policy", "compact", "segment.bytes", SEGMENT_BYTES)
+                : Map.of("cleanup.policy", "compact");
+        try {
+            create(new NewTopic(topic, partitions, replicas(settingPrefix + ".replication.factor", 3))
+                    .configs(configs));
+        } catch (AuthorizationException e) {
+            throw new KafkaException(alias + " denies creating the topic " + topic
+                    + ": create it with cleanup.policy=compact, or allow CREATE");
+        }
+    }
+
+    /** Mends a topic whose records must not expire. A broker may have created it with its defaults. */
+    void keepCompacted(String topic, Problems problems) {
+        Config config;
+        try {
+            config = config(topic);
+        } catch (AuthorizationException e) {
+            return; // Copying does not need the right to read topic settings.
+        }
+        ConfigEntry policy = config.get("cleanup.policy");
+        boolean expires = policy != null && !"compact".equals(policy.value());
+        ConfigEntry segment = config.get("segment.bytes");
+        List<AlterConfigOp> changes = new ArrayList<>();
+        if (expires) {
+            changes.add(new AlterConfigOp(new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET));
+        }
+        if (topic.equals(settings.progressTopic())
+                && segment != null
+                && segment.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
+            changes.add(new AlterConfigOp(new ConfigEntry("segment.bytes", SEGMENT_BYTES), AlterConfigOp.OpType.SET));
+        }
+        problems.attempt("topic " + topic, () -> {
+            for (AlterConfigOp change : changes) {
+                try {
+                    alter(topic, List.of(change));
+                } catch (KafkaException e) {
+                    if (change.configEntry().name().equals("cleanup.policy")) {
+                        throw new KafkaException("its records expire: set cleanup.policy=compact in " + alias, e);
+                    }
+                }
+            }
+        });
     }
 
     void create(NewTopic topic) {

@@ -75,7 +75,7 @@ final class Conversion implements AutoCloseable {
         }
     }
 
-    /** The record for the target; null if a transform drops it or {@code errors.tolerance} skips it. */
+    /** The record for the target; null if a transform drops it. */
     @Nullable
     ProducerRecord<byte[], byte[]> apply(String topic, ConsumerRecord<byte[], byte[]> record) {
         Long timestamp = record.timestamp() < 0 ? null : Long.valueOf(record.timestamp()); // Format v0 has none.
@@ -86,7 +86,7 @@ final class Conversion implements AutoCloseable {
         ConnectHeaders headers = new ConnectHeaders();
         record.headers().forEach(header -> headers.addBytes(header.key(), header.value()));
         SourceRecord data = new SourceRecord(
-                Map.of("cluster", settings.source, "topic", record.topic(), "partition", record.partition()),
+                Map.of("cluster", settings.sourceAlias, "topic", record.topic(), "partition", record.partition()),
                 Map.of("offset", record.offset()),
                 topic,
                 record.partition(),
@@ -96,20 +96,13 @@ final class Conversion implements AutoCloseable {
                 record.value(),
                 timestamp,
                 headers);
-        try {
-            for (UnaryOperator<SourceRecord> transform : transforms) {
-                data = transform.apply(data);
-                if (data == null) {
-                    return null;
-                }
-            }
-            return serialize(data);
-        } catch (RuntimeException e) {
-            if ("all".equals(settings.values.get("errors.tolerance"))) {
+        for (UnaryOperator<SourceRecord> transform : transforms) {
+            data = transform.apply(data);
+            if (data == null) {
                 return null;
             }
-            throw e;
         }
+        return serialize(data);
     }
 
     private ProducerRecord<byte[], byte[]> serialize(SourceRecord data) {

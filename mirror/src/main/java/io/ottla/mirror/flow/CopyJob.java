@@ -3,12 +3,15 @@ package io.ottla.mirror.flow;
 import static java.util.Objects.requireNonNull;
 
 import akka.actor.typed.ActorSystem;
+import io.ottla.mirror.job.Problems;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -24,6 +27,11 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
     private final ActorSystem<?> system;
     private final Takeover takeover;
     private final StoppedPartitions stopped;
+    private final TaskWatch watch;
+    private final AtomicBoolean syncTopicExists = new AtomicBoolean();
+    private @Nullable ProgressLog log;
+    private String progressTopicId = "";
+    private boolean recovered;
     private @Nullable Consumer<byte[], byte[]> member;
     private @Nullable Share share;
     private @Nullable CopyStream stream;
@@ -32,18 +40,20 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
     private boolean besideMirrorMaker;
 
     CopyJob(Flow flow, String name, ActorSystem<?> system) {
-        super(flow, name);
+        super(flow, TaskWatch.role(flow.settings(), name));
         this.name = name;
         this.system = system;
+        watch = new TaskWatch(flow, name, source, target);
         takeover = new Takeover(settings, target);
         stopped = new StoppedPartitions(flow.problems());
     }
 
     @Override
-    protected void step() {
+    void work() {
         if (member == null) {
             member = join();
         }
+        waitsFor("the group " + settings.taskGroup() + " in " + settings.target);
         member.poll(Duration.ofMillis(50));
         if (stream != null && stream.hasEnded()) {
             stopStream();
@@ -54,18 +64,27 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
         }
     }
 
+    /** Joining the group or starting a stream can succeed each time while every write fails. */
+    @Override
+    protected boolean hasRecovered() {
+        recovered |= stream != null && stream.hasCopied();
+        return recovered;
+    }
+
+    private void waitsFor(String what) {
+        flow.backlog().waits(name, "waits for " + what);
+    }
+
     private Consumer<byte[], byte[]> join() {
+        waitsFor(settings.source + " and " + settings.target);
         checkedSourceId();
         besideMirrorMaker = takeover.mirrorMakerRuns();
         target.ensureCompacted(
                 settings.progressTopic(), settings.number("offset.storage.partitions", 25), "offset.storage");
-        if (settings.flag("emit.offset-syncs.enabled", true)) {
-            syncCluster().ensureCompacted(flow.rules().syncTopic(), 1, "offset-syncs.topic");
-        }
         // An eager assignor: every task stops before any task gets its new share.
         Consumer<byte[], byte[]> consumer = target.consumer(Map.of(
                 "group.id",
-                settings.connectGroup() + "-ottla",
+                settings.taskGroup(),
                 "group.protocol",
                 "classic",
                 "partition.assignment.strategy",
@@ -83,23 +102,88 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
     private void plan(Share owned) {
         boolean refresh = isDue("refresh.topics", 2);
         Set<String> known = originals.keySet();
+        waitsFor(settings.source);
         originals = stream == null || refresh ? source.topics(flow.rules()::copies) : source.topics(known::contains);
+        measure(owned);
+        ensureSyncTopic();
+        waitsFor(settings.target);
         Map<TopicPartition, TopicIds> wanted = partitions(owned);
-        boolean restart = !owned.slots().isEmpty() && (stream == null || !wanted.equals(copying));
+        ProgressLog progress = followProgress();
+        boolean restart = !owned.slots().isEmpty()
+                && (stream == null || !wanted.equals(copying) || watch.hasLostRecords(stream.copyOffsets()));
         // Asked before the join and after it, so that all tasks of a generation act on the same answer.
-        if ((restart || hasElapsed("takeover", Duration.ofSeconds(3)))
-                && takeover.mirrorMakerRuns() != besideMirrorMaker) {
-            throw new KafkaException("MirrorMaker has started or stopped, so the tasks divide the work again");
+        if (restart || hasElapsed("takeover", Duration.ofSeconds(3))) {
+            if (takeover.mirrorMakerRuns() != besideMirrorMaker) {
+                throw new KafkaException("MirrorMaker has started or stopped, so the tasks divide the work again");
+            }
+            watch.compareSelections();
         }
         if (restart) {
             stopStream();
-            stream = CopyStream.start(
-                    new CopyPlan(flow, owned, wanted, checkedSourceId(), besideMirrorMaker, stopped), system);
+            waitsFor("a transaction and the progress in " + settings.target);
+            stream = new CopyStream(
+                    new CopyPlan(
+                            flow,
+                            owned,
+                            wanted,
+                            checkedSourceId(),
+                            besideMirrorMaker,
+                            stopped,
+                            progress,
+                            syncTopicExists),
+                    system);
             copying = wanted;
             if (owned.slots().contains(0)) {
                 flow.leaders().add(name);
             }
+        } else {
+            recovered |= watch.isCaughtUp(copying.keySet());
         }
+        if (hasRecovered() || !flow.problems().current().containsKey(name)) {
+            flow.backlog().works(name, System.currentTimeMillis());
+        }
+    }
+
+    private void measure(Share owned) {
+        Set<TopicPartition> all = new HashSet<>();
+        Set<TopicPartition> withLeader = new HashSet<>();
+        originals.forEach((topic, original) -> original.partitions().forEach(info -> {
+            TopicPartition partition = new TopicPartition(topic, info.partition());
+            if (owned.owns(partition) && all.add(partition) && Cluster.hasLeader(original, info.partition())) {
+                withLeader.add(partition);
+            }
+        }));
+        watch.measure(all, withLeader);
+    }
+
+    /** Records are copied without syncs, as by MirrorMaker. */
+    private void ensureSyncTopic() {
+        if (settings.flag("emit.offset-syncs.enabled", true) && hasElapsed("syncs", Duration.ofSeconds(30))) {
+            String subject = "topic " + flow.rules().syncTopic();
+            try {
+                syncCluster().ensureCompacted(flow.rules().syncTopic(), 1, "offset-syncs.topic");
+                syncTopicExists.set(true);
+                flow.problems().clear(subject);
+            } catch (KafkaException e) {
+                syncTopicExists.set(false);
+                flow.problems()
+                        .report(
+                                subject,
+                                "group offsets are not translated: " + Problems.describe(e)
+                                        + ", or change offset-syncs.topic.location");
+            }
+        }
+    }
+
+    private ProgressLog followProgress() {
+        ProgressLog open = log;
+        if (open == null) {
+            target.keepCompacted(settings.progressTopic(), flow.problems());
+            open = new ProgressLog(flow.rules().settings, target);
+            log = open;
+        }
+        open.follow();
+        return open;
     }
 
     /** The share's partitions that have a leader in both clusters, with their topic ids. */
@@ -107,7 +191,9 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
         Set<String> names = originals.keySet().stream()
                 .map(topic -> flow.rules().remote(topic))
                 .collect(Collectors.toSet());
-        Map<String, TopicDescription> copies = target.topics(names::contains);
+        Map<String, TopicDescription> copies =
+                target.topics(topic -> names.contains(topic) || topic.equals(settings.progressTopic()));
+        progressTopicId = sameTopic(copies, settings.progressTopic(), progressTopicId);
         Map<TopicPartition, TopicIds> wanted = new HashMap<>();
         originals.forEach((topic, original) -> {
             TopicDescription copy = copies.get(flow.rules().remote(topic));
@@ -157,9 +243,9 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
         flow.leaders().remove(name);
         if (stream != null) {
             stream.close();
+            recovered |= stream.hasCopied();
             stream = null;
         }
-        copying.keySet().forEach(flow.metrics()::release);
         copying = Map.of();
     }
 

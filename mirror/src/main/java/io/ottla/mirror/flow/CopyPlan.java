@@ -1,12 +1,17 @@
 package io.ottla.mirror.flow;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.TopicPartition;
 
 /**
  * What one {@link CopyStream} copies.
  *
  * @param topicIds the source partitions, each with the ids of its topic in both clusters
+ * @param log only for the task's thread
+ * @param syncTopicExists while it is false, no syncs are sent, because each send would wait for the topic
  */
 record CopyPlan(
         Flow flow,
@@ -14,7 +19,23 @@ record CopyPlan(
         Map<TopicPartition, TopicIds> topicIds,
         String sourceId,
         boolean besideMirrorMaker,
-        StoppedPartitions stopped) {
+        StoppedPartitions stopped,
+        ProgressLog log,
+        AtomicBoolean syncTopicExists) {
+    TopicIds ids(TopicPartition partition) {
+        return requireNonNull(topicIds.get(partition));
+    }
+
+    Progress progress(TopicPartition partition, long offset, int epoch, long copyOffset) {
+        return new Progress(
+                offset,
+                epoch,
+                ids(partition),
+                sourceId,
+                copyOffset,
+                flow.rules().settings.hasOwnAliases());
+    }
+
     /** Ends a stream without failing its task, which then plans the next one. */
     static final class Outdated extends RuntimeException {}
 }

@@ -2,13 +2,17 @@ package io.ottla.mirror.flow;
 
 import akka.Done;
 import akka.actor.typed.ActorSystem;
+import akka.stream.KillSwitches;
+import akka.stream.SharedKillSwitch;
 import akka.stream.javadsl.Source;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
 
 /** The stream from source to target. The reader fills the next transaction while the writer commits the current one. */
@@ -16,43 +20,41 @@ final class CopyStream implements AutoCloseable {
     private static final String BLOCKING = "akka.actor.default-blocking-io-dispatcher";
     private static final long TRANSACTION_BYTES = 16L << 20;
     private static final Duration TRANSACTION_SPACING = Duration.ofMillis(20);
-    private static final int DRAIN_SECONDS = 5;
+    private static final Duration IDLE_TICK = Duration.ofSeconds(1);
+    private static final int DRAIN_SECONDS = 10;
 
     private final List<AutoCloseable> resources = new ArrayList<>();
-    private CompletableFuture<Done> done = CompletableFuture.completedFuture(Done.getInstance());
-    private volatile boolean stopping;
+    private final SharedKillSwitch stop = KillSwitches.shared("stop");
+    private final TargetWriter writer;
+    private final CompletableFuture<Done> done;
 
-    private CopyStream() {}
-
-    static CopyStream start(CopyPlan plan, ActorSystem<?> system) {
-        CopyStream stream = new CopyStream();
+    /** Starts the stream. */
+    CopyStream(CopyPlan plan, ActorSystem<?> system) {
         try {
-            stream.run(plan, system);
-            return stream;
+            FlowSettings settings = plan.flow().rules().settings;
+            Conversion conversion = owned(new Conversion(settings));
+            Cluster source = owned(new Cluster(settings, settings.source, "copy"));
+            Cluster target = owned(new Cluster(settings, settings.target, "copy"));
+            writer = new TargetWriter(plan, source, target, conversion);
+            done = run(plan, owned(new SourceReader(plan, source, writer.startOffsets())), system);
         } catch (RuntimeException e) {
-            stream.close();
+            closeResources();
             throw e;
         }
     }
 
-    private void run(CopyPlan plan, ActorSystem<?> system) {
+    private CompletableFuture<Done> run(CopyPlan plan, SourceReader reader, ActorSystem<?> system) {
         FlowSettings settings = plan.flow().settings();
-        Conversion conversion = owned(new Conversion(settings));
-        Cluster source = owned(new Cluster(settings, settings.source, "copy"));
-        Cluster target = owned(new Cluster(settings, settings.target, "copy"));
-        // The writer fences its predecessors. Only then is the progress final.
-        TargetWriter writer = new TargetWriter(plan, source, target, conversion);
-        SourceReader reader = owned(new SourceReader(plan, source, StartOffsets.find(plan, source, target, writer)));
         int rate = settings.number("ottla.bytes.per.second", 0);
         var chunks = Source.repeat(reader)
-                .takeWhile(unused -> !stopping && !plan.topicIds().isEmpty())
+                .takeWhile(unused -> !plan.topicIds().isEmpty())
                 .map(open -> open.poll(rate > 0 ? rate : Integer.MAX_VALUE))
                 .async(BLOCKING, 1)
                 .<SourceReader.Chunk>mapConcat(polled -> polled);
         if (rate > 0) {
             chunks = chunks.throttle(rate, Duration.ofSeconds(1), SourceReader.Chunk::bytes);
         }
-        done = chunks.<List<SourceReader.Chunk>>batchWeighted(
+        return chunks.<List<SourceReader.Chunk>>batchWeighted(
                         TRANSACTION_BYTES,
                         chunk -> (long) chunk.bytes(),
                         chunk -> new ArrayList<>(List.of(chunk)),
@@ -61,11 +63,17 @@ final class CopyStream implements AutoCloseable {
                             return batch;
                         })
                 .throttle(1, TRANSACTION_SPACING)
+                .keepAlive(IDLE_TICK, List::of)
                 .map(writer::prepare)
+                .via(stop.flow())
                 .async(BLOCKING, 1)
-                .map(batch -> {
+                .fold(Done.getInstance(), (unused, batch) -> {
                     writer.write(batch);
                     return Done.getInstance();
+                })
+                .map(ended -> {
+                    writer.storeProgress();
+                    return ended;
                 })
                 .async(BLOCKING, 1)
                 .run(system)
@@ -90,13 +98,27 @@ final class CopyStream implements AutoCloseable {
         }
     }
 
-    /** Commits what was read, if the target takes it in time. The next stream reads the rest again. */
+    boolean hasCopied() {
+        return writer.hasCopied();
+    }
+
+    /** The last committed offset of each copy, by source partition. */
+    Map<TopicPartition, Long> copyOffsets() {
+        return writer.copyOffsets();
+    }
+
+    /** Ends the open transaction and stores the progress records, if the target takes them in time. The next stream reads the rest again. */
     @Override
     public void close() {
-        stopping = true;
+        writer.stop();
+        stop.shutdown();
         done.exceptionally(failure -> Done.getInstance())
                 .completeOnTimeout(Done.getInstance(), DRAIN_SECONDS, TimeUnit.SECONDS)
                 .join();
+        closeResources();
+    }
+
+    private void closeResources() {
         resources.forEach(resource -> Utils.closeQuietly(resource, "a part of a flow"));
     }
 }

@@ -1,11 +1,51 @@
 package io.ottla.mirror.flow;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.ottla.mirror.job.Problems;
+import io.ottla.parts.stall.Stall;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * What the jobs of one flow share within a process.
  *
  * @param leaders the tasks of this process that own slot 0; topics and groups are synced while there is one
+ * @param lostTails losses that a write has found, until the next stream has gone back. The aborted write hides them.
+ * @param refusesNotes whether the target has refused a {@link ProgressNote} as too large
  */
-record Flow(FlowSettings settings, TopicRules rules, Problems problems, FlowMetrics metrics, Set<String> leaders) {}
+record Flow(
+        FlowSettings settings,
+        Naming naming,
+        Problems problems,
+        Backlog backlog,
+        FlowMetrics metrics,
+        Set<String> leaders,
+        Map<TopicPartition, LostTail> lostTails,
+        AtomicBoolean refusesNotes) {
+    static Flow of(FlowSettings settings, MeterRegistry registry) {
+        Naming naming = new Naming(settings);
+        Problems problems = new Problems("Flow " + settings.name());
+        Backlog backlog = new Backlog(settings.stallLimitMs());
+        return new Flow(
+                settings,
+                naming,
+                problems,
+                backlog,
+                new FlowMetrics(settings, naming, problems, backlog, registry),
+                ConcurrentHashMap.newKeySet(),
+                new ConcurrentHashMap<>(),
+                new AtomicBoolean());
+    }
+
+    TopicRules rules() {
+        return naming.rules();
+    }
+
+    Optional<Stall> stall() {
+        return backlog.stall(problems.current(), System.currentTimeMillis());
+    }
+}

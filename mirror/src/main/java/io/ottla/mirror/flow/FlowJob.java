@@ -1,6 +1,8 @@
 package io.ottla.mirror.flow;
 
 import io.ottla.mirror.job.Job;
+import java.util.Map;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
 
 /** A job with its own clients of the two clusters of a flow. */
@@ -17,6 +19,14 @@ abstract class FlowJob extends Job {
         target = new Cluster(settings, settings.target, role);
     }
 
+    @Override
+    protected final void step() {
+        flow.naming().choose(target, flow.problems());
+        work();
+    }
+
+    abstract void work();
+
     /** Whether the named interval of the settings has passed since this method last returned true. */
     final boolean isDue(String name, int defaultSeconds) {
         return settings.interval(name, defaultSeconds)
@@ -32,6 +42,15 @@ abstract class FlowJob extends Job {
                     "source and target are the same cluster (id " + id + "): correct bootstrap.servers");
         }
         return id;
+    }
+
+    /** The id of one of the flow's own topics. Throws if it is gone or has changed, because what was read from it is void. */
+    final String sameTopic(Map<String, TopicDescription> topics, String name, String knownId) {
+        TopicDescription topic = topics.get(name);
+        if (topic == null || Progress.differ(knownId, Cluster.topicId(topic))) {
+            throw new KafkaException("topic " + name + " in " + settings.target + " is missing or was recreated");
+        }
+        return Cluster.topicId(topic);
     }
 
     final Cluster syncCluster() {

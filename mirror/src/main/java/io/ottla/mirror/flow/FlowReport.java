@@ -1,23 +1,40 @@
 package io.ottla.mirror.flow;
 
 import io.ottla.mirror.job.Sample;
+import io.ottla.parts.stall.Stall;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
-/** The state of one flow in one process, as {@code GET /mirror/flows} shows it. */
+/**
+ * The state of one flow in one process, as {@code GET /mirror/flows} shows it.
+ *
+ * @param lag the source offsets that are not copied yet; null if that is unknown for a partition
+ * @param stalled {@code since} and {@code reason}; null if the flow is not stalled
+ */
 public record FlowReport(
-        String source, String target, boolean enabled, Map<String, String> problems, List<Sample> metrics) {
+        String source,
+        String target,
+        boolean enabled,
+        Map<String, String> problems,
+        List<Sample> metrics,
+        @Nullable Long lag,
+        @Nullable Map<String, String> stalled) {
     static FlowReport of(Flow flow, List<Sample> all) {
         FlowSettings settings = flow.settings();
         List<Sample> own = all.stream()
                 .filter(sample -> settings.source.equals(sample.labels().get("source"))
                         && settings.target.equals(sample.labels().get("target")))
                 .toList();
+        OptionalLong lag = flow.backlog().lag(System.currentTimeMillis());
         return new FlowReport(
                 settings.source,
                 settings.target,
                 settings.copies(),
                 flow.problems().current(),
-                own);
+                own,
+                lag.isPresent() ? Long.valueOf(lag.getAsLong()) : null,
+                flow.stall().map(Stall::document).orElse(null));
     }
 }

@@ -1,11 +1,14 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.parts.stall.StallRule;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
@@ -16,31 +19,80 @@ final class FlowSettings {
             Pattern.compile("bootstrap\\.servers|client\\.dns\\.lookup|(security|ssl|sasl)\\..*");
     private static final String JOBS =
             "(emit\\.(checkpoints|heartbeats|offset-syncs)|refresh\\.(groups|topics)|sync\\.(group\\.offsets|topic\\.(acls|configs)))";
-    private static final Pattern FLAG = Pattern.compile("(" + JOBS + "\\.|heartbeats\\.replication\\.)?enabled");
+    private static final Pattern FLAG =
+            Pattern.compile("(" + JOBS + "\\.|heartbeats\\.replication\\.|ottla\\.aliases\\.)?enabled");
     private static final Pattern NUMBER =
             Pattern.compile(JOBS + "\\.interval\\.seconds|.*replication\\.factor|offset\\.storage\\.partitions");
     private static final Set<String> POSITIVE =
-            Set.of("tasks.max", "admin.timeout.ms", "session.timeout.ms", "ottla.bytes.per.second");
+            Set.of("tasks.max", "admin.timeout.ms", "session.timeout.ms", "ottla.bytes.per.second", "ottla.stall.ms");
+    /** These lists are also named {@code blacklist} in files for Kafka 2 and 3. */
+    private static final List<String> EXCLUDES = List.of("topics", "groups", "config.properties");
+
     private static final Pattern OTHER = Pattern.compile(
-            "clusters|name|listeners.*|(topics|groups)(\\.exclude)?|use\\.defaults\\.from"
+            "clusters|name|listeners.*|(topics|groups)(\\.exclude|\\.blacklist)?|use\\.defaults\\.from"
                     + "|.*\\.class|.*\\.ms|(transforms|predicates|(key|value|header)\\.converter).*|(source|target|consumer|producer|admin"
                     + "|config|offset|offset-syncs|status|errors|metrics?|plugin|rest|dedicated|exactly|replication\\.policy)\\..*");
 
     final String source;
     final String target;
+    /** What names topics, progress records, syncs and checkpoints. The file can make it differ from {@link #source}. */
+    final String sourceAlias;
+
+    final String targetAlias;
     final Map<String, String> values;
     private final Map<String, String> file;
 
     FlowSettings(String source, String target, Map<String, String> file) {
+        this(source, target, file, true);
+    }
+
+    private FlowSettings(String source, String target, Map<String, String> file, boolean fileAliases) {
         this.source = source;
         this.target = target;
         this.file = file;
         Map<String, String> merged = new HashMap<>(file);
         merged.keySet().removeIf(name -> name.contains("->") || name.equals("enabled"));
         merged.putAll(MirrorFile.below(file, source + "->" + target + "."));
-        merged.put("source.cluster.alias", source);
-        merged.put("target.cluster.alias", target);
+        sourceAlias = fileAliases ? merged.getOrDefault("source.cluster.alias", source) : source;
+        targetAlias = fileAliases ? merged.getOrDefault("target.cluster.alias", target) : target;
+        merged.put("source.cluster.alias", sourceAlias);
+        merged.put("target.cluster.alias", targetAlias);
+        for (String list : EXCLUDES) {
+            String old = merged.get(list + ".blacklist");
+            if (old != null) {
+                merged.putIfAbsent(list + ".exclude", old);
+            }
+        }
         values = Map.copyOf(merged);
+    }
+
+    /** Whether an alias differs from the name of its cluster. */
+    boolean hasOwnAliases() {
+        return !sourceAlias.equals(source) || !targetAlias.equals(target);
+    }
+
+    FlowSettings withoutOwnAliases() {
+        return new FlowSettings(source, target, file, false);
+    }
+
+    /** A short digest of the settings that decide which topics are copied, and to where. */
+    String selection() {
+        Map<String, Set<String>> deciding = new TreeMap<>(Map.of("topics", Set.of(".*")));
+        values.forEach((name, value) -> {
+            if (name.matches(
+                    "topics(\\.exclude)?|topic\\.filter\\.class|replication\\.policy\\..*|source\\.cluster\\.alias")) {
+                deciding.put(name, new TreeSet<>(MirrorFile.list(value)));
+            }
+        });
+        return Integer.toHexString(deciding.toString().hashCode());
+    }
+
+    boolean toleratesErrors() {
+        return "all".equalsIgnoreCase(values.get("errors.tolerance"));
+    }
+
+    long stallLimitMs() {
+        return number("ottla.stall.ms", (int) StallRule.DEFAULT_LIMIT_MS);
     }
 
     String name() {
@@ -84,6 +136,11 @@ final class FlowSettings {
 
     String connectGroup() {
         return file.getOrDefault(target + ".group.id", source + "-mm2");
+    }
+
+    /** The group of the flow's tasks on the target. */
+    String taskGroup() {
+        return connectGroup() + "-ottla";
     }
 
     String progressTopic() {

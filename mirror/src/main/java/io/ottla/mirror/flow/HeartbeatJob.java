@@ -15,7 +15,7 @@ final class HeartbeatJob extends FlowJob {
     }
 
     @Override
-    protected void step() {
+    void work() {
         if (!isDue("emit.heartbeats", 1)) {
             return;
         }
@@ -25,7 +25,8 @@ final class HeartbeatJob extends FlowJob {
             target.ensureCompacted(topic, 1, "heartbeats.topic");
             producer = target.producer(Map.of());
         }
+        FlowSettings named = flow.rules().settings;
         result(producer.send(
-                MirrorRecords.heartbeat(topic, settings.source, settings.target, System.currentTimeMillis())));
+                MirrorRecords.heartbeat(topic, named.sourceAlias, named.targetAlias, System.currentTimeMillis())));
     }
 }

@@ -9,12 +9,10 @@ import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.ottla.mirror.job.Job;
 import io.ottla.mirror.job.JobActor;
-import io.ottla.mirror.job.Problems;
 import io.ottla.mirror.job.Sample;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
@@ -54,15 +52,10 @@ public final class Mirror implements AutoCloseable {
 
     private static Flow flow(FlowSettings settings, MeterRegistry registry) {
         new Conversion(settings).close(); // Checks the transforms and converters.
-        TopicRules rules = new TopicRules(settings);
-        Problems problems = new Problems("Flow " + settings.name());
-        settings.unknownNames().forEach(name -> problems.report("setting " + name, "unknown name: check its spelling"));
-        return new Flow(
-                settings,
-                rules,
-                problems,
-                new FlowMetrics(settings, rules, problems, registry),
-                ConcurrentHashMap.newKeySet());
+        Flow flow = Flow.of(settings, registry);
+        settings.unknownNames()
+                .forEach(name -> flow.problems().report("setting " + name, "unknown name: check its spelling"));
+        return flow;
     }
 
     private static ActorSystem<Void> actors(List<Flow> flows) {
@@ -79,8 +72,8 @@ public final class Mirror implements AutoCloseable {
             }
             return Behaviors.empty();
         });
-        // A thread for each of the three jobs, and for each task with the three stages of its stream.
-        int threads = flows.size() * (3 + 4 * maxTasks);
+        // A thread for each of the four jobs, and for each task with the three stages of its stream.
+        int threads = flows.size() * (4 + 4 * maxTasks);
         return ActorSystem.create(
                 guardian,
                 "mirror",
@@ -105,26 +98,33 @@ public final class Mirror implements AutoCloseable {
         Map<String, Supplier<Job>> jobs = new TreeMap<>();
         jobs.put("heartbeats", () -> new HeartbeatJob(flow));
         if (flow.settings().copies()) {
+            jobs.put("status", () -> new StatusJob(flow));
             jobs.put("topics", () -> new TopicJob(flow));
             if (flow.settings().flag("emit.offset-syncs.enabled", true)) {
                 jobs.put("checkpoints", () -> new CheckpointJob(flow));
             }
             for (int i = 0; i < Math.min(maxTasks, flow.settings().number("tasks.max", 1)); i++) {
                 String name = "task-" + i;
+                flow.backlog().expect(name, System.currentTimeMillis());
                 jobs.put(name, () -> new CopyJob(flow, name, system));
             }
         }
         return jobs;
     }
 
-    /** For each pair of clusters, its problems in this process by subject. */
+    /** For each pair of clusters, its problems in this process by subject. A stall has the subject {@code stalled}. */
     public Map<String, Map<String, String>> status() {
         Map<String, Map<String, String>> status = new TreeMap<>();
-        flows.forEach(flow -> status.put(flow.settings().name(), flow.problems().current()));
+        for (Flow flow : flows) {
+            Map<String, String> problems = flow.problems().current();
+            flow.stall().ifPresent(stall -> problems.put("stalled", "since " + stall.since() + ": " + stall.reason()));
+            status.put(flow.settings().name(), problems);
+        }
         return status;
     }
 
-    List<FlowReport> reports(List<Sample> metrics) {
+    /** The state of each flow, with those of the metrics that belong to it. */
+    public List<FlowReport> reports(List<Sample> metrics) {
         return flows.stream().map(flow -> FlowReport.of(flow, metrics)).toList();
     }
 
@@ -143,7 +143,7 @@ public final class Mirror implements AutoCloseable {
                 .join();
         for (Flow flow : flows) {
             flow.metrics().close();
-            flow.rules().close();
+            flow.naming().close();
         }
     }
 }

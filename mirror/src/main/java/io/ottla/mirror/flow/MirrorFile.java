@@ -1,8 +1,8 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.text.TextFiles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,8 +23,8 @@ public final class MirrorFile {
     /** Reads a file. Throws a {@link ConfigException} if it cannot be read. */
     public static Map<String, String> read(Path file) {
         Properties properties = new Properties();
-        try (InputStream in = Files.newInputStream(file)) {
-            properties.load(in);
+        try {
+            properties.load(new StringReader(TextFiles.read(file)));
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigException(
                     "cannot read " + file + " (" + e.getClass().getSimpleName() + "): name a properties file");

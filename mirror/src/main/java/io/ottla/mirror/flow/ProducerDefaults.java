@@ -2,6 +2,7 @@ package io.ottla.mirror.flow;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -11,8 +12,12 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** The settings of the producer that writes the copies. Those of the file take precedence. */
-final class ProducerDefaults {
+/**
+ * The settings of the producer that writes the copies. Those of the file take precedence.
+ *
+ * @param limits the {@code max.message.bytes} of the copies, if they can be read
+ */
+record ProducerDefaults(int batchBytes, Map<String, Long> limits) {
     private static final long BATCH_BYTES = 256 << 10;
 
     /** Each partition takes a whole batch from the producer's memory, so only this many get batches of twice the size. */
@@ -20,12 +25,24 @@ final class ProducerDefaults {
 
     private static final int DESCRIBE_TIMEOUT_MS = 5_000;
 
-    private ProducerDefaults() {}
-
-    static Map<String, Object> of(CopyPlan plan, Admin target) {
+    static ProducerDefaults of(CopyPlan plan, Admin target) {
         FlowSettings settings = plan.flow().settings();
-        int batchBytes = batchBytes(
-                plan.topicIds().size(), topicLimitBytes(plan, target), settings.client(settings.target, "producer"));
+        Map<String, Long> limits = limits(plan, target);
+        long lowest = limits.values().stream().min(Long::compare).orElse(BATCH_BYTES);
+        return new ProducerDefaults(
+                batchBytes(plan.topicIds().size(), lowest, settings.client(settings.target, "producer")), limits);
+    }
+
+    static long transactionTimeoutMs(FlowSettings settings) {
+        String name = "transaction.timeout.ms";
+        return number(name, settings.client(settings.target, "producer").getOrDefault(name, "60000"));
+    }
+
+    long limitBytes(String copy) {
+        return limits.getOrDefault(copy, Long.MAX_VALUE);
+    }
+
+    Map<String, Object> settings() {
         return Map.of(
                 "batch.size",
                 batchBytes,
@@ -53,8 +70,7 @@ final class ProducerDefaults {
         return (int) bytes;
     }
 
-    /** The lowest {@code max.message.bytes} of the copies. */
-    private static long topicLimitBytes(CopyPlan plan, Admin target) {
+    private static Map<String, Long> limits(CopyPlan plan, Admin target) {
         List<ConfigResource> copies = plan.topicIds().keySet().stream()
                 .map(partition -> plan.flow().rules().remote(partition.topic()))
                 .distinct()
@@ -62,16 +78,16 @@ final class ProducerDefaults {
                 .toList();
         var described = target.describeConfigs(copies, new DescribeConfigsOptions().timeoutMs(DESCRIBE_TIMEOUT_MS));
         try {
-            long lowest = Long.MAX_VALUE;
-            for (var config : result(described.all()).values()) {
+            Map<String, Long> limits = new HashMap<>();
+            result(described.all()).forEach((copy, config) -> {
                 ConfigEntry limit = config.get("max.message.bytes");
                 if (limit != null && limit.value() != null) {
-                    lowest = Math.min(lowest, number(limit.name(), limit.value()));
+                    limits.put(copy.name(), number(limit.name(), limit.value()));
                 }
-            }
-            return lowest;
+            });
+            return limits;
         } catch (KafkaException e) {
-            return BATCH_BYTES; // Copying does not need the right to read topic settings.
+            return Map.of(); // Copying does not need the right to read topic settings.
         }
     }
 

@@ -14,9 +14,20 @@ import org.apache.kafka.common.TopicPartition;
  * record or if the source has no such id.
  *
  * @param epoch the source's leader epoch of that record; -1 if unknown
+ * @param copyOffset the target offset of the last record that was written; -1 if unknown
+ * @param ownAliases whether the flow followed aliases of the file that differ from the clusters' names
  */
-record Progress(long offset, int epoch, TopicIds ids, String clusterId) {
+record Progress(long offset, int epoch, TopicIds ids, String clusterId, long copyOffset, boolean ownAliases) {
     static final String CONNECTOR = "MirrorSourceConnector";
+
+    Progress(long offset, int epoch, TopicIds ids, String clusterId) {
+        this(offset, epoch, ids, clusterId, -1, false);
+    }
+
+    /** The same partition and epoch at other offsets. */
+    Progress at(long otherOffset, long otherCopyOffset) {
+        return new Progress(otherOffset, epoch, ids, clusterId, otherCopyOffset, ownAliases);
+    }
 
     /** Where copying continues, and a warning unless that is the next offset. With an epoch the consumer detects truncation. */
     record Resume(long offset, Optional<Integer> epoch, Optional<String> warning) {
@@ -76,14 +87,24 @@ record Progress(long offset, int epoch, TopicIds ids, String clusterId) {
     }
 
     byte[] value() {
-        return Json.object()
+        var json = Json.object()
                 .put("offset", offset)
                 .put("leaderEpoch", epoch)
                 .put("topicId", ids.original())
                 .put("copyId", ids.copy())
                 .put("clusterId", clusterId)
-                .toString()
-                .getBytes(UTF_8);
+                .put("copyOffset", copyOffset);
+        return (ownAliases ? json.put("ownAliases", true) : json).toString().getBytes(UTF_8);
+    }
+
+    /** Whether a flow wrote the record, not MirrorMaker, and used the clusters' names. */
+    static boolean isOfFlowWithoutAliases(byte[] value) {
+        try {
+            JsonNode json = Json.mapper().readTree(value);
+            return json.has("topicId") && !json.path("ownAliases").asBoolean();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     static Progress parse(byte[] value) {
@@ -98,7 +119,9 @@ record Progress(long offset, int epoch, TopicIds ids, String clusterId) {
                     json.path("leaderEpoch").asInt(-1),
                     new TopicIds(
                             json.path("topicId").asText(), json.path("copyId").asText()),
-                    json.path("clusterId").asText());
+                    json.path("clusterId").asText(),
+                    json.path("copyOffset").asLong(-1),
+                    json.path("ownAliases").asBoolean());
         } catch (IOException e) {
             throw new KafkaException(advice, e);
         }

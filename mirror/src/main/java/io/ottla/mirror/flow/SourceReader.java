@@ -15,6 +15,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the committed records of a plan's partitions. */
 final class SourceReader implements AutoCloseable {
@@ -42,7 +43,10 @@ final class SourceReader implements AutoCloseable {
                 "fetch.max.bytes",
                 16 << 20));
         consumer.assign(offsets.keySet());
-        offsets.forEach((partition, offset) -> consumer.seek(partition, offset));
+        offsets.forEach((partition, offset) -> {
+            consumer.seek(partition, offset);
+            plan.flow().backlog().starts(partition, offset.offset(), System.currentTimeMillis());
+        });
     }
 
     synchronized List<Chunk> poll(int chunkBytes) {
@@ -50,14 +54,14 @@ final class SourceReader implements AutoCloseable {
             throw new CopyPlan.Outdated();
         }
         ConsumerRecords<byte[], byte[]> records = fetch();
-        for (TopicPartition partition : records.isEmpty() ? consumer.assignment() : records.partitions()) {
-            plan.flow()
-                    .metrics()
-                    .read(
-                            partition,
-                            records.records(partition),
-                            consumer.currentLag(partition).orElse(0));
-        }
+        records.nextOffsets()
+                .forEach((partition, next) -> plan.flow()
+                        .metrics()
+                        .read(
+                                partition,
+                                records.records(partition),
+                                next.offset(),
+                                consumer.currentLag(partition).orElse(0)));
         return records.partitions().stream()
                 .flatMap(partition -> chunks(partition, records.records(partition), chunkBytes).stream())
                 .toList();
@@ -69,10 +73,7 @@ final class SourceReader implements AutoCloseable {
         int from = 0;
         long bytes = 0;
         for (int i = 0; i < records.size(); i++) {
-            bytes += RECORD_OVERHEAD_BYTES + size(records.get(i));
-            for (Header header : records.get(i).headers()) {
-                bytes += header.value() == null ? 0 : header.value().length;
-            }
+            bytes += weight(records.get(i));
             if (bytes >= chunkBytes || i == records.size() - 1) {
                 chunks.add(
                         new Chunk(partition, records.subList(from, i + 1), (int) Math.min(Integer.MAX_VALUE, bytes)));
@@ -81,6 +82,19 @@ final class SourceReader implements AutoCloseable {
             }
         }
         return chunks;
+    }
+
+    /** The size of a record with its headers and its overhead. */
+    static long weight(ConsumerRecord<byte[], byte[]> record) {
+        return RECORD_OVERHEAD_BYTES + size(record.key(), record.value(), record.headers());
+    }
+
+    static long size(byte @Nullable [] key, byte @Nullable [] value, Iterable<Header> headers) {
+        long bytes = (key == null ? 0L : key.length) + (value == null ? 0 : value.length);
+        for (Header header : headers) {
+            bytes += header.key().length() + (header.value() == null ? 0 : header.value().length);
+        }
+        return bytes;
     }
 
     static long size(ConsumerRecord<byte[], byte[]> record) {
@@ -104,6 +118,7 @@ final class SourceReader implements AutoCloseable {
                                         : "the source lost its records from offset " + offset
                                                 + "; the copy keeps them");
                 consumer.seek(partition, offset);
+                plan.flow().backlog().starts(partition, offset, System.currentTimeMillis());
             });
             return ConsumerRecords.empty();
         } catch (OffsetOutOfRangeException e) {

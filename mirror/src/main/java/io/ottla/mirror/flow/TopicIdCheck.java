@@ -2,17 +2,21 @@ package io.ottla.mirror.flow;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -35,6 +39,18 @@ record TopicIdCheck(
                 : admin.describeTopics(TopicCollection.ofTopicIds(ids)).allTopicIds();
         return new TopicIdCheck(
                 known, byId, () -> admin.describeTopics(known.keySet()).allTopicNames());
+    }
+
+    /** Waits at most this long for the lookup by id to end in any way. */
+    boolean isAnswered(Duration wait) {
+        try {
+            byId.get(wait.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (ExecutionException | java.util.concurrent.TimeoutException e) {
+            return byId.isDone();
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
     }
 
     /** Throws {@link CopyPlan.Outdated} if a topic was deleted or recreated. */

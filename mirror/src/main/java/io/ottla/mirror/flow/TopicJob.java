@@ -1,22 +1,18 @@
 package io.ottla.mirror.flow;
 
 import static io.ottla.clients.KafkaResults.result;
-import static java.util.Objects.requireNonNull;
 
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +23,9 @@ import org.slf4j.LoggerFactory;
 final class TopicJob extends FlowJob {
     private static final Logger LOG = LoggerFactory.getLogger(TopicJob.class);
 
+    /** The ids of the copies whose settings were synced. A broker creates a missing copy with its defaults. */
+    private final Map<String, String> synced = new HashMap<>();
+
     private String sourceId = "";
     private boolean started;
     private boolean toldNoAcls;
@@ -36,7 +35,7 @@ final class TopicJob extends FlowJob {
     }
 
     @Override
-    protected void step() {
+    void work() {
         if (flow.leaders().isEmpty()) {
             return;
         }
@@ -62,6 +61,8 @@ final class TopicJob extends FlowJob {
                 .map(name -> flow.rules().remote(name))
                 .collect(Collectors.toSet());
         Map<String, TopicDescription> copies = target.topics(names::contains);
+        synced.keySet().retainAll(copies.keySet());
+        boolean syncsConfigs = settings.interval("sync.topic.configs", 600).isPresent();
         originals.forEach((name, original) -> {
             if (flow.rules().loops(name)) {
                 flow.problems()
@@ -75,7 +76,9 @@ final class TopicJob extends FlowJob {
             if (refresh) {
                 flow.problems().attempt("topic " + name, () -> grow(original, remote, copy));
             }
-            if (configs && copy != null) {
+            if (copy != null
+                    && syncsConfigs
+                    && (!Cluster.topicId(copy).equals(synced.put(remote, Cluster.topicId(copy))) || configs)) {
                 flow.problems().attempt("settings of " + name, () -> syncConfig(name, remote));
             }
         });
@@ -85,7 +88,7 @@ final class TopicJob extends FlowJob {
         int partitions = original.partitions().size();
         if (copy == null) {
             target.create(new NewTopic(remote, partitions, target.replicas("replication.factor", 2))
-                    .configs(flow.rules().wanted(config(source, original.name()))));
+                    .configs(flow.rules().wanted(source.config(original.name()))));
         } else if (copy.partitions().size() < partitions) {
             result(target.admin()
                     .createPartitions(Map.of(remote, NewPartitions.increaseTo(partitions)))
@@ -94,18 +97,7 @@ final class TopicJob extends FlowJob {
     }
 
     private void syncConfig(String name, String remote) {
-        Collection<AlterConfigOp> changes = flow.rules().changes(config(source, name), config(target, remote));
-        if (!changes.isEmpty()) {
-            result(target.admin()
-                    .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, remote), changes))
-                    .all());
-        }
-    }
-
-    private static Config config(Cluster cluster, String topic) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return requireNonNull(
-                result(cluster.admin().describeConfigs(List.of(resource)).all()).get(resource));
+        target.alter(remote, flow.rules().changes(source.config(name), target.config(remote)));
     }
 
     private void syncAcls() {

@@ -1,13 +1,15 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.mirror.job.ForeignSettings;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -35,12 +37,18 @@ final class TopicRules implements AutoCloseable {
     private static final Set<String> REMOVED_SETTINGS =
             Set.of("message.format.version", "message.downconversion.enable", "message.timestamp.difference.max.ms");
 
+    /** Where a topic's old segments lie is each cluster's own matter. */
+    private static final Pattern TIERING = Pattern.compile("remote\\..*|local\\.retention\\..*");
+
+    /** What links have committed in one cluster means nothing in another. */
+    private static final String LINK_OFFSETS = "_ottla_link_offsets";
+
     final ReplicationPolicy policy;
     final GroupFilter groups;
     private final TopicFilter topics;
     private final TopicFilter copiedBack;
     private final ConfigPropertyFilter configs;
-    private final FlowSettings settings;
+    final FlowSettings settings;
 
     TopicRules(FlowSettings settings) {
         this.settings = settings;
@@ -72,13 +80,14 @@ final class TopicRules implements AutoCloseable {
         boolean heartbeats = settings.flag("heartbeats.replication.enabled", true) && policy.isHeartbeatsTopic(topic);
         return (heartbeats || topics.shouldReplicateTopic(topic))
                 && !policy.isInternalTopic(topic)
+                && !topic.equals(LINK_OFFSETS)
                 && !passedTarget(topic);
     }
 
     private boolean passedTarget(String topic) {
         Set<String> seen = new HashSet<>();
         for (String name = topic; name != null && seen.add(name); name = policy.upstreamTopic(name)) {
-            if (settings.target.equals(policy.topicSource(name))) {
+            if (settings.targetAlias.equals(policy.topicSource(name))) {
                 return true;
             }
         }
@@ -86,7 +95,7 @@ final class TopicRules implements AutoCloseable {
     }
 
     String remote(String topic) {
-        return policy.formatRemoteTopic(settings.source, topic);
+        return policy.formatRemoteTopic(settings.sourceAlias, topic);
     }
 
     TopicPartition remote(TopicPartition partition) {
@@ -95,15 +104,26 @@ final class TopicRules implements AutoCloseable {
 
     String syncTopic() {
         return policy.offsetSyncsTopic(
-                settings.syncCluster().equals(settings.source) ? settings.target : settings.source);
+                settings.syncCluster().equals(settings.source) ? settings.targetAlias : settings.sourceAlias);
+    }
+
+    String checkpointTopic() {
+        return policy.checkpointsTopic(settings.sourceAlias);
+    }
+
+    String progressKey(TopicPartition partition) {
+        return Progress.key(settings.sourceAlias, partition);
     }
 
     /** The settings that the copy of a topic gets. */
     Map<String, String> wanted(Config source) {
-        return source.entries().stream()
+        Map<String, String> wanted = new HashMap<>();
+        source.entries().stream()
                 .filter(entry -> isCopied(entry) && entry.value() != null)
                 .filter(entry -> !entry.isDefault() || configs.shouldReplicateSourceDefault(entry.name()))
-                .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+                .forEach(entry -> ForeignSettings.translate(entry.name(), entry.value())
+                        .ifPresent(value -> wanted.put(entry.name(), value)));
+        return wanted;
     }
 
     /** The changes that give an existing copy the source's settings. */
@@ -129,6 +149,7 @@ final class TopicRules implements AutoCloseable {
         return !entry.isReadOnly()
                 && !entry.isSensitive()
                 && !REMOVED_SETTINGS.contains(entry.name())
+                && !TIERING.matcher(entry.name()).matches()
                 && entry.source() != ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG
                 && configs.shouldReplicateConfigProperty(entry.name());
     }

@@ -10,6 +10,11 @@ public abstract class Job implements AutoCloseable {
 
     protected abstract void step();
 
+    /** Whether the failure of an earlier job is over, now that a step has succeeded. */
+    protected boolean hasRecovered() {
+        return true;
+    }
+
     /** Whether the interval has passed since this method last returned true for the name. */
     protected final boolean hasElapsed(String name, Duration interval) {
         long now = System.nanoTime();

@@ -43,7 +43,9 @@ public final class JobActor {
     private static void step(String name, Problems problems, Job job) {
         try {
             job.step();
-            problems.clear(name);
+            if (job.hasRecovered()) {
+                problems.clear(name);
+            }
         } catch (RuntimeException | LinkageError e) {
             problems.report(name, Problems.describe(e) + "; retrying");
             throw new KafkaException(e);

@@ -3,9 +3,9 @@ package io.ottla.mirror.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.ottla.mirror.job.Problems;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Set;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -22,9 +22,18 @@ class FlowMetricsTest {
         ObjectName bean = new ObjectName(
                 "kafka.connect.mirror:type=MirrorSourceConnector,source=a,target=b,topic=a.t,partition=0");
 
-        try (FlowMetrics metrics =
-                new FlowMetrics(settings, new TopicRules(settings), new Problems("test"), registry)) {
-            metrics.read(partition, records, 5);
+        Flow flow = Flow.of(settings, registry);
+        try (FlowMetrics metrics = flow.metrics()) {
+            long nowMs = System.currentTimeMillis();
+            flow.backlog().expect("task-0", nowMs);
+            flow.backlog().own("task-0", Set.of(partition), nowMs);
+            flow.backlog().ends(partition, 6, nowMs);
+            metrics.showKnownLags(nowMs);
+            assertThat(registry.find("ottla.mirror.lag.records").gauges()).isEmpty();
+
+            flow.backlog().starts(partition, 0, nowMs);
+            metrics.read(partition, records, 1, 5);
+            metrics.showKnownLags(nowMs);
             var lag = registry.get("ottla.mirror.lag.records").gauge();
             assertThat(lag.value()).isEqualTo(6.0);
 
@@ -32,6 +41,9 @@ class FlowMetricsTest {
             assertThat(lag.value()).isEqualTo(5.0);
             assertThat(ManagementFactory.getPlatformMBeanServer().getAttribute(bean, "record-count"))
                     .isEqualTo(1.0);
+
+            metrics.showKnownLags(nowMs + 3_600_000);
+            assertThat(registry.find("ottla.mirror.lag.records").gauges()).isEmpty();
         }
     }
 }

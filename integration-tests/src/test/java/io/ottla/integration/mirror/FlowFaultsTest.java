@@ -1,0 +1,170 @@
+package io.ottla.integration.mirror;
+
+import static io.ottla.clients.KafkaResults.result;
+import static io.ottla.integration.mirror.RunningFlow.awaitValues;
+import static io.ottla.integration.mirror.RunningFlow.setting;
+import static io.ottla.integration.mirror.Side.soon;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+
+/** What flows copy and what their status says when something is wrong. */
+class FlowFaultsTest {
+    private static final Side EAST = new Side();
+    private static final Side WEST = new Side();
+
+    @AfterAll
+    static void stopClusters() {
+        WEST.close();
+        EAST.close();
+    }
+
+    @Test
+    void anOversizedRecordStopsOnlyItsPartitionOrIsSkippedWithTolerance() {
+        create(EAST, "big", Map.of());
+        EAST.create("big-other", "a");
+        try (var producer =
+                EAST.clients.producer("test", Map.of("compression.type", "gzip", "max.request.size", 8 << 20))) {
+            List.of("first", "x".repeat(3_000_000), "after").forEach(value -> Side.write(producer, "big", value));
+        }
+        try (RunningFlow flow = new RunningFlow("big", EAST, WEST)) {
+            flow.awaitStall("partition big-0", "offset 1 cannot be copied");
+            EAST.write("big-other", "b");
+            awaitValues(WEST, "big.big-other", "a", "b");
+            awaitValues(WEST, "big.big", "first");
+            soon(() -> assertThat(flow.report().lag()).isEqualTo(2));
+            flow.awaitStall("partition big-0");
+        }
+        try (RunningFlow flow = new RunningFlow("big", EAST, WEST, "errors.tolerance=all")) {
+            awaitValues(WEST, "big.big", "first", "after");
+            flow.awaitProblem("skipped in big-0", "offset 1");
+            flow.awaitCaughtUp("skipped in big-0");
+            assertThat(flow.registry
+                            .get("ottla.mirror.skipped.records")
+                            .counter()
+                            .count())
+                    .isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aRefusedRecordInsideABatchIsNamedAndItsPredecessorsAreCopied() {
+        create(EAST, "keys", Map.of());
+        create(WEST, "keys.keys", Map.of("cleanup.policy", "compact"));
+        try (var producer = EAST.clients.producer("test", Map.of())) {
+            for (byte i = 0; i < 6; i++) {
+                result(producer.send(
+                        new ProducerRecord<>("keys", i == 3 ? null : new byte[] {i}, ("v" + i).getBytes(UTF_8))));
+            }
+        }
+        try (RunningFlow flow = new RunningFlow("keys", EAST, WEST, "sync.topic.configs.enabled=false")) {
+            flow.awaitStall("partition keys-0", "offset 3 cannot be copied");
+            awaitValues(WEST, "keys.keys", "v0", "v1", "v2");
+        }
+    }
+
+    @Test
+    void anOpenTransactionIsLagAndAStallUntilItEnds() {
+        EAST.create("open", "a");
+        try (var open = EAST.begin("open", "b");
+                RunningFlow flow = new RunningFlow("open", EAST, WEST)) {
+            EAST.write("open", "c", "d");
+            flow.awaitStall("transaction in open-0", "at offset 1");
+            soon(() -> assertThat(flow.registry
+                            .get("ottla.mirror.lag.records")
+                            .gauge()
+                            .value())
+                    .isEqualTo(3));
+            assertThat(flow.registry.get("ottla.mirror.lag.seconds").gauge().value())
+                    .isPositive();
+            open.commitTransaction();
+            awaitValues(WEST, "open.open", "a", "b", "c", "d");
+            flow.awaitCaughtUp();
+        }
+    }
+
+    /** The task joins its group each time, and then cannot start a transaction. */
+    @Test
+    void aTaskThatFailsAgainAndAgainKeepsItsProblem() {
+        EAST.create("again", "a");
+        try (RunningFlow flow =
+                new RunningFlow("again", EAST, WEST, "there.producer.transaction.timeout.ms=2000000000")) {
+            flow.awaitProblem("task-0", "transaction timeout");
+            Awaitility.await()
+                    .during(Duration.ofSeconds(2))
+                    .pollInterval(Duration.ofMillis(20))
+                    .atMost(Duration.ofSeconds(3))
+                    .until(() -> flow.status().containsKey("task-0"));
+            flow.awaitStall("task-0", "transaction timeout");
+            assertThat(flow.report().lag()).isNull();
+            assertThat(flow.registry.find("ottla.mirror.lag.records").gauges()).isEmpty();
+        }
+    }
+
+    @Test
+    void membersWithDifferentTopicsSaySo() {
+        try (RunningFlow first = new RunningFlow("teams", EAST, WEST)) {
+            try (RunningFlow second = new RunningFlow("teams", EAST, WEST, "topics=teams-two")) {
+                first.awaitProblem("selection", "teams-mm2-ottla");
+                second.awaitProblem("selection", "same file");
+            }
+            first.awaitCaughtUp();
+        }
+    }
+
+    @Test
+    void aFlowThatCopiedWithoutTheAliasesKeepsItsNamesUntilItIsToldOtherwise() {
+        EAST.create("named", "a");
+        try (RunningFlow flow = new RunningFlow("named", EAST, WEST, "replication.policy.separator=")) {
+            awaitValues(WEST, "namednamed", "a");
+            flow.awaitCaughtUp();
+        }
+        EAST.write("named", "b");
+        try (RunningFlow flow =
+                new RunningFlow("named", EAST, WEST, "replication.policy.separator=", "source.cluster.alias=")) {
+            awaitValues(WEST, "namednamed", "a", "b");
+            flow.awaitCaughtUp("aliases");
+        }
+        try (RunningFlow flow = new RunningFlow(
+                "named",
+                EAST,
+                WEST,
+                "replication.policy.separator=",
+                "source.cluster.alias=",
+                "ottla.aliases.enabled=true")) {
+            awaitValues(WEST, "named", "a", "b");
+            flow.awaitCaughtUp();
+        }
+    }
+
+    @Test
+    void topicsThatABrokerCreatedGetTheirSettings() {
+        create(EAST, "auto", Map.of("retention.ms", "123456789"));
+        create(WEST, "mm2-offsets.auto.internal", Map.of());
+        try (RunningFlow flow = new RunningFlow("auto", EAST, WEST)) {
+            soon(() -> assertThat(setting(WEST, "mm2-offsets.auto.internal", "cleanup.policy"))
+                    .isEqualTo("compact"));
+            soon(() -> assertThat(setting(WEST, "auto.auto", "retention.ms")).isEqualTo("123456789"));
+            soon(() -> {
+                result(WEST.admin.deleteTopics(List.of("auto.auto")).all());
+                create(WEST, "auto.auto", Map.of());
+            });
+            soon(() -> assertThat(setting(WEST, "auto.auto", "retention.ms")).isEqualTo("123456789"));
+            flow.awaitCaughtUp();
+        }
+    }
+
+    private static void create(Side side, String topic, Map<String, String> settings) {
+        result(side.admin
+                .createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(settings)))
+                .all());
+    }
+}

@@ -1,0 +1,121 @@
+package io.ottla.integration.mirror;
+
+import static io.ottla.clients.KafkaResults.result;
+import static io.ottla.integration.mirror.RunningFlow.awaitValues;
+import static io.ottla.integration.mirror.Side.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerInterceptor;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+/** What a flow writes to and reads from its progress topic. */
+class FlowProgressTest {
+    private static final String PROGRESS = "mm2-offsets.wide.internal";
+    private static final int RECORD_BYTES = 1024;
+    private static final int RECORDS_PER_SECOND = 500;
+    /** More than the interval of progress records. */
+    private static final int SECONDS = Boolean.getBoolean("ottla.long") ? 60 : 11;
+
+    private static final List<String> READ = new CopyOnWriteArrayList<>();
+
+    /** Notes each progress record that the flow reads. */
+    public static final class Reads implements ConsumerInterceptor<byte[], byte[]> {
+        @Override
+        public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> records) {
+            records.records(PROGRESS).forEach(record -> READ.add(record.partition() + "@" + record.offset()));
+            return records;
+        }
+
+        @Override
+        public void onCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {}
+
+        @Override
+        public void configure(Map<String, ?> settings) {}
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void progressIsOnePercentOfThePayloadAndIsReadOnceAndAnIdleTaskWritesNothing() {
+        try (Side east = new Side();
+                Side west = new Side();
+                var producer = east.clients.producer("test", Map.of());
+                RunningFlow flow = new RunningFlow(
+                        "wide",
+                        east,
+                        west,
+                        "offset.storage.partitions=25",
+                        "there.consumer.interceptor.classes=" + Reads.class.getName())) {
+            result(east.admin
+                    .createTopics(List.of(new NewTopic("wide", 50, (short) 1)))
+                    .all());
+            write(producer, 50);
+            awaitCopied(flow, 50);
+
+            long before = bytes(west, PROGRESS);
+            int records = SECONDS * RECORDS_PER_SECOND;
+            write(producer, records);
+            awaitCopied(flow, 50 + records);
+            double percent = 100.0 * (bytes(west, PROGRESS) - before) / (records * RECORD_BYTES);
+            System.out.printf("The progress topic grew by %.2f %% of the payload%n", percent);
+            assertThat(percent).isPositive().isLessThanOrEqualTo(1);
+
+            east.create("wide-new", "a");
+            awaitValues(west, "wide.wide-new", "a");
+            flow.awaitCaughtUp();
+            assertThat(READ).hasSizeGreaterThanOrEqualTo(50).doesNotHaveDuplicates();
+
+            // The new stream has turned all progress into records, so nothing is left to write.
+            AtomicLong last = new AtomicLong();
+            Awaitility.await()
+                    .during(Duration.ofSeconds(SECONDS / 4))
+                    .atMost(Duration.ofSeconds(SECONDS + 3))
+                    .until(() -> {
+                        long now = bytes(west, "");
+                        return last.getAndSet(now) == now;
+                    });
+        }
+    }
+
+    private static void write(Producer<byte[], byte[]> producer, int records) {
+        long startNanos = System.nanoTime();
+        for (int i = 0; i < records; i++) {
+            LockSupport.parkNanos(startNanos + i * 1_000_000_000L / RECORDS_PER_SECOND - System.nanoTime());
+            var unused = producer.send(new ProducerRecord<>("wide", i % 50, null, new byte[RECORD_BYTES]));
+        }
+        producer.flush();
+    }
+
+    private static void awaitCopied(RunningFlow flow, int records) {
+        soon(() -> assertThat(
+                        flow.registry.get("ottla.mirror.records").counter().count())
+                .isEqualTo(records));
+    }
+
+    /** The size of the topics whose names start with the prefix. */
+    private static long bytes(Side side, String prefix) {
+        var brokers = result(side.admin.describeCluster().nodes()).stream()
+                .map(node -> node.id())
+                .toList();
+        return result(side.admin.describeLogDirs(brokers).allDescriptions()).values().stream()
+                .flatMap(dirs -> dirs.values().stream())
+                .flatMap(dir -> dir.replicaInfos().entrySet().stream())
+                .filter(replica -> replica.getKey().topic().startsWith(prefix))
+                .mapToLong(replica -> replica.getValue().size())
+                .sum();
+    }
+}

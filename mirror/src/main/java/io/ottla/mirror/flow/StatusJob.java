@@ -1,0 +1,42 @@
+package io.ottla.mirror.flow;
+
+import io.ottla.mirror.job.Job;
+import io.ottla.parts.stall.Stall;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the lag gauges true and logs stalls. It calls no cluster, so it goes on while the tasks wait for one. */
+final class StatusJob extends Job {
+    private static final Logger LOG = LoggerFactory.getLogger(StatusJob.class);
+
+    private final Flow flow;
+    private boolean stalled;
+
+    StatusJob(Flow flow) {
+        this.flow = flow;
+    }
+
+    @Override
+    protected void step() {
+        if (!hasElapsed("status", Duration.ofSeconds(1))) {
+            return;
+        }
+        flow.metrics().showKnownLags(System.currentTimeMillis());
+        Optional<Stall> stall = flow.stall();
+        if (stall.isPresent() && !stalled) {
+            LOG.warn(
+                    "Flow {} is stalled since {}: {}",
+                    flow.settings().name(),
+                    stall.get().since(),
+                    stall.get().reason());
+        } else if (stall.isEmpty() && stalled) {
+            LOG.info("Flow {} is no longer stalled", flow.settings().name());
+        }
+        stalled = stall.isPresent();
+    }
+
+    @Override
+    public void close() {}
+}
