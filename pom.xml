@@ -62,7 +62,8 @@
     <!-- These work at large sizes, or start several nodes for each case. Only `make test-system` runs them. -->
     <tests.large>
       storage/LargestSegmentTest, storage/RecoveryProperties, api/ManyGroupsTest, api/ForgottenTest, broker/HttpRightsTest,
-      broker/MisroutedClientTest, mirror/SecuredMirrorTest, rest/GroupMemberTest, rest/MemberDeliveryTest,
+      broker/MisroutedClientTest, mirror/SecuredMirrorTest, mirror/FlowFaultsTest, mirror/FlowProgressTest,
+      rest/GroupMemberTest, rest/MemberDeliveryTest,
       streamsnode/HostedApplicationTest, runtime/DeploymentTest, runtime/InputsTest, runtime/RestoringTest
     </tests.large>
     <!-- These break nodes of a cluster inside the JVM. `make test-system` runs them one at a time. -->
