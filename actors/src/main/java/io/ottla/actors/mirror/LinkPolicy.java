@@ -25,7 +25,7 @@ public final class LinkPolicy {
                     + "|(key|trust)store\\.(type|location|password)|keystore\\.(key|certificate\\.chain)|truststore\\.certificates)");
     private static final Pattern LOGIN = Pattern.compile(
             "(?s)\\s*(\\$\\{[^}]*}\\s*|org\\.apache\\.kafka\\.common\\.security\\.(plain\\.Plain|scram\\.Scram)LoginModule\\s.*|"
-                    + Pattern.quote(KERBEROS) + "\\s.*)");
+                    + Pattern.quote(KERBEROS) + "\\s.*|" + Pattern.quote(LinkTokens.MODULE) + "\\s.*)");
 
     private LinkPolicy() {}
 
@@ -36,14 +36,18 @@ public final class LinkPolicy {
                 return Optional.of(
                         "A link uses the config providers of the nodes. Move config.providers to their settings.");
             }
-            if (LinkSettings.isSecurity(name) && !ALLOWED.matcher(name).matches()) {
+            if (LinkSettings.isSecurity(name)
+                    && !ALLOWED.matcher(name).matches()
+                    && !LinkTokens.NAMES.matcher(name).matches()) {
                 return Optional.of("A link cannot have '" + name + "'. See docs/mirror.md for the allowed names.");
             }
         }
         return Optional.ofNullable(given.get(JAAS))
                 .filter(LOGIN.asMatchPredicate().negate())
                 .map(login -> JAAS
-                        + " must name Kafka's PlainLoginModule or ScramLoginModule, or the JDK's Krb5LoginModule.");
+                        + " must name Kafka's PlainLoginModule, ScramLoginModule or OAuthBearerLoginModule,"
+                        + " or the JDK's Krb5LoginModule.")
+                .or(() -> LinkTokens.classFault(given));
     }
 
     /** Whether the address is of a node's machine. As a last resort it resolves the nodes' host names. */
@@ -84,7 +88,12 @@ public final class LinkPolicy {
             String value = given.getOrDefault(name, "");
             boolean redirects =
                     hasCredentials && (LinkSettings.isSecurity(name) || name.equals(Links.BOOTSTRAP_SERVERS));
-            if (redirects || value.contains("${") || value.contains(KERBEROS) || name.endsWith(".location")) {
+            boolean usesNode = value.contains("${")
+                    || value.contains(KERBEROS)
+                    || value.contains(LinkTokens.MODULE)
+                    || name.equals(LinkTokens.URL)
+                    || name.endsWith(".location");
+            if (redirects || usesNode) {
                 return Optional.of("'" + name + "' would use files or secrets of the nodes."
                         + " Authenticate, or run the command on a node.");
             }

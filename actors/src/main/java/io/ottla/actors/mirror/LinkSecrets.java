@@ -79,10 +79,10 @@ public final class LinkSecrets {
             boolean mayRefer = isSecret(name) || LinkSettings.isSecurity(name);
             clear.put(name, mayRefer ? GivenSettings.resolve(node.given(), name, text) : text);
         });
-        LinkPolicy.fault(clear).ifPresent(fault -> {
+        LinkPolicy.fault(clear).or(() -> LinkTokens.urlFault(clear, node)).ifPresent(fault -> {
             throw new ConfigException(fault);
         });
-        return clear;
+        return LinkTokens.completed(clear);
     }
 
     /** The events that keep all links' secrets readable when these events replace the cluster's secret. */

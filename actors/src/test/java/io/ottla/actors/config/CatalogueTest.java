@@ -50,6 +50,7 @@ class CatalogueTest {
                         "ottla.authentication.timeout.ms",
                         "ottla.authentication.max.pending",
                         "ottla.sasl.disconnect.removed.users",
+                        "ottla.sasl.oauthbearer.allowed.token.urls",
                         "ottla.sasl.oauthbearer.required.scopes",
                         "ottla.log.dir",
                         "ottla.log.file.bytes",

@@ -3,6 +3,7 @@ package io.ottla.mirror.link;
 import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.clients.ClusterClients;
+import io.ottla.keys.LateTokenLogin;
 import io.ottla.keys.ReloadingEngines;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.function.Supplier;
 import javax.security.auth.login.LoginException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -33,16 +35,25 @@ final class SourceCluster implements AutoCloseable {
         String address = connection.getOrDefault(LinkSettings.BOOTSTRAP, "");
         Map<String, Object> settings = new HashMap<>(connection);
         settings.put("ssl.engine.factory.class", ReloadingEngines.class);
-        if (connection.getOrDefault("sasl.mechanism", "GSSAPI").strip().equals("GSSAPI")) {
+        String mechanism = connection.getOrDefault("sasl.mechanism", "GSSAPI").strip();
+        if (mechanism.equals("GSSAPI")) {
             settings.put("sasl.login.class", LateKerberosLogin.class);
+        } else if (mechanism.equals("OAUTHBEARER")) {
+            settings.put("sasl.login.class", LateTokenLogin.class);
+            LateTokenLogin.allowUrlOf(connection);
         }
         try {
             return new SourceCluster(
                     new ClusterClients(address, settings).admin("ottla-mirror-" + link.name(), timeout), address);
         } catch (RuntimeException e) {
-            if (isKerberos(e)) {
+            if (isLogin(e)) {
                 throw new KafkaException(
-                        "cannot get a Kerberos ticket for " + address + ": " + TicketFailures.cause(connection), e);
+                        mechanism.equals("OAUTHBEARER")
+                                ? "cannot get a token for " + address
+                                        + ": check the token URL and the client's credentials, and see the node's log"
+                                : "cannot get a Kerberos ticket for " + address + ": "
+                                        + TicketFailures.cause(connection),
+                        e);
             }
             throw new InvalidConfigurationException(
                     "cannot create a client for " + address + " (" + rootType(e)
@@ -57,14 +68,16 @@ final class SourceCluster implements AutoCloseable {
             Map<String, String> settings = new HashMap<>(resolved.get());
             settings.keySet().removeIf(name -> !LinkSettings.isConnection(name));
             return settings;
+        } catch (ConfigException refused) {
+            throw new InvalidConfigurationException(String.valueOf(refused.getMessage()), refused);
         } catch (RuntimeException e) {
             throw new InvalidConfigurationException(
                     "cannot resolve a reference in the link's settings: check it and the nodes' config.providers", e);
         }
     }
 
-    private static boolean isKerberos(@Nullable Throwable failure) {
-        return failure != null && (failure instanceof LoginException || isKerberos(failure.getCause()));
+    private static boolean isLogin(@Nullable Throwable failure) {
+        return failure != null && (failure instanceof LoginException || isLogin(failure.getCause()));
     }
 
     private static String rootType(Throwable failure) {

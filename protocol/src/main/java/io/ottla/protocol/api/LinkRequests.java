@@ -13,6 +13,7 @@ import io.ottla.actors.mirror.LinkDescriptions;
 import io.ottla.actors.mirror.LinkPolicy;
 import io.ottla.actors.mirror.LinkSecrets;
 import io.ottla.actors.mirror.LinkSettings;
+import io.ottla.actors.mirror.LinkTokens;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -103,6 +104,7 @@ final class LinkRequests {
                 .filter(reason -> isRemoteAnonymous(cluster)
                         && !LinkPolicy.isNode(cluster.access().caller().address(), cluster.image()))
                 .or(() -> LinkPolicy.fault(given))
+                .or(() -> LinkTokens.urlFault(given, cluster.broker().settings().get()))
                 .or(() -> fault(cluster, given))
                 .map(ConfigDecision::refused)
                 .orElseGet(() -> new AlterationResult.Accepted(values));

@@ -1,5 +1,6 @@
 package io.ottla.protocol.outbound;
 
+import io.ottla.keys.LateTokenLogin;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,6 @@ import org.apache.kafka.common.security.auth.Login;
 import org.apache.kafka.common.security.authenticator.DefaultLogin;
 import org.apache.kafka.common.security.authenticator.LoginManager;
 import org.apache.kafka.common.security.authenticator.SaslClientCallbackHandler;
-import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerRefreshingLogin;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslClient;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslClientCallbackHandler;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
@@ -120,7 +120,8 @@ final class JaasMechanism implements SaslMechanism {
             throw new LoginException("the connector is closed");
         }
         if (login == null) {
-            Class<? extends Login> type = name.equals(OAUTH) ? OAuthBearerRefreshingLogin.class : DefaultLogin.class;
+            Class<? extends Login> type = name.equals(OAUTH) ? LateTokenLogin.class : DefaultLogin.class;
+            LateTokenLogin.allowUrlOf(settings);
             login = LoginManager.acquireLoginManager(jaas, name, type, settings);
         }
         return login.subject();
