@@ -82,16 +82,18 @@ record BrokerMirrors(Broker broker) implements NodeMirrors {
             return Optional.empty();
         }
         MirrorState state = MirrorState.of(LinkDescriptions.state(mirror, id.partition()));
-        boolean current = progress.lagRecords() == 0 && state == MirrorState.MIRRORING;
-        long lagMs = current || progress.syncedAtMs() == 0 ? 0 : broker.clock().millis() - progress.syncedAtMs();
+        // A partition that does not copy does not hear of the source's end.
+        boolean known = state == MirrorState.MIRRORING && progress.lagRecords() >= 0;
+        long behindMs =
+                progress.syncedAtMs() == 0 ? -1 : Math.max(0, broker.clock().millis() - progress.syncedAtMs());
         return Optional.of(new NodeMirrors.Progress(
                 mirror.link(),
                 id.topic(),
                 id.partition(),
                 state,
-                progress.lagRecords(),
-                progress.lagBytes(),
-                Math.max(0, lagMs),
+                known ? progress.lagRecords() : -1,
+                known ? progress.lagBytes() : -1,
+                known && progress.lagRecords() == 0 ? 0 : behindMs,
                 progress.copiedRecords(),
                 progress.copiedBytes(),
                 mirror.partition(id.partition()).lostRecords()));

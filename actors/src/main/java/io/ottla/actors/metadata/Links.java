@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +29,11 @@ public final class Links {
 
     /** The prefix of the topic settings among the arguments for a new mirror. */
     public static final String TOPIC_SETTING = "config.";
+
+    /** The setting with the names of the topic settings that keep their local values. */
+    public static final String KEEP = "ottla.mirror.keep";
+
+    private static final Pattern KEPT_RETENTION = Pattern.compile("(^|,)\\s*retention\\.(ms|bytes)\\s*(,|$)");
 
     private Links() {}
 
@@ -54,10 +60,18 @@ public final class Links {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** A topic's settings for its replicas. A mirror has no retention of its own (safety rule L13). */
+    /** Whether the link keeps a local retention. Its mirrors then delete by their own settings, and not with their source. */
+    public static boolean keepsRetention(MetadataImage image, String link) {
+        return KEPT_RETENTION
+                .matcher(image.config(resource(link)).getOrDefault(KEEP, ""))
+                .find();
+    }
+
+    /** A topic's settings for its replicas. A mirror has no retention of its own unless its link keeps one (safety rule L13). */
     public static Map<String, String> replicaSettings(MetadataImage image, TopicImage topic) {
         Map<String, String> settings = new HashMap<>(image.config(ConfigResource.topic(topic.name())));
-        if (topic.mirrorState().mirrored()) {
+        if (topic.mirrorState().mirrored()
+                && !keepsRetention(image, topic.mirror().orElseThrow().link())) {
             settings.put("retention.ms", "-1");
             settings.put("retention.bytes", "-1");
         }

@@ -180,6 +180,7 @@ final class LocalReplicas {
             } else if (event instanceof MetadataEvent.ConfigChanged changed
                     && changed.resource().type() == ConfigResource.Type.TOPIC) {
                 configured.add(changed.resource().name());
+                everyTopic |= changed.name().equals(Links.KEEP);
             }
         }
         touched.forEach(id -> image.topics().topic(id).ifPresent(topic -> apply(image, topic, false)));

@@ -47,7 +47,11 @@ final class Mirroring extends LeaderRole {
         TopicIdPartition id = replica.handle().id();
         long endBefore = log.view().logEndOffset();
         MirrorLeader mirror = new MirrorLeader(
-                log, id.topicId(), lead.partition(), lead.mirror().orElseThrow());
+                log,
+                id.topicId(),
+                lead.partition(),
+                lead.mirror().orElseThrow(),
+                replica.handle().lastMirrorProgress());
         long end = log.view().logEndOffset();
         if (end != endBefore && endBefore > 0) {
             LOG.warn("{}: aligned the mirror with its source: end offset was {}, is now {}", id, endBefore, end);

@@ -35,6 +35,7 @@ public final class PartitionHandle {
     private volatile long followerLag;
     private volatile @Nullable FollowerStatus followerStatus;
     private volatile @Nullable MirrorProgress mirrorProgress;
+    private @Nullable MirrorProgress lastMirrorProgress;
     private volatile boolean everFailed;
 
     /** A handle that has neither actor nor view yet. */
@@ -169,6 +170,14 @@ public final class PartitionHandle {
 
     void setMirrorProgress(@Nullable MirrorProgress progress) {
         mirrorProgress = progress;
+        if (progress != null) {
+            lastMirrorProgress = progress;
+        }
+    }
+
+    /** The progress when this replica last led a mirror. For the actor only. */
+    Optional<MirrorProgress> lastMirrorProgress() {
+        return Optional.ofNullable(lastMirrorProgress);
     }
 
     void markFailed() {

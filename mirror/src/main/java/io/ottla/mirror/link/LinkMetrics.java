@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** The metrics of the mirrored partitions that a node leads. */
@@ -25,9 +26,12 @@ final class LinkMetrics implements AutoCloseable {
         for (NodeMirrors.Progress now : partitions) {
             Map<String, String> labels =
                     Map.of("link", now.link(), "topic", now.topic(), "partition", String.valueOf(now.partition()));
-            samples.add(new Sample("ottla_mirror_lag_records", labels, (double) now.lagRecords()));
-            samples.add(new Sample("ottla_mirror_lag_bytes", labels, (double) now.lagBytes()));
-            samples.add(new Sample("ottla_mirror_lag_seconds", labels, (double) now.lagMs() / 1000));
+            Stream.of(
+                            new Sample("ottla_mirror_lag_records", labels, (double) now.lagRecords()),
+                            new Sample("ottla_mirror_lag_bytes", labels, (double) now.lagBytes()),
+                            new Sample("ottla_mirror_lag_seconds", labels, (double) now.lagMs() / 1000))
+                    .filter(lag -> lag.value() >= 0)
+                    .forEach(samples::add);
             samples.add(new Sample("ottla_mirror_records_total", labels, (double) now.copiedRecords()));
             samples.add(new Sample("ottla_mirror_bytes_total", labels, (double) now.copiedBytes()));
             samples.add(new Sample("ottla_mirror_lost_records", labels, (double) now.lostRecords()));
@@ -51,7 +55,9 @@ final class LinkMetrics implements AutoCloseable {
             if (records > 0 && bytes > 0) {
                 beans.sensor("record", "", partition).record((double) records);
                 beans.sensor("byte", "", partition).record((double) bytes);
-                beans.sensor("replication-latency-ms", "", partition).record((double) now.lagMs());
+                if (now.lagMs() >= 0) {
+                    beans.sensor("replication-latency-ms", "", partition).record((double) now.lagMs());
+                }
             }
         });
         previous = current;

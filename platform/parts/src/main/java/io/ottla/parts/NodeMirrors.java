@@ -43,7 +43,7 @@ public interface NodeMirrors {
     List<Progress> progress();
 
     /**
-     * How far one partition is.
+     * How far one partition is. A lag that is unknown is -1.
      *
      * @param lagBytes an estimate
      * @param copiedRecords since the leader epoch began, as {@code copiedBytes}

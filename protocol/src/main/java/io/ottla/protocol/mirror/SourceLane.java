@@ -11,10 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
@@ -69,6 +72,7 @@ final class SourceLane {
         if (members.add(partition)) {
             partition.lane = this;
             partition.need = SourcePartition.Need.EPOCH_END;
+            partition.settingsReadAtMs = OptionalLong.empty();
         }
         appending.remove(partition);
         due.add(partition);
@@ -119,7 +123,9 @@ final class SourceLane {
         }
         List<SourcePartition> unchecked = needing(SourcePartition.Need.EPOCH_END);
         List<SourcePartition> outOfRange = needing(SourcePartition.Need.OFFSETS);
-        if (!unchecked.isEmpty()) {
+        if (session.offers(ApiKeys.DESCRIBE_CONFIGS) && due.stream().anyMatch(each -> each.needsSettings(nowMs))) {
+            readSettings(List.copyOf(due));
+        } else if (!unchecked.isEmpty()) {
             compareEpochs(unchecked);
         } else if (!outOfRange.isEmpty()) {
             listOffsets(outOfRange);
@@ -143,6 +149,23 @@ final class SourceLane {
     /** Leaves out the partitions that were closed during the request. */
     private List<SourcePartition> stillDue(List<SourcePartition> asked) {
         return asked.stream().filter(due::contains).toList();
+    }
+
+    private void readSettings(List<SourcePartition> asked) {
+        session.send(SourceRequests.compaction(asked), response -> {
+            var topics = SourceResponses.settings((DescribeConfigsResponseData) response.body());
+            for (SourcePartition partition : stillDue(asked)) {
+                DescribeConfigsResponseData.DescribeConfigsResult found = topics.get(partition.name.topic());
+                short error = found == null ? Errors.NONE.code() : found.errorCode();
+                if (Errors.forCode(error).exception() instanceof RetriableException) {
+                    fail(partition, SourceResponses.problem(error));
+                } else {
+                    // The keeper reports a source that refuses its settings. The mirror's own then count.
+                    partition.tombstonesMs = found == null ? OptionalLong.empty() : SourceResponses.tombstonesMs(found);
+                    partition.settingsReadAtMs = OptionalLong.of(context.nowMs());
+                }
+            }
+        });
     }
 
     private void compareEpochs(List<SourcePartition> asked) {
@@ -222,8 +245,8 @@ final class SourceLane {
             SourceNetwork.Response response,
             boolean anyRecords) {
         MemoryRecords records = SourceResponses.records(data);
-        SourceAnswer batches =
-                new SourceAnswer.Batches(records, data.logStartOffset(), data.highWatermark(), partition.leaderEpoch);
+        SourceAnswer batches = new SourceAnswer.Batches(
+                records, data.logStartOffset(), data.highWatermark(), partition.leaderEpoch, partition.tombstonesMs);
         // A partition for which the response had no room keeps its place at the front.
         boolean crowdedOut = anyRecords && data.highWatermark() > partition.position.offset();
         if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {

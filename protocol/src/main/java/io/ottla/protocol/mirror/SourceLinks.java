@@ -2,6 +2,7 @@ package io.ottla.protocol.mirror;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
+import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.Partition;
@@ -9,13 +10,13 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.SourceFeed;
 import io.ottla.actors.partition.SourceFeeds;
 import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.partition.state.mirror.SourceAnswer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.apache.kafka.common.Uuid;
 
 /** Runs one actor for each link while this node leads one of its partitions. Thread-safe. */
 public final class SourceLinks implements SourceFeeds {
@@ -34,7 +35,7 @@ public final class SourceLinks implements SourceFeeds {
     @Override
     public synchronized SourceFeed open(MirrorImage mirror, PartitionHandle partition) {
         Running link = running.computeIfAbsent(mirror.link(), this::start);
-        SourceFeed feed = new Feed(link, mirror.sourceTopicId(), partition);
+        SourceFeed feed = new Feed(link, mirror, partition);
         link.feeds().add(feed);
         return feed;
     }
@@ -57,16 +58,24 @@ public final class SourceLinks implements SourceFeeds {
         return running.computeIfPresent(link, (name, found) -> found.feeds().isEmpty() ? null : found) == null;
     }
 
-    private static final class Feed implements SourceFeed {
+    private final class Feed implements SourceFeed {
         private final Running link;
         private final SourcePartition partition;
 
-        Feed(Running link, Uuid sourceTopicId, PartitionHandle handle) {
+        Feed(Running link, MirrorImage mirror, PartitionHandle handle) {
             this.link = link;
             this.partition = new SourcePartition(
                     handle.id().topicPartition(),
-                    sourceTopicId,
-                    (answer, followsCuts) -> handle.tell(new Partition.FromSource(this, answer, followsCuts)));
+                    mirror.sourceTopicId(),
+                    (answer, followsCuts) ->
+                            handle.tell(new Partition.FromSource(this, forMirror(mirror, answer), followsCuts)));
+        }
+
+        private SourceAnswer forMirror(MirrorImage mirror, SourceAnswer answer) {
+            return answer instanceof SourceAnswer.Batches batches
+                            && Links.keepsRetention(context.metadata().image(), mirror.link())
+                    ? batches.withoutLogStart()
+                    : answer;
         }
 
         @Override

@@ -18,6 +18,9 @@ final class SourcePartition {
     /** An idle partition gets an empty answer this often, so that it knows that it is up to date. */
     private static final long HEARTBEAT_MS = 2_000;
 
+    /** After a break of this length, and this often during a backlog, the source's settings are read again. */
+    private static final long SETTINGS_MS = 10_000;
+
     /** The request that the partition needs next, most urgent first. */
     enum Need {
         EPOCH_END,
@@ -40,6 +43,12 @@ final class SourcePartition {
     @Nullable
     SourceLane lane;
 
+    /** How long the source keeps a tombstone; empty if it does not compact. */
+    OptionalLong tombstonesMs = OptionalLong.empty();
+
+    OptionalLong settingsReadAtMs = OptionalLong.empty();
+
+    private long sourceEnd;
     private OptionalLong failingSinceMs = OptionalLong.empty();
     private OptionalLong answeredAtMs = OptionalLong.empty();
     private SourceNetwork.@Nullable Response held;
@@ -59,7 +68,20 @@ final class SourcePartition {
         return answeredAtMs.isEmpty() || nowMs - answeredAtMs.getAsLong() >= HEARTBEAT_MS;
     }
 
+    /** Whether the source may have compacted unread records, by settings that are not known here (safety rule L12). */
+    boolean needsSettings(long nowMs) {
+        boolean keepsUp = sourceEnd <= position.offset() && isRecent(answeredAtMs, nowMs);
+        return settingsReadAtMs.isEmpty() || !(keepsUp || isRecent(settingsReadAtMs, nowMs));
+    }
+
+    private static boolean isRecent(OptionalLong atMs, long nowMs) {
+        return atMs.isPresent() && nowMs - atMs.getAsLong() < SETTINGS_MS;
+    }
+
     void answer(SourceAnswer answer, SourceContext context) {
+        if (answer instanceof SourceAnswer.Batches batches) {
+            sourceEnd = batches.highWatermark();
+        }
         failingSinceMs = OptionalLong.empty();
         answeredAtMs = OptionalLong.of(context.nowMs());
         receiver.accept(answer, context.settings().followsCuts());

@@ -4,6 +4,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -64,6 +67,17 @@ final class SourceRequests {
                                                 .setTimestamp(timestamp))
                                         .toList())));
         return request;
+    }
+
+    static DescribeConfigsRequestData compaction(List<SourcePartition> partitions) {
+        return new DescribeConfigsRequestData()
+                .setResources(byTopic(partitions).keySet().stream()
+                        .map(topic -> new DescribeConfigsRequestData.DescribeConfigsResource()
+                                .setResourceType(ConfigResource.Type.TOPIC.id())
+                                .setResourceName(topic)
+                                .setConfigurationKeys(List.of(
+                                        TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.DELETE_RETENTION_MS_CONFIG)))
+                        .toList());
     }
 
     static OffsetForLeaderEpochRequestData epochEnds(List<SourcePartition> partitions) {

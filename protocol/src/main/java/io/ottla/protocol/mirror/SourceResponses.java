@@ -7,8 +7,12 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -61,6 +65,22 @@ final class SourceResponses {
             }
         }
         return MemoryRecords.EMPTY;
+    }
+
+    static Map<String, DescribeConfigsResult> settings(DescribeConfigsResponseData response) {
+        Map<String, DescribeConfigsResult> found = new HashMap<>();
+        response.results().forEach(topic -> found.put(topic.resourceName(), topic));
+        return found;
+    }
+
+    /** How long the topic keeps a tombstone; empty if it is not compacted. Redpanda writes -1 for no limit. */
+    static OptionalLong tombstonesMs(DescribeConfigsResult topic) {
+        Map<String, String> values = new HashMap<>();
+        topic.configs().forEach(config -> values.put(config.name(), String.valueOf(config.value())));
+        String millis = values.getOrDefault(TopicConfig.DELETE_RETENTION_MS_CONFIG, "");
+        return values.getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "").contains(TopicConfig.CLEANUP_POLICY_COMPACT)
+                ? OptionalLong.of(millis.matches("\\d{1,18}") ? Long.parseLong(millis) : Long.MAX_VALUE)
+                : OptionalLong.empty();
     }
 
     /** Leaves out the partitions with errors. */

@@ -25,6 +25,9 @@ final class SourceSession {
             new Versions(ApiKeys.LIST_OFFSETS, 4, 7),
             new Versions(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4));
 
+    /** Records are copied without it. */
+    private static final Versions SETTINGS = new Versions(ApiKeys.DESCRIBE_CONFIGS, 1, 4);
+
     private final SourceContext context;
     private final InetSocketAddress address;
     private final Consumer<Problem> failed;
@@ -48,6 +51,10 @@ final class SourceSession {
             send(new ApiVersionsRequestData(), response -> negotiate((ApiVersionsResponseData) response.body()));
         }
         return !busy && !closed;
+    }
+
+    boolean offers(ApiKeys api) {
+        return versions.containsKey(api);
     }
 
     short version(ApiKeys api) {
@@ -101,15 +108,14 @@ final class SourceSession {
 
     private void negotiate(ApiVersionsResponseData offered) {
         for (Versions needed : NEEDED) {
-            ApiVersionsResponseData.ApiVersion theirs = offered.apiKeys().find(needed.api().id);
-            if (theirs == null || theirs.maxVersion() < needed.oldest() || theirs.minVersion() > needed.newest()) {
+            if (!agree(needed, offered)) {
                 fail(
                         Trouble.Kind.FAILED,
                         "has no usable version of " + needed.api().name + ". Links need Kafka 2.1 or newer.");
                 return;
             }
-            versions.put(needed.api(), (short) Math.min(needed.newest(), theirs.maxVersion()));
         }
+        agree(SETTINGS, offered);
         send(SourceRequests.metadata(List.of()), response -> {
             String found = ((MetadataResponseData) response.body()).clusterId();
             String expected = context.settings().sourceClusterId();
@@ -120,6 +126,16 @@ final class SourceSession {
                                 + ". Correct the link's bootstrap.servers, or fail over.");
             }
         });
+    }
+
+    /** Returns whether both sides have a version of the API. */
+    private boolean agree(Versions ours, ApiVersionsResponseData offered) {
+        ApiVersionsResponseData.ApiVersion theirs = offered.apiKeys().find(ours.api().id);
+        if (theirs == null || theirs.maxVersion() < ours.oldest() || theirs.minVersion() > ours.newest()) {
+            return false;
+        }
+        versions.put(ours.api(), (short) Math.min(ours.newest(), theirs.maxVersion()));
+        return true;
     }
 
     private void fail(Trouble.Kind kind, String what) {

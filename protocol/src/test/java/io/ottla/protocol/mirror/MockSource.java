@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
@@ -41,6 +42,7 @@ final class MockSource implements SourceNetwork {
     final List<InetSocketAddress> connected = new ArrayList<>();
     UnaryOperator<FetchResponseData.PartitionData> lie = UnaryOperator.identity();
     int heldResponses;
+    Map<String, String> topicSettings = Map.of();
 
     @Override
     public SourceNetwork.Connection connect(InetSocketAddress address, int timeoutMs) {
@@ -88,6 +90,7 @@ final class MockSource implements SourceNetwork {
             case API_VERSIONS -> apiVersions();
             case METADATA -> metadata();
             case FETCH -> fetch((FetchRequestData) request);
+            case DESCRIBE_CONFIGS -> settings();
             case LIST_OFFSETS -> offsets((ListOffsetsRequestData) request);
             default -> epochEnd();
         };
@@ -95,14 +98,27 @@ final class MockSource implements SourceNetwork {
 
     private ApiMessage apiVersions() {
         ApiVersionsResponseData response = new ApiVersionsResponseData();
-        for (ApiKeys api :
-                List.of(ApiKeys.FETCH, ApiKeys.METADATA, ApiKeys.LIST_OFFSETS, ApiKeys.OFFSET_FOR_LEADER_EPOCH)) {
+        for (ApiKeys api : List.of(
+                ApiKeys.FETCH,
+                ApiKeys.METADATA,
+                ApiKeys.LIST_OFFSETS,
+                ApiKeys.OFFSET_FOR_LEADER_EPOCH,
+                ApiKeys.DESCRIBE_CONFIGS)) {
             response.apiKeys()
                     .add(new ApiVersionsResponseData.ApiVersion()
                             .setApiKey(api.id)
                             .setMaxVersion(newest(api)));
         }
         return response;
+    }
+
+    private ApiMessage settings() {
+        var topic = new DescribeConfigsResponseData.DescribeConfigsResult().setResourceName("orders");
+        topicSettings.forEach((name, value) -> topic.configs()
+                .add(new DescribeConfigsResponseData.DescribeConfigsResourceResult()
+                        .setName(name)
+                        .setValue(value)));
+        return new DescribeConfigsResponseData().setResults(List.of(topic));
     }
 
     private ApiMessage metadata() {

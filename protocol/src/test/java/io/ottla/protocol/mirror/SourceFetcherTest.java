@@ -46,6 +46,19 @@ class SourceFetcherTest {
     }
 
     @Test
+    void readsTheSourcesCompactionAgainAfterABreak() {
+        SourcePartition partition = ask(0, 89);
+        run(1_000);
+        assertThat(((SourceAnswer.Batches) answers.get(0)).tombstonesMs()).isEmpty();
+
+        source.topicSettings = Map.of("cleanup.policy", "compact,delete", "delete.retention.ms", "100");
+        run(10_000);
+        fetcher.fetch(partition, new FetchFrom(90, 2, 0));
+        run(1_000);
+        assertThat(((SourceAnswer.Batches) answers.get(0)).tombstonesMs()).hasValue(100);
+    }
+
+    @Test
     void comparesEpochsBeforeItFetchesFromKafka21() {
         source.topicId = Uuid.ZERO_UUID;
         source.versions = Map.of(ApiKeys.FETCH, 10, ApiKeys.METADATA, 7, ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2);

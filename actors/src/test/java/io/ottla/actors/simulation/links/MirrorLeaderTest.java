@@ -10,6 +10,7 @@ import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -150,6 +151,34 @@ class MirrorLeaderTest {
         answer(batch(9, 1));
 
         assertThat(site.logs).allMatch(log -> log.batches().size() == 1);
+    }
+
+    @Test
+    void judgesMissedTombstonesByTheSourcesSettingsToo() {
+        site.advance(TOMBSTONES_MS / 10);
+        answer(new SourceAnswer.Batches(batch(5, 1).records(), 0, 6, 1, OptionalLong.of(1_000)));
+        expect("STALE", 3);
+    }
+
+    @Test
+    void storesTheTimeWhenItIsPausedAndTellsNoLagThatItDoesNotKnow() {
+        site.advance(30_000);
+        long copiedAtMs = site.nowMs();
+        answer(batch(3, 1));
+        assertThat(site.progress().lagRecords()).isZero();
+        controller.command("pause");
+        settle();
+        assertThat(site.progress().lagRecords()).isEqualTo(-1);
+        assertThat(site.progress().syncedAtMs()).isEqualTo(copiedAtMs);
+        assertThat(controller.mirror().partition(0).syncedAtMs()).isEqualTo(copiedAtMs);
+    }
+
+    @Test
+    void aNewLeaderDoesNotTakeTheStoredTimeForTheLastOne() {
+        controller.moveLeader();
+        settle();
+        assertThat(site.progress().syncedAtMs()).isZero();
+        assertThat(site.progress().lagRecords()).isEqualTo(-1);
     }
 
     @Test

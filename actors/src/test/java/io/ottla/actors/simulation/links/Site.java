@@ -12,6 +12,7 @@ import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.FollowerLogView;
 import io.ottla.actors.partition.state.FollowerState;
 import io.ottla.actors.partition.state.mirror.MirrorLeader;
+import io.ottla.actors.partition.state.mirror.MirrorProgress;
 import io.ottla.actors.partition.state.mirror.SourceAnswer;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
@@ -20,6 +21,7 @@ import io.ottla.storage.producer.ProducerStateSummary;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import org.apache.kafka.common.compress.Compression;
@@ -44,7 +46,7 @@ final class Site {
         this.controller = controller;
         this.logs = new ArrayList<>(List.of(MemoryLog.open(config, broken), MemoryLog.open(config, broken)));
         this.seen = controller.partition();
-        beginEpoch();
+        beginEpoch(false);
     }
 
     MemoryLog leader() {
@@ -64,17 +66,27 @@ final class Site {
         PartitionImage before = seen;
         seen = controller.partition();
         if (seen.leaderEpoch() != before.leaderEpoch()) {
-            beginEpoch();
+            beginEpoch(seen.leader() == before.leader());
         } else if (mirror != null && seen.partitionEpoch() != before.partitionEpoch()) {
             mirror.decided(seen, controller.mirror());
         }
     }
 
-    private void beginEpoch() {
+    MirrorProgress progress() {
+        return Objects.requireNonNull(mirror).progress();
+    }
+
+    long nowMs() {
+        return nowMs;
+    }
+
+    private void beginEpoch(boolean sameLeader) {
+        Optional<MirrorProgress> last =
+                Optional.ofNullable(sameLeader ? mirror : null).map(MirrorLeader::progress);
         fetch = null;
         mirror = null;
         if (controller.topic().mirrorState().mirrored()) {
-            mirror = new MirrorLeader(leader(), controller.topic().id(), seen, controller.mirror());
+            mirror = new MirrorLeader(leader(), controller.topic().id(), seen, controller.mirror(), last);
         } else {
             leader().startLeaderEpoch(seen.leaderEpoch());
         }

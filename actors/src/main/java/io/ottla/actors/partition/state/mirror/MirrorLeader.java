@@ -51,8 +51,13 @@ public final class MirrorLeader {
     /** The next fetch waits until this offset is committed, so at most two responses are unreplicated. */
     private long commitBeforeFetch;
 
-    /** Begins the epoch. A pending cut is made here, before any follower's progress counts (safety rule L5). */
-    public MirrorLeader(MirrorLog log, Uuid topicId, PartitionImage partition, MirrorImage mirror) {
+    /**
+     * Begins the epoch. A pending cut is made here, before any follower's progress counts (safety rule L5).
+     *
+     * @param last this replica's progress when it last led the mirror
+     */
+    public MirrorLeader(
+            MirrorLog log, Uuid topicId, PartitionImage partition, MirrorImage mirror, Optional<MirrorProgress> last) {
         this.log = log;
         this.topicId = topicId;
         this.partition = partition;
@@ -60,7 +65,11 @@ public final class MirrorLeader {
         stored = mirror.partition(partition.partition());
         wanted = stored;
         wantedEpoch = partition.leaderEpoch();
-        lag = new SourceLag(stored);
+        lag = new SourceLag(
+                stored,
+                last.filter(progress -> progress.leaderEpoch() + 1 == partition.leaderEpoch())
+                        .map(MirrorProgress::syncedAtMs)
+                        .orElse(0L));
         cut = stored.cut().map(due -> new PendingCut(log, due)).orElse(null);
         failover = state == State.CLOSING ? new Failover(log, partition.leaderEpoch(), stored) : null;
     }
@@ -90,7 +99,7 @@ public final class MirrorLeader {
         FollowerLogView own = new FollowerLogView(log.view());
         boolean empty = own.startOffset() == own.endOffset();
         if (answer instanceof SourceAnswer.Batches batches) {
-            lag.sourceSeen(batches.highWatermark(), empty, nowMs);
+            lag.sourceSeen(batches, empty, nowMs);
             copy(batches, own.fetchFrom(), nowMs);
         } else if (answer instanceof SourceAnswer.Diverging diverging) {
             align(Alignment.diverging(own, diverging.end(), lag.sourceEnd()), followsCuts, nowMs);
@@ -144,7 +153,7 @@ public final class MirrorLeader {
     }
 
     private void align(Trouble mismatch, boolean mayCut, long nowMs) {
-        Trouble found = log.config().isCompacted() ? Alignment.ofCompactedLog(mismatch) : mismatch;
+        Trouble found = lag.isCompacted(log.config()) ? Alignment.ofCompactedLog(mismatch) : mismatch;
         if (found.remedy().isEmpty()) {
             retry(found.kind(), found.reason(), nowMs);
         } else if (mayCut) {
@@ -178,7 +187,10 @@ public final class MirrorLeader {
             awaitFollowers(cut);
         } else {
             lag.committed(log.view().highWatermark());
-            wanted = lag.store(wanted, log.config());
+            wanted = lag.store(
+                    wanted,
+                    log.config(),
+                    state == State.PAUSED || wanted.trouble().isPresent());
         }
     }
 
@@ -247,7 +259,7 @@ public final class MirrorLeader {
 
     /** The figures for metrics. */
     public MirrorProgress progress() {
-        return lag.progress(log.view().highWatermark());
+        return lag.progress(partition.leaderEpoch(), log.view().highWatermark());
     }
 
     /** A clock that was set back ends the wait. */

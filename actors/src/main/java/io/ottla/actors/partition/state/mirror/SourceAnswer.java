@@ -2,6 +2,7 @@ package io.ottla.actors.partition.state.mirror;
 
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.storage.EpochEndOffset;
+import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** The outcome of one fetch from the source cluster. */
@@ -12,9 +13,21 @@ public sealed interface SourceAnswer {
      * @param logStartOffset the source's first offset
      * @param highWatermark the source's
      * @param leaderEpoch the epoch of the source's leader, or -1
+     * @param tombstonesMs how long the source keeps a tombstone; empty if it does not compact, or does not tell
      */
-    record Batches(MemoryRecords records, long logStartOffset, long highWatermark, int leaderEpoch)
-            implements SourceAnswer {}
+    record Batches(
+            MemoryRecords records, long logStartOffset, long highWatermark, int leaderEpoch, OptionalLong tombstonesMs)
+            implements SourceAnswer {
+        /** Batches of a source that is not known to compact. */
+        public Batches(MemoryRecords records, long logStartOffset, long highWatermark, int leaderEpoch) {
+            this(records, logStartOffset, highWatermark, leaderEpoch, OptionalLong.empty());
+        }
+
+        /** The same batches for a mirror that does not delete with its source. */
+        public Batches withoutLogStart() {
+            return new Batches(records, 0, highWatermark, leaderEpoch, tombstonesMs);
+        }
+    }
 
     /** The source does not have the mirror's last record. Its nearest epoch ends at {@code end}. */
     record Diverging(EpochEndOffset end) implements SourceAnswer {}

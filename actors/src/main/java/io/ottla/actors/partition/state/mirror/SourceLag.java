@@ -3,6 +3,7 @@ package io.ottla.actors.partition.state.mirror;
 import io.ottla.actors.metadata.MirroredPartition;
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.storage.config.LogConfig;
+import java.util.OptionalLong;
 
 /** Tracks how far a mirror is behind. It uses the local clock only, so the source's clock may be wrong. */
 final class SourceLag {
@@ -22,9 +23,20 @@ final class SourceLag {
     private long copiedRecords;
     private long copiedBytes;
 
-    SourceLag(MirroredPartition stored) {
-        syncedAtMs = stored.syncedAtMs();
+    /** Whether {@link #syncedAtMs} is the last such time. A stored one may be as old as the mirror. */
+    private boolean timeIsKnown;
+
+    private boolean stopIsStored;
+    private OptionalLong sourceTombstonesMs = OptionalLong.empty();
+
+    /** {@code handedOverMs} is the time that this replica knew in the previous epoch, or 0. */
+    SourceLag(MirroredPartition stored, long handedOverMs) {
+        boolean continues =
+                handedOverMs > 0 && stored.syncedAtMs() > 0 && stored.cut().isEmpty();
+        syncedAtMs = continues ? Math.max(handedOverMs, stored.syncedAtMs()) : stored.syncedAtMs();
         sourceEnd = stored.trouble().map(Trouble::sourceEndOffset).orElse(-1L);
+        // A leader that saw the source before its trouble has stored the time with it.
+        timeIsKnown = continues || sourceEnd >= 0;
     }
 
     long sourceEnd() {
@@ -32,17 +44,21 @@ final class SourceLag {
     }
 
     /** An empty log counts as synced: it holds no key whose tombstone it could miss. */
-    void sourceSeen(long highWatermark, boolean logIsEmpty, long nowMs) {
-        sourceEnd = highWatermark;
+    void sourceSeen(SourceAnswer.Batches answer, boolean logIsEmpty, long nowMs) {
+        sourceEnd = answer.highWatermark();
         sourceEndAtMs = nowMs;
+        sourceTombstonesMs = answer.tombstonesMs();
         if (logIsEmpty) {
             syncedAtMs = nowMs;
+            timeIsKnown = true;
         }
     }
 
     void committed(long highWatermark) {
         if (highWatermark >= Math.min(goal, sourceEnd)) {
-            syncedAtMs = Math.max(syncedAtMs, highWatermark >= sourceEnd ? sourceEndAtMs : goalAtMs);
+            long reachedMs = highWatermark >= sourceEnd ? sourceEndAtMs : goalAtMs;
+            syncedAtMs = Math.max(syncedAtMs, reachedMs);
+            timeIsKnown |= reachedMs > 0;
             goal = sourceEnd;
             goalAtMs = sourceEndAtMs;
         }
@@ -53,22 +69,38 @@ final class SourceLag {
         copiedBytes += bytes;
     }
 
-    /** Whether the source may have removed a tombstone that the mirror has not copied (safety rule L12). */
-    boolean mayMissTombstones(LogConfig config, long nowMs) {
-        return config.isCompacted() && nowMs - syncedAtMs > Math.max(RESOLUTION_MS, config.deleteRetentionMs());
+    /** Whether either side compacts. The mirror's own settings may be older than the source's. */
+    boolean isCompacted(LogConfig config) {
+        return config.isCompacted() || sourceTombstonesMs.isPresent();
     }
 
-    /** Updates the stored time once, and for compacted topics four times per {@code delete.retention.ms}. */
-    MirroredPartition store(MirroredPartition state, LogConfig config) {
+    /** Whether the source may have removed a tombstone that the mirror has not copied (safety rule L12). */
+    boolean mayMissTombstones(LogConfig config, long nowMs) {
+        long keptMs = Math.min(
+                config.isCompacted() ? config.deleteRetentionMs() : Long.MAX_VALUE,
+                sourceTombstonesMs.orElse(Long.MAX_VALUE));
+        return nowMs - syncedAtMs > Math.max(RESOLUTION_MS, keptMs);
+    }
+
+    /** Updates the stored time at first, whenever copying stops, and for compacted topics four times per {@code delete.retention.ms}. */
+    MirroredPartition store(MirroredPartition state, LogConfig config, boolean stopped) {
         long newerMs = syncedAtMs - state.syncedAtMs();
         boolean due = state.syncedAtMs() == 0
+                || (stopped && !stopIsStored && newerMs > 0)
                 || (config.isCompacted() && newerMs > Math.max(MIN_STORE_INTERVAL_MS, config.deleteRetentionMs() / 4));
+        stopIsStored = stopped;
         return due ? state.withSyncedAt(syncedAtMs) : state;
     }
 
-    MirrorProgress progress(long highWatermark) {
-        long lag = Math.max(0, sourceEnd - highWatermark);
+    MirrorProgress progress(int leaderEpoch, long highWatermark) {
+        long lag = sourceEndAtMs == 0 ? -1 : Math.max(0, sourceEnd - highWatermark);
         long recordBytes = copiedBytes / Math.max(1, copiedRecords);
-        return new MirrorProgress(lag, lag * recordBytes, syncedAtMs, copiedRecords, copiedBytes);
+        return new MirrorProgress(
+                leaderEpoch,
+                lag,
+                lag < 0 ? -1 : lag * recordBytes,
+                timeIsKnown ? syncedAtMs : 0,
+                copiedRecords,
+                copiedBytes);
     }
 }
