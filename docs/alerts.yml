@@ -65,6 +65,16 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations: {summary: 'Compaction fails or stands still on {{ $labels.instance }}'}
+      - alert: OttlaConnectorStalled
+        expr: ottla_connect_stalled_seconds > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: 'Connector {{ $labels.connector }} has made no progress for {{ $value }} s; its status says why'}
+      - alert: OttlaMirrorStalled
+        expr: ottla_mirror_stalled_seconds > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: 'The copy from {{ $labels.link }}{{ $labels.source }} has made no progress for {{ $value }} s; its status says why'}
       - alert: OttlaUnderReplicated
         expr: kafka_server_replicamanager_underreplicatedpartitions > 0
         for: 10m

@@ -54,7 +54,13 @@ function responses(name) {
         ],
       },
     ],
-    [/\/links\/[^/]+$/, { problems: { audit: 'The topic exists here already' } }],
+    [
+      /\/links\/[^/]+$/,
+      {
+        problems: { audit: 'The topic exists here already' },
+        stalled: { since: '2026-01-02T03:04:05Z', reason: 'The source does not answer' },
+      },
+    ],
     [/\/links\/.*\/mirrors/, { data: [mirror] }],
     [/\/links\/.*\/configs$/, { data: [{ name: 'topics', value: 'orders' }] }],
     [/^\/streams\/applications$/, { applications: [application], unreachable: [] }],
@@ -87,6 +93,7 @@ module.exports = async function operateServices(tab, name) {
     await capture(tab, `${section}-detail`);
     if (section === 'mirrors') {
       await tab.sees('The topic exists here already');
+      await tab.sees('The source does not answer');
       await tab.ask('Reverse');
       await tab.submit('Dry run', { text: 'would pause' });
       await tab.submit('Reverse');

@@ -163,11 +163,13 @@ class LinkTest {
                 .all());
         WEST.act("gap", "resume");
         WEST.awaitStatus("gap", "/state", "GAP");
+        WEST.awaitStatus("gap", "/stalled/reason", "deleted offsets 1 to 2");
         WEST.awaitRecords("gap", "0:a");
 
         WEST.act("gap", "resume?accept_loss=true");
         WEST.awaitRecords("gap", "3:d");
         WEST.awaitStatus("gap", "/mirror_lags/0/lost_records", "2");
+        WEST.awaitStatus("gap", "/stalled", "null");
     }
 
     @Test
@@ -177,6 +179,7 @@ class LinkTest {
         EAST.create("again", "x", "y");
         EAST.create("again-other", "o");
         WEST.awaitStatus("again", "/state", "SOURCE_CHANGED");
+        WEST.awaitStatus("again", "/stalled/reason", "recreated");
         WEST.awaitRecords("again-other", "0:o");
         WEST.awaitRecords("again", "0:a");
     }
@@ -242,6 +245,7 @@ class LinkTest {
         soon(() -> assertThat(
                         WEST.get(LINKS + "/moved").path("link_error_message").asText())
                 .contains("but the source is cluster"));
+        WEST.awaitLink("moved", "/stalled/reason", "cluster");
         EAST.write("moved", "b");
         json(WEST.send("PUT", configs + "/bootstrap.servers", Map.of("value", EAST.cluster.bootstrapServers())));
         WEST.awaitRecords("moved", "0:a", "1:b");

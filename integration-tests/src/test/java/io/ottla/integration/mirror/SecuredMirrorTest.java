@@ -89,6 +89,55 @@ class SecuredMirrorTest {
     }
 
     @Test
+    void aWildcardAclOpensOnlyTheMirrorsUnlessTheLinkAsksForMore() {
+        var etl = new AccessControlEntry("User:etl", "*", AclOperation.READ, AclPermissionType.ALLOW);
+        List<AclBinding> wide = List.of(acl(ResourceType.TOPIC, "*", etl), acl(ResourceType.GROUP, "*", etl));
+        east.create("narrow", "a");
+        east.commit("narrow", 1);
+        result(east.admin.createAcls(wide).all());
+        json(west.tryLink("narrow", east, "", asAdmin("secret")));
+
+        soon(() -> assertThat(copiedAcls())
+                .filteredOn(acl -> acl.entry().equals(etl))
+                .containsExactlyInAnyOrder(
+                        acl(ResourceType.TOPIC, "narrow", etl), acl(ResourceType.GROUP, "narrow", etl)));
+        json(west.send("PUT", LINKS + "/narrow/configs/acl.scope", Map.of("value", "all")));
+        soon(() -> assertThat(copiedAcls())
+                .filteredOn(acl -> acl.entry().equals(etl))
+                .hasSameElementsAs(wide));
+        result(east.admin
+                .deleteAcls(wide.stream().map(AclBinding::toFilter).toList())
+                .all());
+        soon(() -> assertThat(copiedAcls()).noneMatch(acl -> acl.entry().equals(etl)));
+        west.deleteLinks();
+    }
+
+    @Test
+    void aRevokedAclDoesNotComeBackThroughTheOppositeLink() {
+        AclBinding grant = acl(
+                ResourceType.GROUP,
+                "revoked",
+                new AccessControlEntry("User:dan", "*", AclOperation.READ, AclPermissionType.ALLOW));
+        east.create("westward", "a");
+        west.create("eastward", "a");
+        result(east.admin.createAcls(List.of(grant)).all());
+        json(west.tryLink("westward", east, "", asAdmin("secret")));
+        json(east.tryLink("eastward", west, "", asAdmin("secret")));
+        soon(() -> assertThat(copiedAcls()).contains(grant));
+
+        // The east's keeper runs first after the revocation.
+        json(west.send("PUT", LINKS + "/westward/configs/acl.sync.enable", Map.of("value", "false")));
+        west.awaitRounds("westward", east);
+        result(east.admin.deleteAcls(List.of(grant.toFilter())).all());
+        east.awaitRounds("eastward", west);
+        assertThat(result(east.admin.describeAcls(grant.toFilter()).values())).isEmpty();
+        json(west.send("DELETE", LINKS + "/westward/configs/acl.sync.enable", ""));
+        soon(() -> assertThat(copiedAcls()).doesNotContain(grant));
+        west.deleteLinks();
+        east.deleteLinks();
+    }
+
+    @Test
     void aFlowCopiesRecordsAndReducesAclsToReading() {
         east.create("payments", "a");
         result(east.admin.createAcls(List.of(acl("payments", AclOperation.ALL))).all());
@@ -224,6 +273,10 @@ class SecuredMirrorTest {
 
     private static Collection<AclBinding> copiedAcls() {
         return result(west.admin.describeAcls(AclBindingFilter.ANY).values());
+    }
+
+    private static AclBinding acl(ResourceType type, String name, AccessControlEntry entry) {
+        return new AclBinding(new ResourcePattern(type, name, PatternType.LITERAL), entry);
     }
 
     private static AclBinding acl(String topic, AclOperation operation) {

@@ -21,12 +21,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 
@@ -103,6 +109,8 @@ final class Side implements AutoCloseable {
                 name + ".*",
                 "sync.interval.ms",
                 "100",
+                "stall.ms",
+                "500",
                 "schemas.sync.enable",
                 "false"));
         settings.putAll(more);
@@ -118,15 +126,69 @@ final class Side implements AutoCloseable {
 
     /** The result of an action on the topic that has the link's name. */
     JsonNode attempt(String name, String action) {
+        return attempt(name, name, action);
+    }
+
+    private JsonNode attempt(String link, String topic, String action) {
         return json(send(
-                        "POST", LINKS + "/" + name + "/mirrors:" + action, Map.of("mirror_topic_names", List.of(name))))
+                        "POST",
+                        LINKS + "/" + link + "/mirrors:" + action,
+                        Map.of("mirror_topic_names", List.of(topic))))
                 .at("/data/0");
     }
 
     String act(String name, String action) {
-        JsonNode outcome = attempt(name, action);
+        return actOn(name, name, action);
+    }
+
+    String actOn(String link, String topic, String action) {
+        JsonNode outcome = attempt(link, topic, action);
         assertThat(outcome.path("error_code").isNull()).as(outcome.toString()).isTrue();
         return outcome.path("message").asText();
+    }
+
+    void awaitLink(String name, String pointer, String expected) {
+        soon(() -> {
+            JsonNode link = get(LINKS + "/" + name);
+            assertThat(link.at(pointer).asText()).as(link.toString()).contains(expected);
+        });
+    }
+
+    /** Returns when the link's keeper has run a whole round that began after this call. Each round mirrors one new topic. */
+    void awaitRounds(String link, Side source) {
+        for (int round = 0; round < 3; round++) {
+            String topic = link + "-" + UUID.randomUUID();
+            source.create(topic);
+            soon(() -> assertThat(result(admin.listTopics().names())).contains(topic));
+        }
+    }
+
+    String metrics() {
+        return send("GET", "/metrics", "").body();
+    }
+
+    void configure(String topic, String name, String value) {
+        var change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
+        result(admin.incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(change)))
+                .all());
+    }
+
+    ListOffsetsResult.ListOffsetsResultInfo latest(String topic) {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        return result(admin.listOffsets(Map.of(partition, OffsetSpec.latest())).partitionResult(partition));
+    }
+
+    void commit(String group, String topic, OffsetAndMetadata offset) {
+        result(admin.alterConsumerGroupOffsets(group, Map.of(new TopicPartition(topic, 0), offset))
+                .all());
+    }
+
+    Map<TopicPartition, Long> committed(String group) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        result(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+                .forEach((partition, offset) -> offsets.put(partition, offset.offset()));
+        return offsets;
     }
 
     void awaitStatus(String name, String pointer, String expected) {

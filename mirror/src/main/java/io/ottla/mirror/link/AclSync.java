@@ -4,8 +4,10 @@ import static io.ottla.clients.KafkaResults.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -15,6 +17,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.resource.PatternType;
@@ -28,6 +31,8 @@ final class AclSync {
     private static final Logger LOG = LoggerFactory.getLogger(AclSync.class);
 
     private boolean toldNoAuthorizer;
+    private boolean sourceHasLinks = true;
+    private Optional<String> warning = Optional.empty();
 
     /** The changes of one round. {@code forget} names the notes that are no longer needed. */
     record Plan(List<AclBinding> create, List<AclBinding> delete, List<String> forget) {
@@ -54,20 +59,111 @@ final class AclSync {
         }
     }
 
+    /** Why the copies of the last round reach further than the mirrors, or less far than the clients may need. */
+    Optional<String> warning() {
+        return warning;
+    }
+
     void sync(Link link, LinkAdmin source, LinkAdmin target, Collection<MirrorTopic> mirrors) {
-        Set<String> topics = names(mirrors, true);
-        Set<String> failedOver = failedOver(link, mirrors);
+        acls(link, target, "this cluster").ifPresent(present -> {
+            // A note exists before its ACL and after it, so one of the two readings has it.
+            Map<String, String> origins = origins(source);
+            acls(link, source, "the source").ifPresent(originals -> {
+                origins.putAll(origins(source));
+                String here = target.clusterId();
+                // A copy of this cluster's own ACL would bring that ACL back after it is revoked.
+                originals.removeIf(acl -> here.equals(origins.get(key(acl))));
+                Set<AclBinding> wanted = wanted(link, source, target, mirrors, originals, present);
+                Plan plan = Plan.of(wanted, present, Notes.ACL.read(link).keySet());
+                apply(link, target, plan.sparing(failedOver(link, mirrors)), origins);
+            });
+        });
+    }
+
+    /** For each ACL that a link of the source created there, the cluster that it comes from. */
+    private Map<String, String> origins(LinkAdmin source) {
+        Map<String, String> origins = new HashMap<>();
+        try {
+            for (String name : sourceHasLinks ? source.links().keySet() : Set.<String>of()) {
+                Link theirs = source.link(name);
+                Notes.ACL
+                        .read(theirs)
+                        .forEach((key, origin) -> origins.put(key, origin.isEmpty() ? theirs.sourceId() : origin));
+            }
+        } catch (KafkaException e) {
+            if (!LinkAdmin.isUnsupported(e)) {
+                throw e;
+            }
+            // Apache Kafka logs each such request.
+            sourceHasLinks = !(e instanceof InvalidTopicException);
+        }
+        return origins;
+    }
+
+    private Set<AclBinding> wanted(
+            Link link,
+            LinkAdmin source,
+            LinkAdmin target,
+            Collection<MirrorTopic> mirrors,
+            Set<AclBinding> originals,
+            Set<AclBinding> present) {
         LinkSettings settings = link.settings();
-        acls(link, target, "this cluster")
-                .ifPresent(present -> acls(link, source, "the source").ifPresent(wanted -> {
-                    wanted.removeIf(acl -> !settings.selectsAcl(acl, topics));
-                    wanted.addAll(narrowedDenials(wanted, present, topics, failedOver));
-                    apply(
-                            link.name(),
-                            target,
-                            Plan.of(wanted, present, Notes.ACL.read(link).keySet())
-                                    .sparing(failedOver));
-                }));
+        Set<String> topics = names(mirrors, true);
+        originals.removeIf(acl -> !settings.selectsAcl(acl, topics));
+        AclScope scope = settings.aclScope().orElse(AclScope.ALL);
+        Set<ResourcePattern> names = new HashSet<>();
+        topics.forEach(topic -> names.add(new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL)));
+        if (originals.stream().map(AclBinding::pattern).anyMatch(wide -> isGroup(wide) && scope.narrows(wide))) {
+            groups(link, source, target, topics, present)
+                    .forEach(group -> names.add(new ResourcePattern(ResourceType.GROUP, group, PatternType.LITERAL)));
+        }
+        warning = warning(settings.aclScope(), originals);
+        Set<AclBinding> wanted = scope.copies(originals, names);
+        wanted.addAll(narrowedDenials(wanted, present, topics, failedOver(link, mirrors)));
+        return wanted;
+    }
+
+    /** The groups that read the mirrors at the source, and those that did and still exist here. */
+    private static Set<String> groups(
+            Link link, LinkAdmin source, LinkAdmin target, Set<String> topics, Set<AclBinding> present) {
+        Set<String> created = Notes.ACL.read(link).keySet();
+        Set<String> groups = present.stream()
+                .filter(acl -> isGroup(acl.pattern()) && created.contains(key(acl)))
+                .filter(acl -> acl.pattern().patternType() == PatternType.LITERAL)
+                .map(acl -> acl.pattern().name())
+                .collect(Collectors.toSet());
+        groups.retainAll(
+                GroupSync.consumerGroups(result(target.admin().listGroups().all()))
+                        .collect(Collectors.toSet()));
+        List<String> candidates = GroupSync.consumerGroups(
+                        result(source.admin().listGroups().all()))
+                .toList();
+        GroupSync.committed(source, candidates).all().forEach((group, offsets) -> {
+            if (offsets.keySet().stream().anyMatch(partition -> topics.contains(partition.topic()))) {
+                groups.add(group);
+            }
+        });
+        groups.removeIf(
+                group -> !link.settings().selectsGroup(group) || group.equals(ResourcePattern.WILDCARD_RESOURCE));
+        return groups;
+    }
+
+    private static boolean isGroup(ResourcePattern pattern) {
+        return pattern.resourceType() == ResourceType.GROUP;
+    }
+
+    static Optional<String> warning(Optional<AclScope> scope, Set<AclBinding> originals) {
+        if (scope.isEmpty()) {
+            return originals.stream().anyMatch(acl -> AclScope.MIRRORS.narrows(acl.pattern()))
+                    ? Optional.of(
+                            "copied ACLs with wildcards and prefixes also cover this cluster's own topics and groups:"
+                                    + " set acl.scope=mirrors to narrow them, or acl.scope=all to keep them")
+                    : Optional.empty();
+        }
+        return Optional.of(scope.get().leftOut(originals))
+                .filter(grants -> !grants.isEmpty())
+                .map(grants -> "set acl.scope=prefixes or all, or grant these rights on transactional ids here,"
+                        + " because they are not copied: " + String.join(", ", grants));
     }
 
     /** Forgets that the link created the ACLs that cover these topics, so that it never deletes them. */
@@ -120,8 +216,12 @@ final class AclSync {
     }
 
     /** A note is written before its ACL and removed after it, so that a crash leaves no ACL without one. */
-    private static void apply(String link, LinkAdmin target, Plan plan) {
-        Notes.ACL.put(target, link, plan.create().stream().map(AclSync::key).toList(), key -> "");
+    private static void apply(Link link, LinkAdmin target, Plan plan, Map<String, String> origins) {
+        Notes.ACL.put(
+                target,
+                link.name(),
+                plan.create().stream().map(AclSync::key).toList(),
+                key -> origins.getOrDefault(key, link.sourceId()));
         if (!plan.create().isEmpty()) {
             result(target.admin().createAcls(plan.create()).all());
         }
@@ -130,7 +230,7 @@ final class AclSync {
                     .deleteAcls(plan.delete().stream().map(AclBinding::toFilter).toList())
                     .all());
         }
-        Notes.ACL.remove(target, link, plan.forget());
+        Notes.ACL.remove(target, link.name(), plan.forget());
     }
 
     private Optional<Set<AclBinding>> acls(Link link, LinkAdmin cluster, String which) {

@@ -30,14 +30,14 @@ final class GroupOffsets {
      */
     static Map<TopicPartition, OffsetAndMetadata> changes(
             Map<TopicPartition, OffsetAndMetadata> source,
-            Map<TopicPartition, OffsetAndMetadata> previous,
+            Map<TopicPartition, Long> previous,
             Map<TopicPartition, OffsetAndMetadata> current,
             Map<TopicPartition, Long> ends) {
         Map<TopicPartition, OffsetAndMetadata> changes = new HashMap<>();
         clamp(source, ends).forEach((partition, offset) -> {
             OffsetAndMetadata here = current.get(partition);
             OffsetAndMetadata there = source.getOrDefault(partition, offset);
-            boolean moved = previous.getOrDefault(partition, there).offset() != there.offset();
+            boolean moved = previous.getOrDefault(partition, there.offset()) != there.offset();
             boolean readsAhead = here != null && here.offset() > there.offset() && !moved;
             if (!readsAhead && !offset.equals(here)) {
                 changes.put(partition, offset);

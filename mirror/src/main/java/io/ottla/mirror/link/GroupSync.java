@@ -3,6 +3,8 @@ package io.ottla.mirror.link;
 import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.clients.ClusterClients;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
@@ -28,36 +33,75 @@ final class GroupSync {
     /** Brokers refuse this client's commits once a failover has begun, so that a late one cannot skip records. */
     static final String CLIENT_ID = "ottla-link-offsets-keeper";
 
+    /** The subject of the problem that offsets wait for other partitions. */
+    static final String HELD = "group offsets";
+
+    /** With a topic, the subject of the problem that groups with members here lack its offsets. */
+    static final String REFUSED = "groups of ";
+
+    private static final Duration CATCH_UP_POLL = Duration.ofMillis(100);
+    private static final int CATCH_UP_POLLS = 4;
+    private static final long USUAL_WAIT_MS = 10_000;
+    private static final int NAMED = 5;
+
     private final LinkAdmin target;
     private final LinkAdmin committer;
-    private final Map<String, Map<TopicPartition, OffsetAndMetadata>> previous = new HashMap<>();
+    private final ClusterClients clients;
+    private final CopiedOffsets previous;
+    private final HeldOffsets held = new HeldOffsets();
 
-    GroupSync(LinkAdmin target, LinkAdmin committer) {
-        this.target = target;
-        this.committer = committer;
+    /** Why offsets are copied. */
+    enum Occasion {
+        /** Offsets that are ahead of the link's other partitions wait. */
+        ROUND,
+        /** The groups are about to move. */
+        MOVE,
+        /** The same, and a pending commit is a failure. */
+        LAST
     }
 
-    /** Copies what it can, and then throws the first failure. With {@code last}, a pending commit is a failure. */
-    void sync(LinkAdmin source, LinkSettings settings, List<TopicPartition> partitions, boolean last) {
+    GroupSync(LinkAdmin target, LinkAdmin committer, ClusterClients clients, CopiedOffsets previous) {
+        this.target = target;
+        this.committer = committer;
+        this.clients = clients;
+        this.previous = previous;
+    }
+
+    /**
+     * Copies what it can into the active mirrors, adds the problems by subject, and then throws the first failure.
+     *
+     * @param all the link's topics
+     */
+    void sync(
+            LinkAdmin source,
+            LinkSettings settings,
+            Collection<MirrorTopic> all,
+            Collection<MirrorTopic> active,
+            Occasion occasion,
+            Map<String, String> problems) {
+        // In a diverged or stopped partition, the source's offsets may mean other records.
+        List<TopicPartition> partitions = active.stream()
+                .flatMap(mirror -> mirror.partitions().stream().filter(mirror::isCopying))
+                .toList();
+        if (!settings.syncsGroups() || partitions.isEmpty()) {
+            return;
+        }
         var listed = source.admin().listGroups();
         List<String> groups = consumerGroups(result(listed.valid()))
                 .filter(settings::selectsGroup)
                 .toList();
-        var originals = last ? stable(source, groups, partitions) : committed(source, groups);
+        var originals = occasion == Occasion.LAST ? stable(source, groups, partitions) : committed(source, groups);
+        var read = only(originals.values(), Set.copyOf(partitions));
+        var due = read;
+        if (occasion == Occasion.ROUND && settings.holdsOffsetsBack() && !read.isEmpty()) {
+            due = release(source, settings, all, read, problems);
+        } else {
+            held.committed(read);
+        }
         var ends = committer.ends(partitions, IsolationLevel.READ_UNCOMMITTED);
-        Map<String, Map<TopicPartition, OffsetAndMetadata>> wanted = new HashMap<>();
-        originals
-                .values()
-                .forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
-                    if (offset != null && ends.values().containsKey(partition)) {
-                        wanted.computeIfAbsent(group, name -> new HashMap<>()).put(partition, offset);
-                    }
-                }));
-        Map<String, KafkaException> failures = commit(wanted, ends.values());
-        wanted.keySet().removeAll(failures.keySet());
-        previous.keySet().retainAll(Set.copyOf(groups));
-        wanted.forEach((group, offsets) ->
-                previous.computeIfAbsent(group, name -> new HashMap<>()).putAll(offsets));
+        var wanted = only(due, ends.values().keySet());
+        new EpochEnds(source, clients).lower(wanted.values(), ends.values());
+        Map<String, KafkaException> failures = commit(wanted, ends.values(), problems);
         failures.putAll(originals.failures());
         if (!failures.isEmpty()) {
             var first = failures.entrySet().iterator().next();
@@ -67,16 +111,87 @@ final class GroupSync {
         ends.failures().values().removeIf(PolicyViolationException.class::isInstance);
         var unused = ends.all();
         result(listed.all());
+        previous.retain(Set.copyOf(groups), Set.copyOf(MirrorTopic.namesOf(all)));
+    }
+
+    private static Map<String, Map<TopicPartition, OffsetAndMetadata>> only(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> groups, Set<TopicPartition> partitions) {
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> found = new HashMap<>();
+        groups.forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
+            if (offset != null && partitions.contains(partition)) {
+                found.computeIfAbsent(group, name -> new HashMap<>()).put(partition, offset);
+            }
+        }));
+        return found;
+    }
+
+    private Map<String, Map<TopicPartition, OffsetAndMetadata>> release(
+            LinkAdmin source,
+            LinkSettings settings,
+            Collection<MirrorTopic> all,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets,
+            Map<String, String> problems) {
+        List<MirrorTopic> linked = all.stream().filter(MirrorTopic::isLinked).toList();
+        Set<TopicPartition> copying = linked.stream()
+                .flatMap(mirror -> mirror.partitions().stream().filter(mirror::isCopying))
+                .collect(Collectors.toSet());
+        long nowMs = System.currentTimeMillis();
+        Map<TopicPartition, Long> written = source.allEnds(MirrorTopic.namesOf(linked));
+        Map<TopicPartition, Long> copied = copiedEnds(linked);
+        // A healthy mirror is some milliseconds behind. That must not cost a whole round.
+        for (int poll = 0; poll < CATCH_UP_POLLS; poll++) {
+            List<TopicPartition> behind = HeldOffsets.behind(written, written, copied);
+            if (!behind.isEmpty() && copying.containsAll(behind)) {
+                LockSupport.parkNanos(CATCH_UP_POLL.toNanos());
+                copied = copiedEnds(linked);
+            }
+        }
+        HeldOffsets.Release release = held.release(new HeldOffsets.Reading(nowMs, offsets, written), copied);
+        long usualMs = Math.max(USUAL_WAIT_MS, 2 * settings.interval().toMillis());
+        release.waiting()
+                .filter(wait -> nowMs - wait.sinceMs() >= usualMs || !copying.containsAll(wait.partitions()))
+                .filter(wait -> holdsAny(offsets, release.offsets()))
+                .ifPresent(wait -> problems.put(
+                        HELD,
+                        "they are held back, because they are ahead of " + named(wait.partitions())
+                                + ": let that mirror catch up, or set " + LinkSettings.HOLD_BACK + "=false"));
+        return release.offsets();
+    }
+
+    private Map<TopicPartition, Long> copiedEnds(List<MirrorTopic> linked) {
+        Map<TopicPartition, Long> ends = target.allEnds(MirrorTopic.namesOf(linked));
+        linked.forEach(mirror ->
+                mirror.partitions().stream().filter(mirror::hasOtherRecords).forEach(ends::remove));
+        return ends;
+    }
+
+    /** Whether one of the source's offsets is neither copied nor released. */
+    private boolean holdsAny(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> released) {
+        return offsets.entrySet().stream().anyMatch(group -> {
+            Map<TopicPartition, Long> copied =
+                    previous.of(group.getKey(), group.getValue().keySet());
+            released.getOrDefault(group.getKey(), Map.of())
+                    .forEach((each, offset) -> copied.put(each, offset.offset()));
+            return group.getValue().entrySet().stream()
+                    .anyMatch(each -> copied.getOrDefault(each.getKey(), -1L)
+                            != each.getValue().offset());
+        });
     }
 
     private Map<String, KafkaException> commit(
-            Map<String, Map<TopicPartition, OffsetAndMetadata>> wanted, Map<TopicPartition, Long> ends) {
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> wanted,
+            Map<TopicPartition, Long> ends,
+            Map<String, String> problems) {
         var copies = committed(target, wanted.keySet());
+        Map<String, Set<TopicPartition>> changed = new HashMap<>();
         Map<String, KafkaFuture<Void>> commits = new HashMap<>();
         copies.values().forEach((group, current) -> {
-            var changes = GroupOffsets.changes(
-                    requireNonNull(wanted.get(group)), previous.getOrDefault(group, Map.of()), current, ends);
+            var offsets = requireNonNull(wanted.get(group));
+            var changes = GroupOffsets.changes(offsets, previous.of(group, offsets.keySet()), current, ends);
             if (!changes.isEmpty()) {
+                changed.put(group, changes.keySet());
                 commits.put(
                         group,
                         committer
@@ -86,10 +201,46 @@ final class GroupSync {
             }
         });
         Map<String, KafkaException> failures = new TreeMap<>(Answers.of(commits).failures());
-        // A group with members here owns its offsets.
-        failures.values().removeIf(UnknownMemberIdException.class::isInstance);
+        Map<String, Set<TopicPartition>> refused = new TreeMap<>(changed);
+        refused.keySet().removeIf(group -> !(failures.get(group) instanceof UnknownMemberIdException));
+        failures.keySet().removeAll(refused.keySet());
         failures.putAll(copies.failures());
+        reportRefused(refused, problems);
+        wanted.forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
+            if (!failures.containsKey(group)
+                    && !refused.getOrDefault(group, Set.of()).contains(partition)) {
+                previous.put(group, partition, offset.offset());
+            }
+        }));
         return failures;
+    }
+
+    /** A group with members here owns its offsets in the topics that they read. Removes those, and reports the others. */
+    private void reportRefused(Map<String, Set<TopicPartition>> refused, Map<String, String> problems) {
+        if (refused.isEmpty()) {
+            return;
+        }
+        var described = Answers.of(
+                target.admin().describeConsumerGroups(refused.keySet()).describedGroups());
+        described.values().forEach((group, description) -> {
+            Set<String> read = description.members().stream()
+                    .flatMap(member -> member.assignment().topicPartitions().stream())
+                    .map(TopicPartition::topic)
+                    .collect(Collectors.toSet());
+            requireNonNull(refused.get(group)).removeIf(partition -> read.contains(partition.topic()));
+        });
+        Map<String, Set<String>> byTopic = new TreeMap<>();
+        refused.forEach((group, partitions) ->
+                partitions.forEach(partition -> byTopic.computeIfAbsent(partition.topic(), topic -> new TreeSet<>())
+                        .add(group)));
+        byTopic.forEach((topic, groups) -> problems.put(
+                REFUSED + topic,
+                "the offsets of " + named(groups) + " are not copied, because a group with members here takes none"));
+    }
+
+    private static String named(Collection<?> things) {
+        return things.stream().limit(NAMED).map(Object::toString).collect(Collectors.joining(", "))
+                + (things.size() > NAMED ? " and others" : "");
     }
 
     /** The names of the groups that can have committed offsets. */

@@ -5,10 +5,11 @@ import static io.ottla.clients.KafkaResults.result;
 import io.ottla.mirror.job.Job;
 import io.ottla.mirror.job.Problems;
 import io.ottla.parts.PartContext;
+import io.ottla.parts.stall.StallRule;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
@@ -26,20 +27,30 @@ final class Keeper extends Job {
     private final PartContext node;
     private final KeeperClients clients;
     private final Problems log;
+    private final LinkStalls stalls;
     private final LinkMetrics metrics;
+    private final Problems warned;
     private @Nullable LinkSync sync;
+    private long stallMs = StallRule.DEFAULT_LIMIT_MS;
 
-    Keeper(String name, PartContext node, KeeperClients clients, Problems log) {
+    Keeper(String name, PartContext node, KeeperClients clients, Problems log, LinkStalls stalls) {
         this.name = name;
         this.node = node;
         this.clients = clients;
         this.log = log;
+        this.stalls = stalls;
+        warned = new Problems("Link " + name);
         metrics = new LinkMetrics(name, node.clusterId());
     }
 
     static boolean owns(int nodeId, String link, List<Integer> liveNodes) {
         List<Integer> sorted = liveNodes.stream().sorted().toList();
         return !sorted.isEmpty() && sorted.get(Math.floorMod(link.hashCode(), sorted.size())) == nodeId;
+    }
+
+    /** Whether an operator waits for the keeper. */
+    static boolean hasRequests(Link link) {
+        return !Notes.PROMOTE.read(link).isEmpty() || !Notes.SWAP.read(link).isEmpty();
     }
 
     @Override
@@ -53,6 +64,8 @@ final class Keeper extends Job {
         } catch (KafkaException e) {
             // The link may have been deleted meanwhile, or the node is stopping.
             if (!(e instanceof UnknownTopicOrPartitionException) && !clients.isClosed()) {
+                // The keeper cannot publish this, so only its node's metric shows it.
+                stalls.update(Map.of(SYNC, Answers.reason(e)), System.currentTimeMillis(), stallMs);
                 throw e;
             }
         }
@@ -65,54 +78,63 @@ final class Keeper extends Job {
                 .toList();
         if (!owns(node.peers().ownId(), name, live)) {
             sync = null;
+            stalls.clear();
             clients.disconnect(name);
             logChanges(Map.of());
             return;
         }
         Link link = target.link(name);
-        if (hasElapsed(SYNC, link.settings().interval())
-                || !Notes.PROMOTE.read(link).isEmpty()) {
-            publish(link, round(link));
+        stallMs = link.settings().stallMs();
+        if (hasElapsed(SYNC, link.settings().interval()) || hasRequests(link)) {
+            round(link);
         }
     }
 
-    private Map<String, String> round(Link link) {
-        if (sync == null) {
-            sync = new LinkSync(clients.target(), clients.committer());
+    private void round(Link link) {
+        LinkSync running = sync;
+        if (running == null) {
+            stalls.inherit(LinkStalls.stored(link));
+            running = new LinkSync(name, clients, stalls);
+            sync = running;
         }
+        Map<String, String> problems = new TreeMap<>();
         try {
-            return sync.run(link, () -> clients.source(link).checked(link.sourceId()));
+            problems.putAll(running.run(link, () -> clients.source(link).checked(link.sourceId())));
+            Notes.WARNING.replace(clients.target(), link, shortened(running.warnings(), MAX_PROBLEMS));
+            running.warnings().forEach(warned::report);
         } catch (KafkaException e) {
             clients.disconnect(name);
-            return Map.of(SYNC, Answers.reason(e));
+            // A round that fails has mended nothing.
+            problems.putAll(Notes.PROBLEM.read(link));
+            problems.put(SYNC, Answers.reason(e));
         }
+        publish(link, problems);
     }
 
-    /** Stores the problems with the link, where every node can show them. Only changes are written. */
+    /** Stores the problems and stalls with the link, where every node can show them. */
     private void publish(Link link, Map<String, String> found) {
-        Map<String, String> problems = new TreeMap<>();
-        found.forEach((subject, reason) -> {
-            if (problems.size() < MAX_PROBLEMS) {
-                problems.put(subject, reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)));
-            }
-        });
-        Map<String, String> stored = Notes.PROBLEM.read(link);
-        Notes.PROBLEM.remove(
-                clients.target(),
-                name,
-                stored.keySet().stream()
-                        .filter(subject -> !problems.containsKey(subject))
-                        .toList());
-        Notes.PROBLEM.put(
-                clients.target(),
-                name,
-                problems.keySet().stream()
-                        .filter(subject -> !Objects.equals(problems.get(subject), stored.get(subject)))
-                        .toList(),
-                subject -> problems.getOrDefault(subject, ""));
+        Map<String, String> stalled = new TreeMap<>();
+        stalls.update(found, System.currentTimeMillis(), stallMs)
+                .forEach((subject, stall) -> stalled.put(subject, LinkStalls.note(stall)));
+        Map<String, String> problems = shortened(found, MAX_PROBLEMS);
+        Notes.PROBLEM.replace(clients.target(), link, problems);
+        Notes.STALL.replace(clients.target(), link, shortened(stalled, stalled.size()));
         // A waiting promote is no warning.
         problems.keySet().removeIf(subject -> subject.startsWith(LinkSync.PROMOTE));
         logChanges(problems);
+    }
+
+    /** Keeps the subjects that concern the whole link before those of single topics. */
+    private static Map<String, String> shortened(Map<String, String> reasons, int count) {
+        Map<String, String> kept = new TreeMap<>();
+        reasons.entrySet().stream()
+                .sorted(Comparator.comparing(
+                        entry -> entry.getKey().contains(" ") && !entry.getKey().equals(GroupSync.HELD)))
+                .limit(count)
+                .forEach(entry -> kept.put(
+                        entry.getKey(),
+                        entry.getValue().substring(0, Math.min(entry.getValue().length(), MAX_REASON_CHARS))));
+        return kept;
     }
 
     private void logChanges(Map<String, String> problems) {

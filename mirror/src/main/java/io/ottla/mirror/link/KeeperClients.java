@@ -1,16 +1,20 @@
 package io.ottla.mirror.link;
 
+import io.ottla.clients.ClusterClients;
 import io.ottla.parts.PartContext;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
 
 /** The clients of a node's keepers, created at first use. Closing them ends the requests that keepers wait for. Thread-safe. */
 final class KeeperClients implements AutoCloseable {
     private final PartContext node;
     private final Map<String, LinkAdmin> local = new ConcurrentHashMap<>();
     private final Map<String, Connected> sources = new ConcurrentHashMap<>();
+    private @Nullable Producer<byte[], byte[]> producer;
     private volatile boolean closed;
 
     private record Connected(Map<String, String> settings, SourceCluster cluster) {}
@@ -25,6 +29,31 @@ final class KeeperClients implements AutoCloseable {
 
     LinkAdmin committer() {
         return local(GroupSync.CLIENT_ID);
+    }
+
+    ClusterClients all() {
+        return node.clients();
+    }
+
+    Duration timeout() {
+        return LinkPart.timeout(node);
+    }
+
+    synchronized Producer<byte[], byte[]> producer() {
+        checkOpen();
+        if (producer == null) {
+            int millis = (int) timeout().toMillis();
+            producer = all().producer(
+                            "ottla-link-keeper",
+                            Map.of(
+                                    "max.block.ms",
+                                    millis,
+                                    "request.timeout.ms",
+                                    millis / 2,
+                                    "delivery.timeout.ms",
+                                    millis));
+        }
+        return producer;
     }
 
     private LinkAdmin local(String clientId) {
@@ -69,5 +98,10 @@ final class KeeperClients implements AutoCloseable {
         closed = true;
         sources.keySet().forEach(this::disconnect);
         local.values().forEach(cluster -> cluster.admin().close(Duration.ZERO));
+        synchronized (this) {
+            if (producer != null) {
+                producer.close(Duration.ZERO);
+            }
+        }
     }
 }

@@ -29,7 +29,7 @@ final class Keepers implements AutoCloseable {
 
     private record Wanted(Set<String> links) {}
 
-    private record Running(ActorRef<JobActor.Step> actor, Problems problems) {}
+    private record Running(ActorRef<JobActor.Step> actor, Problems problems, LinkStalls stalls) {}
 
     Keepers(PartContext node) {
         this.node = node;
@@ -51,11 +51,15 @@ final class Keepers implements AutoCloseable {
         for (String link : wanted.links()) {
             if (!running.containsKey(link)) {
                 Problems problems = new Problems("Link " + link);
-                var keeper = JobActor.create("keeper", problems, () -> new Keeper(link, node, clients, problems));
+                LinkStalls stalls = new LinkStalls();
+                var keeper =
+                        JobActor.create("keeper", problems, () -> new Keeper(link, node, clients, problems, stalls));
                 running.put(
                         link,
                         new Running(
-                                context.spawnAnonymous(keeper, DispatcherSelector.fromConfig(OWN_THREAD)), problems));
+                                context.spawnAnonymous(keeper, DispatcherSelector.fromConfig(OWN_THREAD)),
+                                problems,
+                                stalls));
             }
         }
         return Behaviors.same();
@@ -67,6 +71,10 @@ final class Keepers implements AutoCloseable {
                 "ottla_mirror_problems",
                 Map.of("link", link),
                 keeper.problems().current().size())));
+        running.forEach((link, keeper) -> samples.add(new Sample(
+                "ottla_mirror_stalled_seconds",
+                Map.of("link", link),
+                keeper.stalls().seconds(System.currentTimeMillis()))));
         return samples;
     }
 

@@ -14,6 +14,11 @@ record Link(String name, Map<String, String> values, Set<String> secrets) {
         return values.getOrDefault(LinkSettings.SOURCE_ID, "");
     }
 
+    /** Whether it mirrors topics that appear at the source. */
+    boolean findsTopics() {
+        return Notes.SEARCH_ENDED.read(this).isEmpty();
+    }
+
     LinkSettings settings() {
         return new LinkSettings(values);
     }

@@ -29,6 +29,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
@@ -170,6 +171,26 @@ record LinkAdmin(Admin admin) {
         partitions.forEach(partition ->
                 ends.put(partition, listed.partitionResult(partition).thenApply(info -> info.offset())));
         return Answers.of(ends);
+    }
+
+    /** The high watermarks of all partitions of the topics that exist. One without a leader is not waited for: its end is -1. */
+    Map<TopicPartition, Long> allEnds(Collection<String> topics) {
+        Answers<String, TopicDescription> described = topics(topics);
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        described.failures().values().removeIf(UnknownTopicOrPartitionException.class::isInstance);
+        described.failures().keySet().forEach(topic -> ends.put(new TopicPartition(topic, 0), -1L));
+        List<TopicPartition> led = new ArrayList<>();
+        described.values().forEach((topic, description) -> {
+            for (TopicPartitionInfo info : description.partitions()) {
+                TopicPartition partition = new TopicPartition(topic, info.partition());
+                ends.put(partition, -1L);
+                if (info.leader() != null && !info.leader().isEmpty()) {
+                    led.add(partition);
+                }
+            }
+        });
+        ends.putAll(ends(led, IsolationLevel.READ_UNCOMMITTED).values());
+        return ends;
     }
 
     /** With an empty prefix, the settings of topics. */

@@ -1,21 +1,25 @@
 package io.ottla.mirror.link;
 
+import io.ottla.parts.MirrorState;
 import io.ottla.parts.PartContext;
+import io.ottla.parts.stall.Stall;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.common.IsolationLevel;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidRequestException;
 
 /** An operator's commands on links. The target authorizes each before the source is contacted. Blocks. */
 record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
-    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(4);
+    static final Duration STATUS_TIMEOUT = Duration.ofSeconds(4);
+    private static final String DEFAULT_ACL_SCOPE = "mirrors";
 
     /** Creates a link and the mirrors of its patterns. A given source id must be the one that answers. */
     List<TopicResult> create(String name, Map<String, String> given, Optional<String> sourceId) {
@@ -68,6 +72,7 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
     private void store(Link link, String sourceId, boolean validateOnly) {
         Map<String, String> values = new HashMap<>(link.values());
         values.put(LinkSettings.SOURCE_ID, sourceId);
+        values.putIfAbsent(LinkSettings.ACL_SCOPE, DEFAULT_ACL_SCOPE);
         target.changeLink(link.name(), LinkAction.CREATE, values, List.of(), validateOnly);
     }
 
@@ -75,7 +80,16 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
         LinkSettings.checkNames(set.keySet());
         LinkSettings.checkNames(unset);
         var unused = new LinkSettings(set);
-        target.changeLink(name, LinkAction.UPDATE, set, unset, dryRun);
+        Map<String, String> values = new HashMap<>(set);
+        Set<String> removed = new HashSet<>(unset);
+        // Without a value, the link would count as one of 0.1.0.
+        if (removed.remove(LinkSettings.ACL_SCOPE)) {
+            values.put(LinkSettings.ACL_SCOPE, DEFAULT_ACL_SCOPE);
+        }
+        target.changeLink(name, LinkAction.UPDATE, values, removed, dryRun);
+        if (set.containsKey("topics") && !dryRun) {
+            Notes.SEARCH_ENDED.forget(target, target.link(name), entry -> true);
+        }
     }
 
     void delete(String name, boolean force) {
@@ -108,28 +122,34 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
 
     List<MirrorStatus> status(Link link, Collection<String> topics, Duration timeout) {
         Collection<MirrorTopic> mirrors = target.mirrors(topics).values();
-        List<TopicPartition> linked = MirrorTopic.partitionsOf(
+        List<String> linked = MirrorTopic.namesOf(
                 mirrors.stream().filter(MirrorTopic::isLinked).toList());
-        Map<TopicPartition, Long> copied =
-                target.ends(linked, IsolationLevel.READ_UNCOMMITTED).values();
+        Map<TopicPartition, Long> copied = target.allEnds(linked);
         Map<TopicPartition, Long> written = new HashMap<>();
         Map<String, String> problems = Notes.PROBLEM.read(link);
         if (!linked.isEmpty()) {
             try (SourceCluster cluster = connect(link, timeout)) {
-                LinkAdmin source = cluster.checked(link.sourceId());
-                Set<String> existing = source.topicNames();
-                var asked = linked.stream()
-                        .filter(partition -> existing.contains(partition.topic()))
-                        .toList();
-                written.putAll(
-                        source.ends(asked, IsolationLevel.READ_UNCOMMITTED).values());
+                written.putAll(cluster.checked(link.sourceId()).allEnds(linked));
             } catch (KafkaException e) {
                 problems.put(MirrorStatus.SOURCE, Answers.reason(e));
             }
         }
         Set<String> promoting = Promotion.topics(link, Promotion.REQUESTED);
+        Map<String, String> frozen = Notes.SOURCE_FROZEN.read(link);
+        Map<String, Stall> stalls = LinkStalls.stored(link);
         return mirrors.stream()
-                .map(mirror -> new MirrorStatus(mirror, promoting.contains(mirror.name()), problems, written, copied))
+                .map(mirror -> new MirrorStatus(
+                        mirror,
+                        promoting.contains(mirror.name()),
+                        Optional.ofNullable(mirror.isLinked() ? null : frozen.get(mirror.name()))
+                                .map(Boolean::valueOf),
+                        Stream.of(LinkSync.TOPIC, LinkSync.PROMOTE)
+                                .flatMap(kind -> Stream.ofNullable(stalls.get(kind + mirror.name())))
+                                .filter(stall -> mirror.is(MirrorState.MIRRORING))
+                                .findFirst(),
+                        problems,
+                        written,
+                        copied))
                 .toList();
     }
 

@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.parts.stall.Stall;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -34,7 +36,10 @@ record LinkDocuments(String baseUri, String clusterId) {
                 .put("bootstrap_servers", link.values().get(LinkSettings.BOOTSTRAP))
                 .put("link_state", problems.containsKey(Keeper.SYNC) ? "UNAVAILABLE" : "ACTIVE")
                 .put("link_error", problems.containsKey(Keeper.SYNC) ? "UNKNOWN" : "NO_ERROR")
-                .put("link_error_message", problems.get(Keeper.SYNC));
+                .put("link_error_message", problems.get(Keeper.SYNC))
+                .put("finds_topics", link.findsTopics());
+        putStall(json, LinkStalls.oldest(LinkStalls.stored(link)));
+        Notes.WARNING.read(link).forEach(json.putObject("warnings")::put);
         ArrayNode names = json.putArray("topic_names");
         topics.forEach(names::add);
         ObjectNode reasons = json.putObject("problems");
@@ -77,12 +82,15 @@ record LinkDocuments(String baseUri, String clusterId) {
                 .put("state", status.state().name())
                 .put("reason", status.reason())
                 .put("lag", status.totalLag())
-                .put("lag_is_exact", status.isExact());
+                .put("lag_is_exact", status.isExact())
+                .put("source_frozen", status.sourceFrozen().orElse(null));
+        putStall(json, status.stall());
         ArrayNode lags = json.putArray("mirror_lags");
-        for (TopicPartition partition : topic.partitions()) {
+        for (TopicPartition partition : status.partitions()) {
             lags.addObject()
                     .put("partition", partition.partition())
                     .put("lag", status.lag(partition))
+                    .put("lag_is_exact", status.isExact(partition))
                     .put("last_source_fetch_offset", status.sourceEnd(partition))
                     .put("state", topic.text(partition, "state"))
                     .put("reason", topic.text(partition, "reason"))
@@ -91,6 +99,11 @@ record LinkDocuments(String baseUri, String clusterId) {
                     .put("aborted_transactions", topic.text(partition, "aborted"));
         }
         return json;
+    }
+
+    private static void putStall(ObjectNode json, Optional<Stall> stall) {
+        stall.ifPresentOrElse(
+                found -> found.document().forEach(json.putObject("stalled")::put), () -> json.putNull("stalled"));
     }
 
     ObjectNode results(String link, List<TopicResult> results) {
@@ -105,6 +118,7 @@ record LinkDocuments(String baseUri, String clusterId) {
         ObjectNode json = resource("AlterMirrorsData", path + "/" + one.topic())
                 .put("mirror_topic_name", one.topic())
                 .put("message", one.message())
+                .put("warning", one.warning().isEmpty() ? null : one.warning())
                 .put("messages_truncated", one.truncated());
         json.putArray("mirror_lags");
         return one.refused()

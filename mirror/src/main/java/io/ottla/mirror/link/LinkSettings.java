@@ -1,8 +1,10 @@
 package io.ottla.mirror.link;
 
+import io.ottla.parts.stall.StallRule;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +23,9 @@ import org.apache.kafka.common.resource.ResourceType;
 final class LinkSettings {
     static final String BOOTSTRAP = "bootstrap.servers";
     static final String SOURCE_ID = "source.cluster.id";
+    static final String ACL_SCOPE = "acl.scope";
+    static final String HOLD_BACK = "consumer.offset.hold.back";
+    private static final String UNSCOPED = "0.1.0";
     private static final String SCHEMAS = "_schemas";
     private static final String SUBJECT_ACL_PREFIX = "subject:";
     private static final ConfigDef.Importance ANY = ConfigDef.Importance.MEDIUM;
@@ -40,6 +45,15 @@ final class LinkSettings {
                     ConfigDef.ValidList.in("TOPIC", "GROUP", "TRANSACTIONAL_ID", "CLUSTER", "DELEGATION_TOKEN", "USER"),
                     ANY,
                     "")
+            .define(
+                    ACL_SCOPE,
+                    ConfigDef.Type.STRING,
+                    UNSCOPED,
+                    ConfigDef.ValidString.in(UNSCOPED, "mirrors", "prefixes", "all"),
+                    ANY,
+                    "")
+            .define(HOLD_BACK, ConfigDef.Type.BOOLEAN, true, ANY, "")
+            .define("stall.ms", ConfigDef.Type.LONG, StallRule.DEFAULT_LIMIT_MS, ConfigDef.Range.atLeast(100), ANY, "")
             .define("ottla.mirror.keep", ConfigDef.Type.LIST, "", ANY, "")
             .define("replication.factor", ConfigDef.Type.SHORT, null, ANY, "")
             .define("sync.interval.ms", ConfigDef.Type.INT, 5000, ConfigDef.Range.atLeast(100), ANY, "");
@@ -131,12 +145,31 @@ final class LinkSettings {
         if (resource.resourceType() != ResourceType.TOPIC || topics.isEmpty()) {
             return false;
         }
-        if (resource.name().startsWith(SUBJECT_ACL_PREFIX)) {
+        if (isSubject(resource)) {
             return topics.contains(SCHEMAS);
         }
         return resource.patternType() == PatternType.PREFIXED
                 ? topics.stream().anyMatch(topic -> topic.startsWith(resource.name()))
                 : resource.name().equals(ResourcePattern.WILDCARD_RESOURCE) || topics.contains(resource.name());
+    }
+
+    static boolean isSubject(ResourcePattern resource) {
+        return resource.resourceType() == ResourceType.TOPIC && resource.name().startsWith(SUBJECT_ACL_PREFIX);
+    }
+
+    /** Empty for a link of 0.1.0, which copies everything. */
+    Optional<AclScope> aclScope() {
+        return Optional.of(values.getString(ACL_SCOPE))
+                .filter(name -> !name.equals(UNSCOPED))
+                .map(name -> AclScope.valueOf(name.toUpperCase(Locale.ROOT)));
+    }
+
+    boolean holdsOffsetsBack() {
+        return values.getBoolean(HOLD_BACK);
+    }
+
+    long stallMs() {
+        return values.getLong("stall.ms");
     }
 
     boolean syncsGroups() {

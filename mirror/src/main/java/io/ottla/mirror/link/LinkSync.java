@@ -3,6 +3,7 @@ package io.ottla.mirror.link;
 import io.ottla.parts.MirrorState;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,15 +18,29 @@ final class LinkSync {
     static final String TOPIC = "topic ";
     static final String PROMOTE = "promote ";
 
+    private static final String MEMORY = "copied offsets";
+
+    private final KeeperClients clients;
     private final LinkAdmin target;
+    private final CopiedOffsets copied;
     private final GroupSync groups;
     private final Promotion promotion;
     private final AclSync acls = new AclSync();
+    private final LinkStalls stalls;
+    private final Map<String, String> warnings = new TreeMap<>();
 
-    LinkSync(LinkAdmin target, LinkAdmin committer) {
-        this.target = target;
-        groups = new GroupSync(target, committer);
+    LinkSync(String link, KeeperClients clients, LinkStalls stalls) {
+        this.clients = clients;
+        this.stalls = stalls;
+        target = clients.target();
+        copied = new CopiedOffsets(link);
+        groups = new GroupSync(target, clients.committer(), clients.all(), copied);
         promotion = new Promotion(target);
+    }
+
+    /** The warnings of the last whole round, by subject. */
+    Map<String, String> warnings() {
+        return warnings;
     }
 
     /** Returns the problems by subject. Throws if a whole cluster fails. */
@@ -33,7 +48,15 @@ final class LinkSync {
         Map<String, MirrorTopic> mirrors = target.mirrors(target.topicsOf(link.name()));
         promotion.forgetFinished(link, mirrors);
         Set<String> failedOver = noteFailovers(link, mirrors.values());
-        LinkAdmin source = connect.get();
+        if (!link.findsTopics()
+                && !Keeper.hasRequests(link)
+                && mirrors.values().stream().noneMatch(MirrorTopic::isLinked)) {
+            // The source may be gone for good, and nothing is wanted of it.
+            stalls.observe(List.of(), Map.of(), Map.of(), System.currentTimeMillis());
+            warnings.clear();
+            return Map.of();
+        }
+        LinkAdmin source = connectAndCompare(mirrors.values(), connect);
         promotion.undoCancelled(link, source, mirrors.keySet());
         TopicSync topics = new TopicSync(link, source, target);
         Set<String> selected = new HashSet<>(topics.selected());
@@ -42,7 +65,9 @@ final class LinkSync {
         selected.removeIf(topic -> mirrors.containsKey(topic) || failedOver.contains(topic));
         // A new mirror must not inherit the promote of a deleted one whose source is still frozen.
         selected.removeAll(Notes.PROMOTE.read(link).keySet());
-        topics.create(topics.plan(selected));
+        if (link.findsTopics()) {
+            topics.create(topics.plan(selected));
+        }
 
         // Read again: connecting can take long, and a topic that has failed over must keep its settings.
         Collection<MirrorTopic> all = target.mirrors(mirrors.keySet()).values();
@@ -50,20 +75,48 @@ final class LinkSync {
         active.removeIf(mirror -> !mirror.is(MirrorState.MIRRORING));
         Set<String> unchanged = topics.update(active).keySet();
         active.removeIf(mirror -> !unchanged.contains(mirror.name()));
-        Map<String, String> problems = copyAclsAndGroups(link, source, all, active, false);
+        topics.checkPaused(
+                all.stream().filter(mirror -> mirror.is(MirrorState.PAUSED)).toList());
+        Map<String, String> problems = new TreeMap<>();
+        attempt(MEMORY, problems, () -> copied.load(clients.all(), target, clients.timeout()));
+        problems.putAll(copyAclsAndGroups(link, source, all, active, GroupSync.Occasion.ROUND));
+        attempt(MEMORY, problems, () -> copied.save(clients::producer, target));
         attempt("acls", problems, () -> {
             acls.disown(link, target, gone);
             Notes.FAILED_OVER.remove(target, link.name(), gone);
         });
         topics.problems().forEach((topic, reason) -> problems.put(TOPIC + topic, reason));
+        warnings.clear();
+        acls.warning().filter(text -> link.settings().syncsAcls()).ifPresent(text -> warnings.put("acls", text));
 
         Set<String> requested = Promotion.topics(link, Promotion.REQUESTED);
         requested.removeAll(topics.problems().keySet());
         active.removeIf(mirror -> !requested.contains(mirror.name()));
         promotion
-                .advance(link, source, active, (ready, last) -> copyAclsAndGroups(link, source, all, ready, last))
+                .advance(
+                        link,
+                        source,
+                        active,
+                        (ready, last) -> copyAclsAndGroups(
+                                link, source, all, ready, last ? GroupSync.Occasion.LAST : GroupSync.Occasion.MOVE))
                 .forEach((topic, obstacle) -> problems.put(PROMOTE + topic, "waiting for " + obstacle));
+        problems.putAll(new Swap(link, source, target).finish(mirrors));
         return problems;
+    }
+
+    /** The mirrors are watched for stalls even if the source does not answer. */
+    private LinkAdmin connectAndCompare(Collection<MirrorTopic> mirrors, Supplier<LinkAdmin> connect) {
+        List<String> active = MirrorTopic.namesOf(mirrors.stream()
+                .filter(mirror -> mirror.is(MirrorState.MIRRORING))
+                .toList());
+        Map<TopicPartition, Long> written = new HashMap<>();
+        try {
+            LinkAdmin source = connect.get();
+            written.putAll(source.allEnds(active));
+            return source;
+        } finally {
+            stalls.observe(mirrors, written, target.allEnds(active), System.currentTimeMillis());
+        }
     }
 
     /** Brings the notes of failed-over topics up to date, and returns the topics that had one before. */
@@ -77,24 +130,23 @@ final class LinkSync {
             }
         }
         Notes.FAILED_OVER.put(target, link.name(), added, topic -> "");
+        Notes.SEARCH_ENDED.forget(target, link, entry -> !mirroredAgain.isEmpty());
         Notes.FAILED_OVER.remove(target, link.name(), mirroredAgain);
         return noted;
     }
 
     private Map<String, String> copyAclsAndGroups(
-            Link link, LinkAdmin source, Collection<MirrorTopic> topics, List<MirrorTopic> active, boolean last) {
+            Link link,
+            LinkAdmin source,
+            Collection<MirrorTopic> topics,
+            List<MirrorTopic> active,
+            GroupSync.Occasion occasion) {
         Map<String, String> problems = new TreeMap<>();
         LinkSettings settings = link.settings();
         if (settings.syncsAcls() && !active.isEmpty()) {
             attempt("acls", problems, () -> acls.sync(link, source, target, topics));
         }
-        // In a diverged or stopped partition, the source's offsets may mean other records.
-        List<TopicPartition> copying = active.stream()
-                .flatMap(mirror -> mirror.partitions().stream().filter(mirror::isCopying))
-                .toList();
-        if (settings.syncsGroups() && !copying.isEmpty()) {
-            attempt("groups", problems, () -> groups.sync(source, settings, copying, last));
-        }
+        attempt("groups", problems, () -> groups.sync(source, settings, topics, active, occasion, problems));
         return problems;
     }
 

@@ -3,9 +3,12 @@ package io.ottla.mirror.link;
 import io.ottla.parts.MirrorState;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One command of an operator on topics of a link. Each topic is answered by itself. Blocks. */
 final class MirrorCommands {
@@ -15,6 +18,7 @@ final class MirrorCommands {
     private final LinkCommands links;
     private final LinkAdmin target;
     private final Link link;
+    private final boolean all;
     private final Map<String, MirrorTopic> mirrors;
     private final Map<String, TopicResult> results = new TreeMap<>();
 
@@ -23,6 +27,7 @@ final class MirrorCommands {
         this.links = links;
         this.link = link;
         target = links.target();
+        all = choice.isAll();
         mirrors = target.mirrors(
                 target.topicsOf(link.name()).stream().filter(choice::includes).toList());
         mirrors.values()
@@ -51,6 +56,8 @@ final class MirrorCommands {
         Set<String> promoting = Promotion.topics(link, Promotion.REQUESTED);
         promoting.retainAll(mirrors.keySet());
         note(promoting, Promotion.CANCELLED);
+        forget(Notes.SWAP, promoting::contains);
+        forget(Notes.SEARCH_ENDED, entry -> all || !promoting.isEmpty());
         act(MirrorAction.RESUME);
         if (acceptLoss) {
             refuseWithoutSource();
@@ -68,8 +75,24 @@ final class MirrorCommands {
         }
     }
 
-    /** Asks the keeper to promote the topics. */
-    List<TopicResult> promote() {
+    /** Asks the keeper to promote the topics, and then to make their old source follow. */
+    List<TopicResult> swap(Swap.Then then) {
+        links.checkMayAlter(link);
+        try (SourceCluster cluster = links.connect(link, LinkPart.timeout(links.node()))) {
+            new Swap(link, cluster.checked(link.sourceId()), target)
+                    .check(mirrors.keySet())
+                    .forEach((name, refusal) -> refuse(name, "the source refuses: " + Answers.reason(refusal)));
+        }
+        for (MirrorTopic mirror : List.copyOf(mirrors.values())) {
+            if (!mirror.isLinked()) {
+                refuse(mirror.name(), "it is no mirror: run truncate-and-restore in the other cluster");
+            }
+        }
+        return promote(false, Optional.of(then));
+    }
+
+    /** Asks the keeper to promote the topics. With {@code skipGroups} it does not wait for groups that have members here. */
+    List<TopicResult> promote(boolean skipGroups, Optional<Swap.Then> swap) {
         links.checkMayAlter(link);
         Set<String> cancelled = Promotion.topics(link, Promotion.CANCELLED);
         for (MirrorStatus status : links.status(link, mirrors.keySet(), LinkPart.timeout(links.node()))) {
@@ -83,25 +106,41 @@ final class MirrorCommands {
                 refuse(name, "the topic is " + status.state() + ": promote it when it is mirroring, or use failover");
             }
         }
+        endSearch();
+        put(Notes.SKIP_GROUPS, skipGroups ? Optional.of("") : Optional.empty());
+        put(Notes.SWAP, swap.map(Swap.Then::name));
         note(mirrors.keySet(), Promotion.REQUESTED);
         Map<String, String> problems = Notes.PROBLEM.read(link);
-        problems.keySet().retainAll(Set.of("acls", "groups"));
-        return finish(
-                problems.isEmpty()
-                        ? "promoting"
-                        : "promoting; it may have to wait: " + String.join("; ", problems.values()));
+        for (String name : mirrors.keySet()) {
+            String obstacles = Stream.of("acls", "groups", skipGroups ? "" : GroupSync.REFUSED + name)
+                    .flatMap(subject -> Stream.ofNullable(problems.get(subject)))
+                    .collect(Collectors.joining("; "));
+            results.put(
+                    name,
+                    TopicResult.done(
+                                    name,
+                                    obstacles.isEmpty() ? "promoting" : "promoting; it may have to wait: " + obstacles)
+                            .warning(skipGroups ? problems.getOrDefault(GroupSync.REFUSED + name, "") : ""));
+        }
+        return List.copyOf(results.values());
     }
 
-    /** Only a dry run contacts the source. */
+    /** It does not depend on the source. */
     List<TopicResult> failover() {
+        links.checkMayAlter(link);
+        FailoverReport report = new FailoverReport(links, link, List.copyOf(mirrors.values()));
+        if (!links.dryRun()) {
+            report.copyHeldOffsets();
+        }
+        endSearch();
+        forget(Notes.SWAP, mirrors::containsKey);
+        forget(
+                Notes.SOURCE_FROZEN,
+                name -> mirrors.containsKey(name) && mirrors.get(name).isLinked());
         act(MirrorAction.FAILOVER);
         if (links.dryRun()) {
-            for (MirrorStatus status : links.status(link, mirrors.keySet())) {
-                String loss = "would lose " + (status.isExact() ? "" : "at least ") + status.totalLag() + " offsets";
-                results.put(
-                        status.topic().name(),
-                        TopicResult.done(status.topic().name(), loss + warnings(status.topic())));
-            }
+            links.status(link, mirrors.keySet())
+                    .forEach(status -> results.put(status.topic().name(), report.preview(status)));
         } else {
             mirrors.keySet()
                     .forEach(
@@ -111,21 +150,33 @@ final class MirrorCommands {
                                             name,
                                             "the failover has begun and waits for the topic's replicas: watch the link's status")));
             Notes.FAILED_OVER.put(target, link.name(), mirrors.keySet(), topic -> "");
+            report.countPartitions();
             target.awaitState(mirrors.keySet(), MirrorState.WRITABLE)
-                    .forEach((name, topic) -> results.put(name, TopicResult.done(name, "writable" + warnings(topic))));
+                    .forEach((name, topic) -> results.put(name, report.writable(topic)));
         }
         return List.copyOf(results.values());
     }
 
-    private static String warnings(MirrorTopic topic) {
-        String aborted = topic.partitions().stream()
-                .filter(partition -> !topic.text(partition, "aborted").isEmpty())
-                .map(partition -> topic.text(partition, "aborted") + " in " + partition)
-                .collect(Collectors.joining(", "));
-        return (aborted.isEmpty() ? "" : "; aborted the open transactions (producer:epoch) " + aborted)
-                + (topic.name().endsWith("-changelog")
-                        ? "; a changelog may not match its input: reset the Streams application"
-                        : "");
+    /** After all topics have left, a new one at the old source must not become a read-only mirror here. */
+    private void endSearch() {
+        if (all && !links.dryRun()) {
+            Notes.SEARCH_ENDED.put(target, link.name(), List.of("topics"), entry -> "");
+        }
+    }
+
+    /** Sets or removes a note of each chosen topic. */
+    private void put(Notes notes, Optional<String> text) {
+        if (text.isEmpty()) {
+            forget(notes, mirrors::containsKey);
+        } else if (!links.dryRun()) {
+            notes.put(target, link.name(), mirrors.keySet(), topic -> text.get());
+        }
+    }
+
+    private void forget(Notes notes, Predicate<String> subjects) {
+        if (!links.dryRun()) {
+            notes.forget(target, link, subjects);
+        }
     }
 
     private void act(MirrorAction action) {

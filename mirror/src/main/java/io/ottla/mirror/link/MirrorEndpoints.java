@@ -44,11 +44,21 @@ final class MirrorEndpoints {
                 action(api, "pause", request -> commands(request).pause()),
                 action(api, "resume", request -> commands(request).resume(request.isSet("accept_loss")))
                         .asking("validate_only", "accept_loss"),
-                action(api, "promote", request -> commands(request).promote()),
+                action(
+                                api,
+                                "promote",
+                                request -> commands(request).promote(request.isSet("skip_groups"), Optional.empty()))
+                        .asking("validate_only", "skip_groups"),
                 action(api, "failover", request -> commands(request).failover()),
                 action(api, "truncate-and-restore", MirrorEndpoints::reverse).asking("validate_only", "confirm"),
-                action(api, "reverse-and-start-mirror", MirrorEndpoints::refuseSwap),
-                action(api, "reverse-and-pause-mirror", MirrorEndpoints::refuseSwap));
+                action(
+                        api,
+                        "reverse-and-start-mirror",
+                        request -> commands(request).swap(Swap.Then.START)),
+                action(
+                        api,
+                        "reverse-and-pause-mirror",
+                        request -> commands(request).swap(Swap.Then.PAUSE)));
     }
 
     private static Endpoint action(LinkApi api, String name, Function<LinkRequest, List<TopicResult>> command) {
@@ -70,13 +80,6 @@ final class MirrorEndpoints {
     private static List<TopicResult> reverse(LinkRequest request) {
         return new Reversal(request.commands(), request.clients(), request.link(), request.isSet("confirm"))
                 .run(request.choice());
-    }
-
-    private static List<TopicResult> refuseSwap(LinkRequest request) {
-        throw HttpError.of(
-                400,
-                "Link " + request.link().name()
-                        + " has one direction: call mirrors:promote here, then mirrors:truncate-and-restore on the other cluster");
     }
 
     private static void unfreeze(LinkRequest request) {

@@ -14,6 +14,7 @@ import org.apache.kafka.common.Uuid;
 record MirrorTopic(String name, Map<String, String> values) {
 
     static final String SOURCE_TOPIC_ID = "source.topic.id";
+    static final String FEWER_PARTITIONS = "it has fewer partitions than its source";
 
     MirrorState state() {
         return MirrorState.of(values.getOrDefault("state", ""));
@@ -51,8 +52,21 @@ record MirrorTopic(String name, Map<String, String> values) {
                 .toList();
     }
 
+    /** Says that the source has more partitions, if it has. */
+    Optional<String> missingPartitions(int atSource) {
+        int here = partitions().size();
+        return atSource > here
+                ? Optional.of(
+                        FEWER_PARTITIONS + " (" + here + " of " + atSource + "), so keys map to other partitions here")
+                : Optional.empty();
+    }
+
     static List<TopicPartition> partitionsOf(Collection<MirrorTopic> topics) {
         return topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
+    }
+
+    static List<String> namesOf(Collection<MirrorTopic> topics) {
+        return topics.stream().map(MirrorTopic::name).toList();
     }
 
     /** A field of a partition; empty if it does not apply. */
@@ -64,6 +78,11 @@ record MirrorTopic(String name, Map<String, String> values) {
         return Optional.of(text(partition, field))
                 .filter(digits -> digits.matches("\\d{1,18}"))
                 .map(Long::valueOf);
+    }
+
+    /** Whether the same offsets may mean other records at the source. */
+    boolean hasOtherRecords(TopicPartition partition) {
+        return state(partition) == MirrorState.DIVERGED || state(partition) == MirrorState.SOURCE_CHANGED;
     }
 
     boolean isCopying(TopicPartition partition) {

@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** What a keeper must remember across the death of its node. Each note is one hidden setting of the link. */
@@ -19,8 +21,20 @@ enum Notes {
     PROMOTE,
     /** The topics that have failed over. The link does not create them again after they are deleted. */
     FAILED_OVER,
-    /** The ACLs that the link created. */
+    /** The ACLs that the link created, each with the id of the cluster that it was first created in. */
     ACL,
+    /** The topics whose promote does not wait for groups that have members here. */
+    SKIP_GROUPS,
+    /** By topic: what its source becomes after the promote; see {@link Swap}. */
+    SWAP,
+    /** By promoted topic: whether its source was made read-only. */
+    SOURCE_FROZEN,
+    /** It has an entry once all topics have left the link. The link then mirrors no new ones. */
+    SEARCH_ENDED,
+    /** By subject: since when it has stood still, and why. */
+    STALL,
+    /** By subject: what works as set, but may not be meant. */
+    WARNING,
     /** By subject: why the last round could not finish. */
     PROBLEM;
 
@@ -56,6 +70,32 @@ enum Notes {
                     batch.stream().map(this::key).toList(),
                     false);
         }
+    }
+
+    /** Makes these the notes of their kind. Only changes are written. */
+    void replace(LinkAdmin target, Link link, Map<String, String> wanted) {
+        Map<String, String> stored = read(link);
+        remove(
+                target,
+                link.name(),
+                stored.keySet().stream()
+                        .filter(subject -> !wanted.containsKey(subject))
+                        .toList());
+        put(
+                target,
+                link.name(),
+                wanted.keySet().stream()
+                        .filter(subject -> !Objects.equals(wanted.get(subject), stored.get(subject)))
+                        .toList(),
+                subject -> wanted.getOrDefault(subject, ""));
+    }
+
+    /** Removes the notes that the link has about these subjects. */
+    void forget(LinkAdmin target, Link link, Predicate<String> subjects) {
+        remove(
+                target,
+                link.name(),
+                read(link).keySet().stream().filter(subjects).toList());
     }
 
     /** The arguments with which the controller fails a topic over only while this note has this text. */

@@ -4,6 +4,7 @@ import io.ottla.parts.MirrorState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,8 @@ final class Promotion {
 
     private final PromoteRule rule = new PromoteRule();
     private final LinkAdmin target;
+    /** The topics whose sources the last step has seen read-only. */
+    private final Set<String> frozenSources = new HashSet<>();
 
     /** Copies the ACLs and the group offsets of some mirrors, and returns the problems by subject. */
     interface Sync {
@@ -48,6 +51,15 @@ final class Promotion {
                 .map(MirrorTopic::name)
                 .forEach(finished::remove);
         Notes.PROMOTE.remove(target, link.name(), finished);
+        Set<String> requested = topics(link, REQUESTED);
+        Notes.SKIP_GROUPS.forget(
+                target,
+                link,
+                topic -> !mirrors.containsKey(topic) || !mirrors.get(topic).isLinked());
+        Notes.SOURCE_FROZEN.forget(
+                target,
+                link,
+                topic -> !mirrors.containsKey(topic) || (mirrors.get(topic).isLinked() && !requested.contains(topic)));
     }
 
     /** Makes the source topics writable again whose promotes were cancelled, or whose mirrors were deleted. */
@@ -74,9 +86,9 @@ final class Promotion {
         List<Function<List<MirrorTopic>, Map<String, String>>> steps = List.of(
                 // The source is frozen only if the rest is likely to succeed soon.
                 topics -> lagging(source, topics),
-                topics -> unsynced(topics, sync.run(topics, false)),
+                topics -> unsynced(link, topics, sync.run(topics, false)),
                 topics -> prepare(source, topics),
-                topics -> unsynced(topics, sync.run(topics, true)),
+                topics -> unsynced(link, topics, sync.run(topics, true)),
                 // A source that cannot be frozen may have taken writes during the sync.
                 topics -> prepare(source, topics),
                 topics -> failOver(link, topics));
@@ -108,8 +120,19 @@ final class Promotion {
         return behind;
     }
 
-    private static Map<String, String> unsynced(List<MirrorTopic> mirrors, Map<String, String> problems) {
+    private static Map<String, String> unsynced(Link link, List<MirrorTopic> mirrors, Map<String, String> problems) {
         Map<String, String> waiting = new TreeMap<>();
+        Set<String> skipping = Notes.SKIP_GROUPS.read(link).keySet();
+        for (MirrorTopic mirror : mirrors) {
+            String refused = problems.get(GroupSync.REFUSED + mirror.name());
+            if (refused != null && !skipping.contains(mirror.name())) {
+                waiting.put(
+                        mirror.name(),
+                        "groups: " + refused
+                                + "; stop the members for a moment, or promote with --skip-groups (HTTP: skip_groups=true)");
+            }
+        }
+        problems.keySet().removeIf(subject -> subject.startsWith(GroupSync.REFUSED));
         if (!problems.isEmpty()) {
             String obstacle = "the last sync (resume cancels the promote): " + String.join("; ", problems.values());
             mirrors.forEach(mirror -> waiting.put(mirror.name(), obstacle));
@@ -120,6 +143,8 @@ final class Promotion {
     private Map<String, String> failOver(Link link, List<MirrorTopic> mirrors) {
         Map<String, Map<String, String>> conditions = new HashMap<>();
         mirrors.forEach(mirror -> conditions.put(mirror.name(), Notes.PROMOTE.condition(mirror.name(), REQUESTED)));
+        Notes.SOURCE_FROZEN.put(
+                target, link.name(), conditions.keySet(), topic -> String.valueOf(frozenSources.contains(topic)));
         Map<String, String> waiting = new TreeMap<>();
         target.changeMirrors(MirrorAction.FAILOVER, conditions, false)
                 .forEach((topic, refusal) -> waiting.put(topic, "the failover: " + Answers.reason(refusal)));
@@ -136,6 +161,8 @@ final class Promotion {
 
         List<String> names = mirrors.stream().map(MirrorTopic::name).toList();
         Map<String, MirrorTopic> frozen = freeze(source, names, waiting);
+        frozenSources.clear();
+        frozenSources.addAll(frozen.keySet());
         var originals = source.topics(names).values();
         var copied = target.ends(partitions, IsolationLevel.READ_UNCOMMITTED).values();
         var stable = source.ends(partitions, IsolationLevel.READ_COMMITTED).values();

@@ -1,8 +1,10 @@
 package io.ottla.mirror.link;
 
+import io.ottla.mirror.job.ForeignSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -29,6 +31,8 @@ final class TopicSettings {
     static Map<String, String> initial(Config original, List<String> kept) {
         Map<String, String> values = LinkAdmin.visible(original);
         values.keySet().removeIf(name -> !ESSENTIAL.contains(name) || kept.contains(name));
+        values.replaceAll(
+                (name, value) -> ForeignSettings.translate(name, value).orElse(value));
         return values;
     }
 
@@ -42,9 +46,11 @@ final class TopicSettings {
                     || LOCAL.matcher(here.name()).matches()) {
                 continue;
             }
-            if (isSet(there) || ESSENTIAL.contains(here.name())) {
-                if (!isSet(here) || !there.value().equals(here.value())) {
-                    changes.add(new AlterConfigOp(there, AlterConfigOp.OpType.SET));
+            Optional<String> wanted = ForeignSettings.translate(here.name(), there.value());
+            if (wanted.isPresent() && (isSet(there) || ESSENTIAL.contains(here.name()))) {
+                if (!isSet(here) || !wanted.get().equals(here.value())) {
+                    changes.add(
+                            new AlterConfigOp(new ConfigEntry(here.name(), wanted.get()), AlterConfigOp.OpType.SET));
                 }
             } else if (isSet(here)) {
                 changes.add(new AlterConfigOp(here, AlterConfigOp.OpType.DELETE));

@@ -108,6 +108,19 @@ final class TopicSync {
         return originals;
     }
 
+    /** Reports the paused mirrors whose sources have grown. */
+    void checkPaused(List<MirrorTopic> paused) {
+        Map<String, TopicDescription> originals =
+                source.topics(MirrorTopic.namesOf(paused)).values();
+        for (MirrorTopic mirror : paused) {
+            TopicDescription original = originals.get(mirror.name());
+            if (original != null && mirror.isCopyOf(original)) {
+                mirror.missingPartitions(original.partitions().size())
+                        .ifPresent(reason -> problems.put(mirror.name(), reason));
+            }
+        }
+    }
+
     private void copySettings(Set<String> topics) {
         Map<String, Config> originals = succeeded(source.describe("", topics));
         Map<String, List<AlterConfigOp>> changes = new HashMap<>();

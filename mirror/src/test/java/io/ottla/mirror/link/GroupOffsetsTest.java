@@ -22,15 +22,19 @@ class GroupOffsetsTest {
     @Test
     void rewindsAGroupOnlyWhenItMovedAtTheSource() {
         Map<TopicPartition, Long> ends = Map.of(PARTITION, 10L);
-        assertThat(GroupOffsets.changes(at(5), at(5), at(9), ends)).isEmpty();
+        assertThat(GroupOffsets.changes(at(5), was(5), at(9), ends)).isEmpty();
         assertThat(GroupOffsets.changes(at(5), Map.of(), at(9), ends))
                 .as("a new keeper")
                 .isEmpty();
-        assertThat(GroupOffsets.changes(at(2), at(5), at(9), ends)).isEqualTo(at(2));
-        assertThat(GroupOffsets.changes(at(5), at(5), Map.of(), ends)).isEqualTo(at(5));
-        assertThat(GroupOffsets.changes(at(12), at(12), at(12), ends))
+        assertThat(GroupOffsets.changes(at(2), was(5), at(9), ends)).isEqualTo(at(2));
+        assertThat(GroupOffsets.changes(at(5), was(5), Map.of(), ends)).isEqualTo(at(5));
+        assertThat(GroupOffsets.changes(at(12), was(12), at(12), ends))
                 .as("a truncated mirror")
                 .containsEntry(PARTITION, new OffsetAndMetadata(10, "note"));
+    }
+
+    private static Map<TopicPartition, Long> was(long offset) {
+        return Map.of(PARTITION, offset);
     }
 
     private static Map<TopicPartition, OffsetAndMetadata> at(long offset) {

@@ -3,6 +3,7 @@ package io.ottla.mirror.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -22,8 +23,14 @@ class MirrorStatusTest {
                         "timed out",
                         "0.source.end.offset",
                         "12"));
-        MirrorStatus status =
-                new MirrorStatus(topic, false, Map.of(), Map.of(), Map.of(new TopicPartition("orders", 0), 7L));
+        MirrorStatus status = new MirrorStatus(
+                topic,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                Map.of(),
+                Map.of(new TopicPartition("orders", 0), 7L));
         assertThat(status.totalLag()).isEqualTo(5);
         assertThat(status.isExact()).isFalse();
         assertThat(status.sourceAnswers()).isFalse();

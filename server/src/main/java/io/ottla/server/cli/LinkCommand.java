@@ -135,17 +135,22 @@ final class LinkCommand extends CommandGroup {
                             defaultValue = "60",
                             paramLabel = "SECONDS",
                             description = "How long to wait; 0 returns at once (default: ${DEFAULT-VALUE}).")
-                    int seconds) {
-        JsonNode results = topics.send("promote", "");
+                    int seconds,
+            @Option(
+                            names = "--skip-groups",
+                            description =
+                                    "Do not wait for groups that have members here. Their offsets are not copied.")
+                    boolean skipGroups) {
+        JsonNode results = topics.send("promote", skipGroups ? "&skip_groups=true" : "");
         if (!topics.link.dryRun && seconds > 0) {
             awaitWritable(topics.link, results, Duration.ofSeconds(seconds));
         }
-        report(topics.link, results);
+        reportDeparture(topics, results);
     }
 
     @Command(name = "failover", description = "Make topics writable at once. What is not copied yet stays behind.")
     void failover(@Mixin LinkOptions.OnTopics topics) {
-        report(topics.link, topics.send("failover", ""));
+        reportDeparture(topics, topics.send("failover", ""));
     }
 
     @Command(name = "reverse", description = "On the old source: follow the cluster that the topics failed over to.")
@@ -186,7 +191,7 @@ final class LinkCommand extends CommandGroup {
                 String state = mirror.path("state").asText();
                 ObjectNode one = pending.get(topic);
                 if (one != null && MirrorState.of(state) == MirrorState.WRITABLE) {
-                    one.put("message", "writable");
+                    one.put("message", LinkTables.promoted(mirror, one));
                     pending.remove(topic);
                 } else if (one != null) {
                     one.put(
@@ -201,8 +206,23 @@ final class LinkCommand extends CommandGroup {
                         .put("error_message", one.path("message").asText()));
     }
 
+    private void reportDeparture(LinkOptions.OnTopics topics, JsonNode results) {
+        boolean ended = topics.isAll() && !topics.link.dryRun;
+        report(
+                topics.link,
+                results,
+                ended ? "link " + topics.link.name + " mirrors no new topics until 'resume --all'" : "");
+    }
+
     private void report(LinkOptions.Change link, JsonNode results) {
-        print(link, results, out -> LinkTables.results(out, results));
+        report(link, results, "");
+    }
+
+    private void report(LinkOptions.Change link, JsonNode results, String remark) {
+        print(link, results, out -> {
+            LinkTables.results(out, results);
+            remark.lines().forEach(out::println);
+        });
         long failed = results.findValues("error_code").stream()
                 .filter(JsonNode::isNumber)
                 .count();

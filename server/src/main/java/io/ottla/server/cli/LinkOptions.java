@@ -62,6 +62,10 @@ final class LinkOptions {
         @Option(names = "--all", description = "All topics that the command applies to.")
         private boolean all;
 
+        boolean isAll() {
+            return all;
+        }
+
         JsonNode send(String action, String query) {
             if (all != topics.isEmpty()) {
                 throw new UsageError("use either --topic TOPIC or --all");

@@ -13,7 +13,7 @@ final class LinkTables {
         for (JsonNode link : links) {
             table.row(
                     text(link, "link_name"),
-                    text(link, "link_state"),
+                    link.hasNonNull("stalled") ? "STALLED" : text(link, "link_state"),
                     text(link, "bootstrap_servers"),
                     text(link, "source_cluster_id"),
                     link.path("topic_names").size(),
@@ -45,13 +45,16 @@ final class LinkTables {
                     text(mirror, "mirror_topic_name"),
                     text(mirror, "state"),
                     text(mirror, "num_partitions"),
-                    text(mirror, "lag") + (known ? "" : "+"),
-                    text(mirror, "reason"));
+                    known || mirror.path("lag").asLong() > 0 ? text(mirror, "lag") + (known ? "" : "+") : "unknown",
+                    mirror.hasNonNull("stalled") ? stall(mirror) : text(mirror, "reason"));
             lag += mirror.path("lag").asLong();
             exact = exact && known;
         }
         table.print(out);
-        out.println("a failover now would lose " + (exact ? "" : "at least ") + lag + " offsets");
+        out.println(
+                exact || lag > 0
+                        ? "a failover now would lose " + (exact ? "" : "at least ") + lag + " offsets"
+                        : "what a failover now would lose is unknown");
         links.forEach(link -> problems(out, link));
     }
 
@@ -66,11 +69,32 @@ final class LinkTables {
         }
     }
 
+    /** The last word on a topic that a promote has made writable. */
+    static String promoted(JsonNode mirror, JsonNode result) {
+        String source = mirror.path("source_frozen").asBoolean()
+                ? "; the source is read-only"
+                : "; the source still takes writes, which will not arrive here";
+        return "writable"
+                + (mirror.hasNonNull("source_frozen") ? source : "")
+                + (result.hasNonNull("warning") ? "; " + text(result, "warning") : "");
+    }
+
     private static void problems(PrintStream out, JsonNode link) {
-        link.path("problems")
-                .properties()
-                .forEach(problem -> out.println("link " + text(link, "link_name") + ", " + problem.getKey() + ": "
-                        + problem.getValue().asText()));
+        String name = "link " + text(link, "link_name");
+        if (link.hasNonNull("stalled")) {
+            out.println(name + " is " + stall(link));
+        }
+        for (String kind : List.of("problems", "warnings")) {
+            link.path(kind)
+                    .properties()
+                    .forEach(entry -> out.println(name + ", " + entry.getKey() + ": "
+                            + entry.getValue().asText()));
+        }
+    }
+
+    private static String stall(JsonNode owner) {
+        JsonNode stall = owner.path("stalled");
+        return "stalled since " + text(stall, "since") + ": " + text(stall, "reason");
     }
 
     private static String text(JsonNode object, String field) {

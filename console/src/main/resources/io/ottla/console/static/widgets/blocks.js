@@ -3,7 +3,7 @@ import { h } from '../core/view.js';
 
 const TONES = [
   ['good', /^(up|running|stable|active|mirroring|in sync|writable)$/],
-  ['critical', /down|fail|error|offline|unavailable|diverged|gap|stale|lost/],
+  ['critical', /down|fail|error|offline|unavailable|diverged|gap|stale|stalled|lost/],
   ['warning', /rebalanc|restarting|reconciling|assign|under|paused|stopping|changed|not answering/],
 ];
 
@@ -30,6 +30,9 @@ export function notice(tone, title, ...details) {
     ...details,
   );
 }
+
+/** The field `stalled` of a connector's task, a flow or a link, in words. */
+export const stallText = ({ since, reason }) => `Since ${new Date(since).toLocaleString()}: ${reason}`;
 
 export function pageHeader(title, subtitle, ...actions) {
   return h(

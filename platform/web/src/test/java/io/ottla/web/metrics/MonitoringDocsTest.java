@@ -30,6 +30,8 @@ class MonitoringDocsTest {
     void everyMetricOfTheAlertRulesExists() throws IOException {
         List<String> all = new ArrayList<>(names);
         all.add(CertificateFamilies.expiry(Map.of()).getMetadata().getName());
+        // The tests of Connect and Mirror scrape these.
+        all.addAll(List.of("ottla_connect_stalled_seconds", "ottla_mirror_stalled_seconds"));
 
         assertThat(find("\\b((?:kafka|ottla|jvm|process)_\\w+)", ALERTS))
                 .isNotEmpty()

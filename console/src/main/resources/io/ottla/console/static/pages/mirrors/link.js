@@ -2,15 +2,30 @@ import { formatCount } from '../../core/format.js';
 import { usePolling, useRight } from '../../core/polling.js';
 import { h } from '../../core/view.js';
 import { alterLink, deleteLink, linkApi, mirrorButtons } from './changes.js';
-import { badge, button, card, dangerButton, linkTo, loaded, notice, pageHeader } from '../../widgets/blocks.js';
+import {
+  badge,
+  button,
+  card,
+  dangerButton,
+  linkTo,
+  loaded,
+  notice,
+  pageHeader,
+  stallText,
+} from '../../widgets/blocks.js';
 import { SearchBox, column, numberColumn, pageOf, pagedTable, proseColumn, table } from '../../widgets/table.js';
+
+function lagText({ lag, lag_is_exact: exact }) {
+  if (exact) return formatCount(lag);
+  return lag > 0 ? `at least ${formatCount(lag)}` : 'unknown';
+}
 
 const MIRRORS = [
   proseColumn('Topic', (row) => linkTo('topics', row.mirror_topic_name)),
-  column('State', (row) => badge(row.state)),
+  column('State', (row) => badge(row.stalled && row.state === 'MIRRORING' ? 'stalled' : row.state)),
   numberColumn('Partitions', 'num_partitions'),
-  { ...column('Lag', (row) => `${row.lag_is_exact ? '' : 'at least '}${formatCount(row.lag)}`), kind: 'number' },
-  proseColumn('Reason', (row) => row.reason),
+  { ...column('Lag', lagText), kind: 'number' },
+  proseColumn('Reason', (row) => (row.stalled ? stallText(row.stalled) : row.reason)),
 ];
 const SETTINGS = [
   column('Setting', (row) => h('code', null, row.name)),
@@ -29,7 +44,10 @@ export function LinkPage({ name }) {
       mayAlter && mirrorButtons(name),
       mayAlter && dangerButton('Delete', () => deleteLink(name)),
     ),
-    Object.entries(link.data?.problems ?? {}).map(([subject, text]) => notice('warning', subject, text)),
+    link.data?.stalled && notice('critical', 'Stalled', stallText(link.data.stalled)),
+    [link.data?.problems, link.data?.warnings]
+      .flatMap((entries) => Object.entries(entries ?? {}))
+      .map(([subject, text]) => notice('warning', subject, text)),
     card(
       'Mirrored topics',
       h(SearchBox),

@@ -1,23 +1,26 @@
 import { clusterApi } from '../../core/api.js';
-import { formatCount, sumOf } from '../../core/format.js';
+import { formatCount } from '../../core/format.js';
 import { usePolling, useRight } from '../../core/polling.js';
 import { h } from '../../core/view.js';
 import { createLink, unfreezeTopic } from './changes.js';
-import { badge, button, card, linkTo, loaded, pageHeader, primaryButton } from '../../widgets/blocks.js';
+import { badge, button, card, linkTo, loaded, pageHeader, primaryButton, stallText } from '../../widgets/blocks.js';
 import { column, numberColumn, proseColumn, table } from '../../widgets/table.js';
 
-const reasons = ({ problems }) =>
-  Object.entries(problems).map(([subject, text]) => h('p', null, `${subject}: ${text}`));
+const reasons = ({ problems, stalled }) => [
+  stalled && h('p', null, stallText(stalled)),
+  Object.entries(problems).map(([subject, text]) => h('p', null, `${subject}: ${text}`)),
+];
 
 const LINKS = [
   proseColumn('Name', (row) => linkTo('mirrors', row.link_name)),
-  column('State', (row) => badge(row.link_state)),
+  column('State', (row) => badge(row.stalled ? 'stalled' : row.link_state)),
   proseColumn('Source', (row) => row.bootstrap_servers),
   numberColumn('Topics', 'topic_names', (names) => formatCount(names.length)),
   proseColumn('Reason', reasons),
 ];
 
-function flowState({ enabled, problems }) {
+function flowState({ enabled, problems, stalled }) {
+  if (stalled) return 'stalled';
   if (Object.keys(problems).length > 0) return 'failing';
   return enabled ? 'running' : 'disabled';
 }
@@ -25,14 +28,7 @@ function flowState({ enabled, problems }) {
 const FLOWS = [
   proseColumn('Flow', (flow) => `${flow.source} → ${flow.target}`),
   column('State', (flow) => badge(flowState(flow))),
-  numberColumn('Lag', 'metrics', (metrics) =>
-    formatCount(
-      sumOf(
-        metrics.filter(({ name }) => /lag[._]records$/.test(name)),
-        'value',
-      ),
-    ),
-  ),
+  { ...column('Lag', ({ lag }) => (lag == null ? 'unknown' : formatCount(lag))), kind: 'number' },
   proseColumn('Reason', reasons),
 ];
 

@@ -1,0 +1,263 @@
+package io.ottla.integration.mirror;
+
+import static io.ottla.clients.KafkaResults.result;
+import static io.ottla.integration.mirror.Side.LINKS;
+import static io.ottla.integration.mirror.Side.json;
+import static io.ottla.integration.mirror.Side.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.integration.SmallClusters;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What a link copies and tells while topics are paused, moved one by one, or changed at the source. */
+class LinkOperationsTest {
+    private static final Side EAST = new Side();
+    private static final Side WEST = new Side(
+            SmallClusters.builder()
+                    .set("log.retention.check.interval.ms", "200")
+                    .set("log.initial.task.delay.ms", "0")
+                    .start(),
+            Map.of(),
+            Optional.empty());
+
+    @AfterEach
+    void deleteLinks() {
+        EAST.deleteLinks();
+        WEST.deleteLinks();
+    }
+
+    @AfterAll
+    static void stopClusters() {
+        WEST.close();
+        EAST.close();
+    }
+
+    @Test
+    void offsetsWaitForAPausedMirrorUntilTheirOwnTopicFailsOver() {
+        EAST.create("held-out");
+        mirror("held", Map.of());
+        WEST.actOn("held", "held-out", "pause");
+        EAST.write("held-out", "result");
+        EAST.commit("held", 1);
+
+        WEST.awaitLink("held", "/problems/group offsets", "held-out-0");
+        WEST.awaitLink("held", "/stalled/reason", "held back");
+        assertThat(WEST.committed("held")).isEmpty();
+        assertThat(WEST.act("held", "failover")).contains("offsets were copied although");
+        assertThat(WEST.committed("held")).containsEntry(new TopicPartition("held", 0), 1L);
+    }
+
+    @Test
+    void aPromoteAndASettingCopyOffsetsThatAreAhead() {
+        EAST.create("ahead-out");
+        mirror("ahead", Map.of("consumer.offset.hold.back", "false"));
+        WEST.actOn("ahead", "ahead-out", "pause");
+        EAST.write("ahead-out", "result");
+        EAST.commit("ahead", 0);
+        WEST.awaitCommitted("ahead", 0);
+
+        json(WEST.send("DELETE", LINKS + "/ahead/configs/consumer.offset.hold.back", ""));
+        WEST.awaitRounds("ahead", EAST);
+        EAST.commit("ahead", 1);
+        WEST.awaitLink("ahead", "/problems/group offsets", "ahead-out-0");
+        WEST.act("ahead", "promote");
+        WEST.awaitStatus("ahead", "/source_frozen", "true");
+        assertThat(WEST.committed("ahead")).containsEntry(new TopicPartition("ahead", 0), 1L);
+    }
+
+    @Test
+    void aPromoteWaitsForAGroupThatHasMembersHere() {
+        EAST.create("members-other", "a");
+        EAST.create("members-moved", "a");
+        mirror("members", Map.of());
+        try (var member = WEST.clients.consumer("test", Map.of("group.id", "members"))) {
+            member.subscribe(List.of("members-moved"));
+            soon(() -> {
+                member.poll(Duration.ofMillis(50));
+                assertThat(member.assignment()).isNotEmpty();
+            });
+            for (String topic : List.of("members", "members-other", "members-moved")) {
+                EAST.commit("members", topic, new OffsetAndMetadata(1, "note"));
+            }
+            WEST.awaitLink("members", "/problems/groups of members-other", "offsets of members are not copied");
+            assertThat(WEST.get(LINKS + "/members").path("problems").has("groups of members-moved"))
+                    .isFalse();
+
+            assertThat(WEST.actOn("members", "members-other", "failover?validate_only=true"))
+                    .contains("offsets of members");
+            WEST.actOn("members", "members-other", "promote?skip_groups=true");
+            soon(() -> WEST.write("members-other", "b"));
+            WEST.act("members", "promote");
+            WEST.awaitStatus("members", "/reason", "--skip-groups");
+            EAST.write("members", "the source is not frozen meanwhile");
+        }
+        WEST.awaitStatus("members", "/state", "WRITABLE");
+        WEST.awaitCommitted("members", 1);
+    }
+
+    @Test
+    void aResetAtTheSourceArrivesAfterARestartAndAGroupThatReadsAheadStays() {
+        mirror("reset", Map.of());
+        EAST.write("reset", "b", "c");
+        EAST.commit("reset", 3);
+        EAST.commit("reader", "reset", new OffsetAndMetadata(1));
+        WEST.awaitCommitted("reset", 3);
+        soon(() -> assertThat(WEST.committed("reader")).containsValue(1L));
+        WEST.awaitRounds("reset", EAST);
+        WEST.commit("reader", "reset", new OffsetAndMetadata(3));
+
+        WEST.cluster.stopBroker(1);
+        try {
+            EAST.commit("reset", 1);
+        } finally {
+            WEST.cluster.startAll();
+        }
+        WEST.awaitCommitted("reset", 1);
+        assertThat(WEST.committed("reader")).containsValue(3L);
+    }
+
+    @Test
+    void anOffsetOfRecordsThatTheSourceHasLostIsLoweredToTheEndOfItsEpoch() {
+        EAST.create("lost", "a", "b");
+        int epoch = EAST.latest("lost").leaderEpoch().orElseThrow();
+        EAST.cluster.killBroker(1);
+        EAST.cluster.startAll();
+        soon(() -> assertThat(EAST.latest("lost").leaderEpoch().orElseThrow()).isGreaterThan(epoch));
+        EAST.write("lost", "new");
+        // The group had read up to 5 in the old epoch.
+        EAST.commit("lost", "lost", new OffsetAndMetadata(5, Optional.of(epoch), ""));
+
+        WEST.link("lost", EAST);
+        soon(() -> assertThat(WEST.committed("lost")).containsValue(2L));
+    }
+
+    @Test
+    void aPausedMirrorCountsTheSourcesNewPartitionsAndHasNoLagGauge() {
+        mirror("grown", Map.of());
+        soon(() -> assertThat(WEST.metrics()).contains("ottla_mirror_lag_records{link=\"grown\""));
+        WEST.act("grown", "pause");
+        result(EAST.admin
+                .createPartitions(Map.of("grown", NewPartitions.increaseTo(2)))
+                .all());
+        try (var producer = EAST.clients.producer("test", Map.of())) {
+            for (int count = 0; count < 500; count++) {
+                producer.send(new ProducerRecord<>("grown", 1, null, new byte[100]));
+            }
+        }
+
+        WEST.awaitStatus("grown", "/lag", "500");
+        assertThat(WEST.metrics())
+                .contains("ottla_mirror_lag_seconds{link=\"grown\"")
+                .doesNotContain("ottla_mirror_lag_records{link=\"grown\"");
+        assertThat(WEST.act("grown", "failover?validate_only=true")).contains("would lose 500 offsets", "1 of 2");
+        WEST.awaitLink("grown", "/problems/topic grown", "1 of 2");
+        assertThat(WEST.act("grown", "failover")).contains("fewer partitions");
+    }
+
+    @Test
+    void aKeptRetentionHoldsInBothDirections() {
+        mirror("kept", Map.of("ottla.mirror.keep", "retention.ms"));
+        WEST.configure("kept", "retention.ms", "-1");
+        result(EAST.admin
+                .deleteRecords(Map.of(new TopicPartition("kept", 0), RecordsToDelete.beforeOffset(1)))
+                .all());
+        EAST.write("kept", "b");
+        WEST.awaitRecords("kept", "0:a", "1:b");
+
+        WEST.configure("kept", "retention.ms", "1");
+        WEST.awaitRecords("kept");
+        WEST.configure("kept", "retention.ms", "-1");
+        WEST.awaitRounds("kept", EAST);
+        EAST.write("kept", "c");
+        WEST.awaitRecords("kept", "2:c");
+    }
+
+    @Test
+    void afterAFailoverOfAllTopicsANewOneAtTheOldSourceIsNoMirror() {
+        mirror("all", Map.of());
+        Map<String, String> all = Map.of("mirror_topic_name_pattern", ".*");
+        json(WEST.send("POST", LINKS + "/all/mirrors:failover", all));
+        assertThat(WEST.get(LINKS + "/all").path("finds_topics").asBoolean(true))
+                .isFalse();
+        // A mirror that is added by name shows that the keeper has seen the other new topic too.
+        EAST.create("named", "a");
+        json(WEST.send("POST", LINKS + "/all/mirrors", Map.of("source_topic_name", "named")));
+        EAST.create("all-late", "stale");
+        for (int offset = 0; offset < 2; offset++) {
+            EAST.commit("named", offset);
+            WEST.awaitCommitted("named", offset);
+        }
+        assertThat(result(WEST.admin.listTopics().names())).doesNotContain("all-late");
+
+        json(WEST.send("POST", LINKS + "/all/mirrors:resume", all));
+        WEST.awaitRecords("all-late", "0:stale");
+    }
+
+    @Test
+    void oneCallSwapsTheDirectionAndAnotherSwapsItBackPaused() {
+        mirror("swap", Map.of());
+        assertThat(WEST.send(
+                                "POST",
+                                LINKS + "/swap/mirrors:reverse-and-start-mirror",
+                                Map.of("mirror_topic_names", List.of("swap")))
+                        .body())
+                .contains("0 links to this cluster");
+        json(EAST.tryLink("swap", WEST, "", Map.of("topics", "none")));
+
+        WEST.act("swap", "reverse-and-start-mirror");
+        soon(() -> WEST.write("swap", "b"));
+        EAST.awaitRecords("swap", "0:a", "1:b");
+        EAST.awaitStatus("swap", "/state", "MIRRORING");
+        assertThatThrownBy(() -> EAST.write("swap", "x")).isInstanceOf(PolicyViolationException.class);
+
+        EAST.act("swap", "reverse-and-pause-mirror");
+        WEST.awaitStatus("swap", "/state", "PAUSED");
+        EAST.write("swap", "c");
+        WEST.awaitStatus("swap", "/lag", "1");
+        WEST.act("swap", "resume");
+        WEST.awaitRecords("swap", "0:a", "1:b", "2:c");
+    }
+
+    @Test
+    void aLostSourceIsAStallThatOutlastsARestartAndEndsWithProgress() {
+        mirror("stall", Map.of());
+        String address = LINKS + "/stall/configs/bootstrap.servers";
+        json(WEST.send("PUT", address, Map.of("value", WEST.cluster.bootstrapServers())));
+        WEST.awaitStatus("stall", "/stalled/reason", "belongs to cluster");
+        JsonNode since = WEST.get(LINKS + "/stall/mirrors/stall").at("/stalled/since");
+        assertThat(WEST.metrics())
+                .containsPattern("ottla_mirror_stalled_seconds.link=\"stall\". [1-9]")
+                .doesNotContain("ottla_mirror_lag_records{link=\"stall\"");
+
+        WEST.cluster.stopBroker(1);
+        WEST.cluster.startAll();
+        soon(() -> assertThat(WEST.metrics()).containsPattern("ottla_mirror_stalled_seconds.link=\"stall\". [1-9]"));
+        assertThat(WEST.get(LINKS + "/stall/mirrors/stall").at("/stalled/since"))
+                .isEqualTo(since);
+
+        json(WEST.send("PUT", address, Map.of("value", EAST.cluster.bootstrapServers())));
+        soon(() ->
+                assertThat(WEST.get(LINKS + "/stall").path("stalled").isNull()).isTrue());
+    }
+
+    private static void mirror(String name, Map<String, String> settings) {
+        EAST.create(name, "a");
+        json(WEST.tryLink(name, EAST, "", settings));
+        WEST.awaitRecords(name, "0:a");
+        WEST.awaitStatus(name, "/state", "MIRRORING");
+    }
+}

@@ -1,0 +1,123 @@
+package io.ottla.mirror.link;
+
+import io.ottla.clients.ClusterClients;
+import io.ottla.parts.MirrorState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a failover takes from a source that still answers, and what it tells the operator. Blocks. */
+final class FailoverReport {
+    /** The failover runs meanwhile, and a dead source delays only its answer. */
+    private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(FailoverReport.class);
+
+    private final LinkCommands links;
+    private final Link link;
+    private final List<MirrorTopic> mirrors;
+    private final Map<String, String> problems;
+    private String aboutOffsets;
+
+    FailoverReport(LinkCommands links, Link link, List<MirrorTopic> mirrors) {
+        this.links = links;
+        this.link = link;
+        this.mirrors = mirrors;
+        problems = Notes.PROBLEM.read(link);
+        aboutOffsets =
+                problems.containsKey(GroupSync.HELD) ? "group offsets are held back, so groups may repeat records" : "";
+    }
+
+    /** Copies the offsets that wait for other partitions, because their groups move now. */
+    void copyHeldOffsets() {
+        if (aboutOffsets.isEmpty() || sourceIsLost()) {
+            return;
+        }
+        ClusterClients clients = links.node().clients();
+        try (SourceCluster cluster = links.connect(link, LinkCommands.STATUS_TIMEOUT);
+                Admin admin = clients.admin(GroupSync.CLIENT_ID, LinkCommands.STATUS_TIMEOUT)) {
+            LinkAdmin committer = new LinkAdmin(admin);
+            new GroupSync(committer, committer, clients, new CopiedOffsets(link.name()))
+                    .sync(
+                            cluster.checked(link.sourceId()),
+                            link.settings(),
+                            mirrors,
+                            mirrors,
+                            GroupSync.Occasion.MOVE,
+                            problems);
+            aboutOffsets =
+                    "its group offsets were copied although they are ahead of other mirrors, which may lack the groups' results";
+        } catch (KafkaException e) {
+            aboutOffsets += " (" + Answers.reason(e) + ")";
+        }
+    }
+
+    /** Asks the source for its partitions. Without an answer, the keeper's last report counts. */
+    void countPartitions() {
+        if (sourceIsLost() || mirrors.isEmpty()) {
+            return;
+        }
+        try (SourceCluster cluster = links.connect(link, COUNT_TIMEOUT)) {
+            var originals = cluster.checked(link.sourceId())
+                    .topics(MirrorTopic.namesOf(mirrors))
+                    .values();
+            for (MirrorTopic mirror : mirrors) {
+                Optional.ofNullable(originals.get(mirror.name()))
+                        .filter(mirror::isCopyOf)
+                        .flatMap(original ->
+                                mirror.missingPartitions(original.partitions().size()))
+                        .ifPresent(reason -> problems.put(LinkSync.TOPIC + mirror.name(), reason));
+            }
+        } catch (KafkaException e) {
+            LOG.info("Link {} fails over without an answer from its source: {}", link.name(), Answers.reason(e));
+        }
+    }
+
+    private boolean sourceIsLost() {
+        return problems.containsKey(Keeper.SYNC)
+                || (!mirrors.isEmpty()
+                        && mirrors.stream()
+                                .allMatch(mirror -> mirror.partitions().stream()
+                                        .allMatch(partition -> mirror.state(partition) == MirrorState.SOURCE_LOST)));
+    }
+
+    TopicResult preview(MirrorStatus status) {
+        String name = status.topic().name();
+        status.missingPartitions().ifPresent(reason -> problems.put(LinkSync.TOPIC + name, reason));
+        return result(
+                status.topic(), "would lose " + (status.isExact() ? "" : "at least ") + status.totalLag() + " offsets");
+    }
+
+    TopicResult writable(MirrorTopic topic) {
+        return result(topic, "writable");
+    }
+
+    private TopicResult result(MirrorTopic topic, String outcome) {
+        String aborted = topic.partitions().stream()
+                .filter(partition -> !topic.text(partition, "aborted").isEmpty())
+                .map(partition -> topic.text(partition, "aborted") + " in " + partition)
+                .collect(Collectors.joining(", "));
+        String ofTopic = problems.getOrDefault(LinkSync.TOPIC + topic.name(), "");
+        return TopicResult.done(
+                topic.name(),
+                Stream.of(
+                                outcome,
+                                aborted.isEmpty() ? "" : "aborted the open transactions (producer:epoch) " + aborted,
+                                topic.name().endsWith("-changelog")
+                                        ? "a changelog may not match its input: reset the Streams application"
+                                        : "",
+                                ofTopic.startsWith(MirrorTopic.FEWER_PARTITIONS) ? ofTopic : "",
+                                problems.getOrDefault(GroupSync.REFUSED + topic.name(), ""),
+                                problems.getOrDefault("groups", ""),
+                                aboutOffsets)
+                        .filter(text -> !text.isEmpty())
+                        .collect(Collectors.joining("; ")));
+    }
+}
