@@ -3,9 +3,11 @@ package io.ottla.multinode.oracle;
 import io.ottla.multinode.oracle.Output.Kind;
 import io.ottla.multinode.oracle.Topic.Row;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -28,6 +30,7 @@ record Comparison(List<Output> outputs, Map<String, Topic> expected, Map<String,
     private static final String COUNT_OF_ZERO = "\0".repeat(Long.BYTES);
 
     private static final String STACK_TRACE = "__streams.errors.stacktrace=";
+    private static final String KAFKAS_READER = "processor.internals.RecordDeserializer";
     private static final String NO_KEY = "no key";
 
     /** One line for each of the first differences. */
@@ -75,7 +78,8 @@ record Comparison(List<Output> outputs, Map<String, Topic> expected, Map<String,
         if (output.kind() == Kind.TABLE || output.kind() == Kind.COUNTS) {
             return last(rows, describe);
         }
-        Map<String, List<String>> all = all(rows, describe);
+        Map<String, List<String>> all =
+                all(output.kind() == Kind.DEAD_LETTERS ? withoutRepeatsOfKafka(rows) : rows, describe);
         boolean ordered = output.kind() == Kind.STREAM && output.flow().has(Certain.ORDER);
         all.forEach((place, records) -> {
             if (!ordered || place.equals(NO_KEY)) {
@@ -83,6 +87,22 @@ record Comparison(List<Output> outputs, Map<String, Topic> expected, Map<String,
             }
         });
         return all;
+    }
+
+    /** {@link KafkaFaults#DEAD_LETTER_BEFORE_ITS_OFFSET}. A letter that Ottla's library wrote first must not be repeated. */
+    private static List<Row> withoutRepeatsOfKafka(List<Row> rows) {
+        Set<List<String>> ofKafka = new HashSet<>();
+        List<Row> kept = new ArrayList<>();
+        for (Row row : rows) {
+            if (!ofKafka.contains(headers(row))) {
+                kept.add(row);
+            }
+            if (row.headers().stream()
+                    .anyMatch(header -> header.startsWith(STACK_TRACE) && header.contains(KAFKAS_READER))) {
+                ofKafka.add(headers(row));
+            }
+        }
+        return kept;
     }
 
     private static Map<String, ?> state(String name, List<Row> rows) {

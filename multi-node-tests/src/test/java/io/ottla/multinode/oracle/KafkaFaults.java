@@ -72,6 +72,11 @@ enum KafkaFaults {
      * Scripts with a swap get no {@code untilTimeLimit}, and the self-check leaves out the seeds that have one.
      */
     STALE_BUFFER_TIME,
+    /**
+     * The dead letter of an unreadable record can be committed without that record's offset, so the next owner writes it again, even
+     * under exactly once. Such a repeat is not compared.
+     */
+    DEAD_LETTER_BEFORE_ITS_OFFSET,
     /** A table that is restored from its input takes unreadable records into its store. Such inputs have none. */
     RAW_RESTORE,
     /**
