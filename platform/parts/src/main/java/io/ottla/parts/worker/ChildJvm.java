@@ -1,11 +1,13 @@
 package io.ottla.parts.worker;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -28,12 +30,17 @@ public final class ChildJvm {
     /** The node's class archive and compiler settings shorten a child's start too. */
     private static final String INHERITED_OPTIONS = "-XX:(SharedArchiveFile|Tier|-UsePerfData).*";
 
+    private static final int MAX_FIRST_WORDS = 500;
+
     private final Command command;
     private final Process process;
     private final Pipe pipe;
     private final long startedMs = Threads.nowMs();
     private final AtomicInteger silentChecks = new AtomicInteger();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> errorsCopied = new CompletableFuture<>();
+    private volatile String firstWords = "";
+    private volatile boolean spoke;
     private volatile boolean idle;
     private volatile boolean hung;
     private volatile @Nullable String startFailure;
@@ -58,6 +65,7 @@ public final class ChildJvm {
         ChildJvm child = new ChildJvm(command, launch(command));
         String thread = "ottla-child-" + child.process.pid();
         Threads.daemon(thread, () -> child.read(receiver)).start();
+        Threads.daemon(thread + "-errors", child::copyErrors).start();
         Threads.daemon(thread + "-watch", child::watch).start();
         return child;
     }
@@ -93,15 +101,38 @@ public final class ChildJvm {
         return hung;
     }
 
-    /** Whether the child has sent {@link PipeMessage.StartFailed}. */
+    /** Whether the child has sent {@link PipeMessage.StartFailed}, or its JVM has refused to start. */
     public boolean failedToStart() {
-        return startFailure != null;
+        return whyNotStarted().isPresent();
+    }
+
+    /** A JVM with a wrong option or a port in use exits with code 1 before the child's first message. */
+    private Optional<String> whyNotStarted() {
+        return Optional.ofNullable(startFailure)
+                .or(() -> Optional.of(firstWords.strip())
+                        .filter(words -> !words.isEmpty() && !spoke && !process.isAlive() && exitCode() == 1));
+    }
+
+    private void copyErrors() {
+        try (BufferedReader lines = process.errorReader()) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                System.err.println(line);
+                if (!spoke && firstWords.length() < MAX_FIRST_WORDS && !line.startsWith("\t")) {
+                    String words = firstWords + " " + line;
+                    firstWords = words.substring(0, Math.min(words.length(), MAX_FIRST_WORDS));
+                }
+            }
+            errorsCopied.complete(true);
+        } catch (IOException closedByAKill) {
+            errorsCopied.complete(false);
+        }
     }
 
     /** Why the child has exited, as the words that follow its name in a sentence. */
     public String exitReason() {
-        if (startFailure != null) {
-            return "cannot start: " + startFailure;
+        Optional<String> failure = whyNotStarted();
+        if (failure.isPresent()) {
+            return "cannot start: " + failure.get();
         }
         return hung
                 ? "was killed after " + command.silenceLimit().toSeconds() + " s without a response"
@@ -126,6 +157,7 @@ public final class ChildJvm {
         try {
             pipe.read(message -> {
                 silentChecks.set(0);
+                spoke = true;
                 if (message instanceof PipeMessage.StartFailed failed) {
                     startFailure = failed.reason();
                 } else {
@@ -133,6 +165,9 @@ public final class ChildJvm {
                 }
             });
         } finally {
+            errorsCopied
+                    .completeOnTimeout(false, spoke ? 0 : 1, TimeUnit.SECONDS)
+                    .join();
             drained.complete(null);
             var unused = stop();
         }
@@ -170,7 +205,7 @@ public final class ChildJvm {
                 .forEach(words::add);
         words.addAll(command.options());
         words.add(command.mainClass());
-        ProcessBuilder builder = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = new ProcessBuilder(words);
         // These hold the node's heap size, agents and debug ports.
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         return builder.start();

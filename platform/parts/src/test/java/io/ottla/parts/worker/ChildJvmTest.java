@@ -52,6 +52,20 @@ class ChildJvmTest {
         assertThat(idle.wasHung()).isTrue();
     }
 
+    @Test
+    void aJvmThatRefusesToStartSaysWhy() throws Exception {
+        var command = new ChildJvm.Command(
+                "echo",
+                ChildJvmTest.class.getName(),
+                List.of("-XX:+NoSuchOption"),
+                Duration.ofSeconds(30),
+                ChildJvm.SILENCE_LIMIT);
+        ChildJvm child = ChildJvm.start(command, (message, pipe) -> {});
+        child.awaitExit();
+        assertThat(child.failedToStart()).isTrue();
+        assertThat(child.exitReason()).startsWith("cannot start: Unrecognized VM option 'NoSuchOption'");
+    }
+
     private static ChildJvm start(Duration silenceLimit) throws IOException {
         var command = new ChildJvm.Command(
                 "echo", ChildJvmTest.class.getName(), List.of("-Xmx48m"), Duration.ofSeconds(30), silenceLimit);
