@@ -6,17 +6,23 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.journal.DurableFile;
 import io.ottla.keys.Reloader;
+import io.ottla.keys.UsedCertificates;
 import io.ottla.protocol.tls.Pem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 
-/** The authorities that a listener trusts as a PEM file, because a worker's clients can follow a file but not a setting. */
+/** What a listener's clients are to trust as a PEM file, because a worker's clients can follow a file but not a setting. */
 final class AuthoritiesFile {
     private static final Duration RELOAD_INTERVAL = Duration.ofMillis(500);
 
@@ -30,6 +36,30 @@ final class AuthoritiesFile {
         this.trusted = trusted;
         this.reloader = new Reloader("Connect", "trust store", trusted.get());
         write();
+    }
+
+    /** A listener's trust store names the authorities of its clients, so its own chain is added. Without one, the JVM's count. */
+    static List<X509Certificate> forClientsOf(UsedCertificates listener) {
+        return Stream.concat(
+                        (listener.trusted().isEmpty() ? JvmAuthorities.ALL : listener.trusted()).stream(),
+                        listener.presented().stream())
+                .distinct()
+                .toList();
+    }
+
+    private static final class JvmAuthorities {
+        static final List<X509Certificate> ALL = read();
+
+        private static List<X509Certificate> read() {
+            try {
+                TrustManagerFactory factory =
+                        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+                factory.init((KeyStore) null);
+                return List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers());
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("cannot read the JVM's trust store: " + e.getMessage(), e);
+            }
+        }
     }
 
     Path path() {

@@ -3,6 +3,7 @@ package io.ottla.server;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.actors.Broker;
+import io.ottla.actors.access.Caller;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.clients.ClientSettings;
@@ -34,6 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** Starts the parts of one incarnation of a node, and owns what they are given. Thread-safe. */
 final class NodeParts {
@@ -89,13 +91,18 @@ final class NodeParts {
                 ? new ClusterClients(
                         internal.bootstrap().toString(),
                         internal.asNode(),
-                        Optional.of(caller -> internal.as(HttpUsers.principal(caller))))
+                        Optional.of(caller -> internal.as(principal(caller))))
                 : ClientSettings.clients(given, internal.bootstrap().toString());
         resources.add(clients);
         clientsByPart.put(part.name(), clients);
         Part.Running running = part.start(new Context(part.name(), clients, advertised));
         resources.add(running.stop());
         return running;
+    }
+
+    /** Callers of the HTTP port are always users, so none of them can be the workers' principal. */
+    private static KafkaPrincipal principal(String name) {
+        return name.equals(Caller.CONNECT_WORKER.toString()) ? Caller.CONNECT_WORKER : HttpUsers.principal(name);
     }
 
     /** Adds metrics of the node itself. */
@@ -121,7 +128,7 @@ final class NodeParts {
 
     private Optional<Path> authoritiesOf(String listener) {
         Supplier<List<X509Certificate>> trusted = () -> security.tls(listener)
-                .map(running -> running.certificates().trusted())
+                .map(running -> AuthoritiesFile.forClientsOf(running.certificates()))
                 .orElse(List.of());
         if (trusted.get().isEmpty()) {
             return Optional.empty();

@@ -42,7 +42,7 @@ final class UserConnection {
     /**
      * The settings for the most suitable listener.
      *
-     * @param authorities gives a file with the authorities of a listener, if it has TLS and a trust store
+     * @param authorities gives a file with the certificates that a client of a running TLS listener is to trust
      */
     static Map<String, Object> of(
             BrokerSettings broker,
@@ -70,9 +70,8 @@ final class UserConnection {
             connection.put("ssl.engine.factory.class", ReloadingEngines.class.getName());
         }
         Optional<Path> authority = NodeCertificate.authorityOf(settings)
-                .or(() -> settings.hasSecret("ssl.truststore.certificates")
-                        ? authorities.apply(chosen.name())
-                        : Optional.empty());
+                .or(() ->
+                        chosen.protocol().name().endsWith("SSL") ? authorities.apply(chosen.name()) : Optional.empty());
         if (authority.isPresent()) {
             connection.put("ssl.truststore.type", "PEM");
             connection.put("ssl.truststore.location", authority.get().toString());

@@ -20,6 +20,9 @@ public record Caller(KafkaPrincipal principal, InetAddress address, String liste
     /** The principal type of the cluster's nodes. Only the internal listener yields it. */
     public static final String NODE_TYPE = "Node";
 
+    /** The principal with which Connect's workers keep source offsets if they have no login. Only a ticket yields it. */
+    public static final KafkaPrincipal CONNECT_WORKER = new KafkaPrincipal("Connect", "offsets");
+
     /** An ordinary client of a plaintext listener. */
     public Caller(KafkaPrincipal principal, InetAddress address, String listener) {
         this(principal, address, listener, SecurityProtocol.PLAINTEXT);

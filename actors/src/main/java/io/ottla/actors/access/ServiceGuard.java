@@ -1,5 +1,6 @@
 package io.ottla.actors.access;
 
+import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.security.Acls;
 import java.util.HashSet;
 import java.util.List;
@@ -14,9 +15,12 @@ import org.apache.kafka.common.internals.Topic;
  * <ul>
  *   <li>A record in Connect's topics can start a connector. Writing one needs ALTER on the cluster, as Connect's API does.
  *   <li>The transactional id of the registry or of Connect fences their writer. Using it needs the right to write their topic.
+ *   <li>A member of Connect's group suspends all connectors. Joining needs that right too.
  *   <li>A topic keeps out every name that differs only in dots and underscores. Taking the place of a topic that the nodes create
  *       needs ALTER on the cluster.
  * </ul>
+ *
+ * <p>It also lets workers without a login of their own keep source offsets. Their ticket gives no other right.
  */
 final class ServiceGuard implements Authorizer {
     private static final String DEFAULT_GROUP = "ottla-connect";
@@ -24,7 +28,11 @@ final class ServiceGuard implements Authorizer {
     private static final Resource REGISTRY_ID = Resource.transactionalId("ottla-registry-_schemas");
     private static final Right ADMINISTER = new Right(Operation.ALTER, Resource.CLUSTER);
 
+    private static final Set<Operation> OF_WORKER = Set.of(Operation.READ, Operation.WRITE, Operation.DESCRIBE);
+
     private final Authorizer rules;
+    private final Resource offsets;
+    private final Optional<Resource> connectGroup;
     private final Resource configs;
     private final Optional<Resource> connectId;
     private final Set<String> connectTopics;
@@ -45,6 +53,8 @@ final class ServiceGuard implements Authorizer {
         this.configs = Resource.topic(prefix + "-configs");
         this.connectId = Optional.of(Resource.transactionalId("connect-cluster-" + group))
                 .filter(id -> !hasWorkerFile || group.equals(DEFAULT_GROUP));
+        this.connectGroup = connectId.map(id -> Resource.group(group));
+        this.offsets = Resource.topic(prefix + "-offsets");
         this.connectTopics = Set.of(configs.name(), prefix + "-configs-placement", prefix + "-status");
         ownTopics.addAll(connectTopics);
         ownTopics.addAll(List.of(
@@ -58,6 +68,9 @@ final class ServiceGuard implements Authorizer {
 
     @Override
     public boolean allows(Caller caller, Operation operation, Resource resource) {
+        if (isWorker(caller)) {
+            return resource.equals(offsets) && OF_WORKER.contains(operation);
+        }
         if (!rules.allows(caller, operation, resource)) {
             return false;
         }
@@ -68,6 +81,9 @@ final class ServiceGuard implements Authorizer {
 
     @Override
     public boolean allowsAudited(Caller caller, Operation operation, Resource resource, String api) {
+        if (isWorker(caller)) {
+            return allows(caller, operation, resource);
+        }
         if (!rules.allowsAudited(caller, operation, resource, api)) {
             return false;
         }
@@ -79,7 +95,9 @@ final class ServiceGuard implements Authorizer {
 
     @Override
     public boolean allowsAny(Caller caller, Operation operation, Resource.Type type) {
-        return rules.allowsAny(caller, operation, type);
+        return isWorker(caller)
+                ? type == Resource.Type.TOPIC && OF_WORKER.contains(operation)
+                : rules.allowsAny(caller, operation, type);
     }
 
     @Override
@@ -92,7 +110,16 @@ final class ServiceGuard implements Authorizer {
         return rules.acls();
     }
 
+    private static boolean isWorker(Caller caller) {
+        return caller.principal().equals(Caller.CONNECT_WORKER)
+                && !caller.principal().tokenAuthenticated()
+                && caller.listener().equals(Endpoints.INTERNAL);
+    }
+
     private Optional<Right> furtherRight(Operation operation, Resource resource) {
+        if (operation == Operation.READ && connectGroup.filter(resource::equals).isPresent()) {
+            return Optional.of(new Right(Operation.WRITE, configs));
+        }
         if (operation != Operation.WRITE) {
             return takesOwnTopicsPlace(operation, resource) ? Optional.of(ADMINISTER) : Optional.empty();
         }

@@ -6,6 +6,7 @@ import io.ottla.connect.plugin.Plugins;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,15 @@ public record Component(
         return new Component(
                 kind, prefix + "type", prefix, settings.get("type"), settings.remove("plugin.version"), settings);
     }
+    /** The group of its settings in a validation, such as {@code Transforms: ALIAS}. Converters have none. */
+    Optional<String> group() {
+        if (CONVERTERS.contains(key)) {
+            return Optional.empty();
+        }
+        String alias = prefix.substring(prefix.indexOf('.') + 1, prefix.length() - 1);
+        return Optional.of((kind == PluginKind.PREDICATE ? "Predicates: " : "Transforms: ") + alias);
+    }
+
     /** A new object that is not configured yet. A copy in the preferred folder wins. */
     public <T> Loaded<T> create(Plugins plugins, @Nullable Path preferred, Class<T> type) {
         if (className == null) {

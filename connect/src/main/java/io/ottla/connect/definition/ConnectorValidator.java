@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.ottla.connect.plugin.Loaded;
 import io.ottla.connect.plugin.PluginInfo;
+import io.ottla.connect.plugin.PluginKind;
 import io.ottla.connect.plugin.Plugins;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -132,7 +133,11 @@ public final class ConnectorValidator {
                                 ConfigDef.Type.CLASS,
                                 null,
                                 ConfigDef.Importance.HIGH,
-                                "The plugin's class or alias."),
+                                "The plugin's class or alias.",
+                                component.group().orElse(null),
+                                component.group().isPresent() ? 0 : -1,
+                                ConfigDef.Width.LONG,
+                                component.key()),
                 List.of(new ConfigValue(
                         component.key(),
                         component.className(),
@@ -143,9 +148,34 @@ public final class ConnectorValidator {
                 loaded.run(instance -> {
                     ConfigDef definition = definitionOf(instance);
                     findings.add(component.prefix(), definition, definition.validate(component.settings()));
+                    component.group().ifPresent(group -> addGroup(component, group, definition));
                 });
             }
         });
+    }
+
+    /** Puts the settings of a transform or predicate into its group, with those that the worker reads for it. */
+    private void addGroup(Component component, String group, ConfigDef own) {
+        ConfigDef.Importance medium = ConfigDef.Importance.MEDIUM;
+        ConfigDef common =
+                new ConfigDef().define("plugin.version", ConfigDef.Type.STRING, null, medium, "The plugin's version.");
+        if (component.kind() == PluginKind.TRANSFORMATION) {
+            common.define(
+                            "predicate",
+                            ConfigDef.Type.STRING,
+                            null,
+                            medium,
+                            "The alias of the predicate that chooses the records.")
+                    .define("negate", ConfigDef.Type.BOOLEAN, false, medium, "Whether the predicate is negated.");
+        }
+        findings.add(component.prefix(), common, common.validate(ConnectorKeys.below(config, component.prefix())));
+        int order = 1;
+        for (ConfigDef part : List.of(own, common)) {
+            ConfigDef grouped = new ConfigDef();
+            grouped.embed(component.prefix(), group, order, part);
+            findings.add("", grouped, List.of());
+            order += part.names().size();
+        }
     }
 
     private void checkOverrides(String prefix, ConfigDef client) {

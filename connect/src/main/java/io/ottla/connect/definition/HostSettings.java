@@ -1,5 +1,6 @@
 package io.ottla.connect.definition;
 
+import io.ottla.parts.stall.StallRule;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,6 +10,15 @@ import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 
 /** The worker's settings that affect plugins, under Kafka Connect's names and with secrets resolved. */
 public record HostSettings(Map<String, String> values) {
+    /** The key under which the node passes {@code ottla.connect.stall.ms}. */
+    public static final String STALL_MS = "ottla.stall.ms";
+
+    /** The key under which the node passes {@code ottla.connect.restart.record.attempts}. */
+    public static final String RECORD_ATTEMPTS = "ottla.restart.record.attempts";
+
+    /** The prefix of the connection to the worker's offsets topic, if the node gives it one. */
+    public static final String OFFSETS_LOGIN = "ottla.offsets.";
+
     /** Adds the default converters. */
     public HostSettings {
         values = new HashMap<>(values);
@@ -36,6 +46,11 @@ public record HostSettings(Map<String, String> values) {
     public long commitIntervalMs() {
         return Math.max(1, number("offset.flush.interval.ms", 60_000));
     }
+    /** The time without progress after which a task is stalled. */
+    public long stallMs() {
+        return number(STALL_MS, StallRule.DEFAULT_LIMIT_MS);
+    }
+
     /** The longest wait for an offset commit. */
     public Duration commitTimeout() {
         return Duration.ofMillis(number("offset.flush.timeout.ms", 5_000));

@@ -1,12 +1,14 @@
 package io.ottla.connect.ipc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.connect.state.Activity;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
 import io.ottla.parts.worker.PipeMessage;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A message between a node and its Connect worker. */
 public sealed interface Message extends PipeMessage {
@@ -33,8 +35,12 @@ public sealed interface Message extends PipeMessage {
     /** A task asks whether it is still the owner. */
     record Confirm(long id, Assignment assignment) implements Message {}
 
-    /** A unit's status, and its metrics by group and name. */
-    record Report(Unit unit, Status status, Map<String, Map<String, Double>> metrics) implements Message {}
+    /** A unit's status, its metrics by group and name, and its activity unless its process is down. */
+    record Report(
+            Unit unit,
+            Status status,
+            Map<String, Map<String, Double>> metrics,
+            @Nullable Activity activity) implements Message {}
 
     /** A unit has stopped or was abandoned. */
     record Released(Unit unit) implements Message {}
@@ -47,6 +53,12 @@ public sealed interface Message extends PipeMessage {
 
     /** A connector and its tasks must restart to read their secrets again. */
     record SecretsExpired(String connector) implements Message {}
+
+    /** A connector was restarted by request. Its tasks compare their secrets with the current ones. */
+    record CheckSecrets(String connector) implements Message {}
+
+    /** A task runs with secrets that have changed since. */
+    record SecretsChanged(Unit unit) implements Message {}
 
     /** A thread of this connector ran out of memory. The process exits next. */
     record OutOfMemory(String connector) implements Message {

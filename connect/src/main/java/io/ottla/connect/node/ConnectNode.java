@@ -1,15 +1,19 @@
 package io.ottla.connect.node;
 
 import io.ottla.clients.ClusterClients;
+import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.Entry;
+import io.ottla.connect.state.StatusState;
 import io.ottla.connect.state.StoredConnector;
+import io.ottla.connect.state.Unit;
 import io.ottla.parts.worker.Pipe;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.peer.NodeKey;
 import java.net.URI;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectNode implements AutoCloseable {
     private static final long RETRY_MS = 1_000;
     private static final long ACTIVATION_WAIT_SECONDS = 30;
+
+    /** The nodes' authorizers let it read and write the default offsets topic, and nothing else. */
+    private static final String OFFSETS_PRINCIPAL = "Connect:offsets";
 
     private final ConnectSettings settings;
     private final Host host;
@@ -133,20 +140,41 @@ public final class ConnectNode implements AutoCloseable {
         requireOpen();
         Workers existing = workers;
         if (existing == null) {
-            Message.Start start =
-                    settings.start(Map.of("schema.registry.url", host.url().get()));
+            Message.Start start = settings.start(workerDefaults());
             existing = new Workers(
-                    () -> new WorkerJvm(settings, start, this::receive), levels, owners, settings.isExactlyOnce());
+                    shared -> new WorkerJvm(
+                            shared ? settings.jvmOptions() : settings.isolatedJvmOptions(), start, this::receive),
+                    levels,
+                    owners,
+                    settings.isExactlyOnce());
             workers = existing;
             jobs.every(RETRY_MS, "supervision", existing::supervise);
         }
         return existing;
     }
 
+    private Map<String, String> workerDefaults() {
+        Map<String, String> defaults =
+                new HashMap<>(Map.of("schema.registry.url", host.url().get()));
+        if (host.clients().actsForUsers() && settings.needsOffsetsTicket()) {
+            host.clients()
+                    .as(OFFSETS_PRINCIPAL)
+                    .connection()
+                    .forEach((name, value) -> defaults.put(HostSettings.OFFSETS_LOGIN + name, value.toString()));
+        }
+        return defaults;
+    }
+
     /** The latest reports of the units on this node. */
     public Collection<Message.Report> reports() {
         Workers existing = workers;
         return existing == null ? List.of() : existing.reports().values();
+    }
+
+    /** The statuses of this node's units, and of those on which no node reports. */
+    public Map<Unit, StatusState.Stored> judged() {
+        Coordinator active = coordinator;
+        return active == null ? Map.of() : active.internalTopics().board().judged();
     }
 
     /** The metrics that belong to no unit. */

@@ -1,6 +1,7 @@
 package io.ottla.connect.node;
 
 import io.ottla.parts.SettingGroup;
+import io.ottla.parts.stall.StallRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +99,20 @@ public final class ConnectSettingGroup {
                         ConfigDef.Range.atLeast(1),
                         medium,
                         "The longest delay before a restart.")
+                .define(
+                        "restart.record.attempts",
+                        number,
+                        3,
+                        ConfigDef.Range.atLeast(0),
+                        medium,
+                        "How often a task may fail on one record, and write others again, before it stays failed; 0 means without end.")
+                .define(
+                        "stall.ms",
+                        ConfigDef.Type.LONG,
+                        StallRule.DEFAULT_LIMIT_MS,
+                        ConfigDef.Range.atLeast(5_000),
+                        medium,
+                        "How long a connector or task may make no progress before it is shown as stalled.")
                 .define(
                         "session.timeout.ms",
                         number,

@@ -1,6 +1,7 @@
 package io.ottla.connect.node;
 
 import io.ottla.clients.ClusterClients;
+import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.definition.Secrets;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.ConnectJson;
@@ -24,6 +25,10 @@ public final class ConnectSettings {
     private static final String PREFIX = ConnectSettingGroup.GROUP.prefix();
 
     private static final List<String> CLIENTS = List.of("producer.", "consumer.", "admin.");
+    /** Options that open a port: JMX, the debugger, and agents whose arguments name one. */
+    private static final String PORT_OPTION = "-Dcom\\.sun\\.management\\.(jmxremote|config).*|-(agentlib:|Xrun)jdwp.*"
+            + "|-(javaagent|agentlib|agentpath):[^=]*=(([^=,]*:)?\\d+(:.*)?|(.*,)?port=.*)";
+
     private final AbstractConfig own;
     private final Map<String, String> worker = new HashMap<>();
     private final Map<String, Object> storeConnection = new HashMap<>();
@@ -76,6 +81,12 @@ public final class ConnectSettings {
                 // A client refuses two trust stores.
                 chosen.keySet().removeAll(List.of("ssl.truststore.location", "ssl.truststore.password"));
             }
+            if (worker.containsKey("ssl.truststore.location")) {
+                // The node's file is PEM, which says nothing about this one.
+                chosen.remove(
+                        "ssl.truststore.type",
+                        worker("ssl.truststore.location").matches(".*\\.(pem|crt)") ? "" : "PEM");
+            }
             chosen.forEach((name, value) -> worker.putIfAbsent(name, text(value)));
             shareTransport();
         }
@@ -105,6 +116,15 @@ public final class ConnectSettings {
         return !storeConnection.isEmpty();
     }
 
+    /** Whether workers have no login for the node's secured listener, and use the default offsets topic. */
+    boolean needsOffsetsTicket() {
+        return usesSecuredNode()
+                && worker("security.protocol").matches("(?i)SSL|SASL_.*")
+                && worker.keySet().stream().noneMatch(name -> name.matches("sasl\\.jaas\\.config|ssl\\.keystore\\..*"))
+                && !own("jvm.options").contains("java.security.auth.login.config")
+                && topic("offset").equals("_" + group() + "-offsets");
+    }
+
     boolean usesNodeRegistry() {
         return !worker.containsKey("schema.registry.url");
     }
@@ -125,6 +145,21 @@ public final class ConnectSettings {
         return Arrays.stream(
                         ("-Xmx" + heap() + " " + own("jvm.options")).strip().split("\\s+"))
                 .toList();
+    }
+
+    /** Only one process can bind a port, and that is the shared one. */
+    List<String> isolatedJvmOptions() {
+        return jvmOptions().stream()
+                .filter(option -> !option.matches(PORT_OPTION))
+                .toList();
+    }
+
+    long stallMs() {
+        return Long.parseLong(own("stall.ms"));
+    }
+
+    long stopTimeoutMs() {
+        return Long.parseLong(worker("task.shutdown.graceful.timeout.ms"));
     }
 
     private String heap() {
@@ -166,11 +201,13 @@ public final class ConnectSettings {
     Message.Start start(Map<String, String> defaults) {
         Map<String, String> properties = new HashMap<>(defaults);
         properties.putAll(worker);
+        properties.put(HostSettings.STALL_MS, own("stall.ms"));
+        properties.put(HostSettings.RECORD_ATTEMPTS, own("restart.record.attempts"));
         return new Message.Start(
                 properties,
                 Long.parseLong(own("restart.backoff.ms")),
                 Long.parseLong(own("restart.backoff.max.ms")),
-                Long.parseLong(worker("task.shutdown.graceful.timeout.ms")));
+                stopTimeoutMs());
     }
 
     private String own(String name) {

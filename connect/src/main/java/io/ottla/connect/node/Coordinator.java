@@ -3,9 +3,11 @@ package io.ottla.connect.node;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.ConnectJson;
+import io.ottla.connect.state.GenerationGate;
 import io.ottla.connect.state.Leases;
 import io.ottla.connect.state.Placement;
 import io.ottla.connect.state.Status;
+import io.ottla.connect.state.StatusBoard;
 import io.ottla.connect.state.StatusState;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Unit;
@@ -15,6 +17,8 @@ import io.ottla.parts.worker.Threads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
@@ -39,10 +43,13 @@ public final class Coordinator {
     private final Workers workers;
     private final Predicate<StoredConnector> transactional;
     private final TaskGenerations generations;
+    private final GenerationGate gate;
     private final Periodic jobs = new Periodic();
     private final ExecutorService events = Threads.pool("connect-events", 4, 10_000);
     private volatile long lastRoundMs = Threads.nowMs();
     private volatile long leaseEndMs = Threads.nowMs();
+    private volatile GenerationGate.Outlook outlook = new GenerationGate.Outlook(-1, Set.of());
+    private Map<String, Long> seenRestarts = Map.of();
     private long caughtUpNanos = System.nanoTime();
 
     Coordinator(
@@ -57,6 +64,8 @@ public final class Coordinator {
         this.workers = workers;
         transactional = connector ->
                 settings.isExactlyOnce() && !plugins.type(connector.config()).equals("sink");
+        // A node may need a session to learn of new tasks, and another to say that its former ones have ended.
+        gate = new GenerationGate(settings.stopTimeoutMs() + 2L * settings.sessionTimeoutMs());
         generations = new TaskGenerations(internalTopics, workers, transactional);
     }
 
@@ -73,6 +82,7 @@ public final class Coordinator {
     void start() {
         jobs.every(ROUND_MS, "placement", this::round);
         jobs.every(ROUND_MS / 2, "assignment", this::assign);
+        jobs.every(ROUND_MS / 2, "stalls", this::judge);
         jobs.every(ROUND_MS / 2, "status", this::publishStatus);
         jobs.every(GROUP_CHECK_MS, "take-over", () -> {
             internalTopics.checkKafkaWorkers();
@@ -119,6 +129,8 @@ public final class Coordinator {
                     .configs()
                     .connector(expired.connector())
                     .ifPresent(connector -> internalTopics.restart(connector.units())));
+        } else if (message instanceof Message.SecretsChanged changed) {
+            inBackground(() -> internalTopics.restart(List.of(changed.unit())));
         } else if (message instanceof Message.TopicUsed used && settings.isEnabled("topic.tracking.enable")) {
             inBackground(() -> {
                 if (internalTopics.placement().epoch(used.unit()).isPresent()
@@ -138,7 +150,7 @@ public final class Coordinator {
         // The tasks of a deleted connector need a lease until they have stopped.
         if (!placement.isEmpty() || !units().isEmpty() || !workers.reports().isEmpty()) {
             long sentMs = Threads.nowMs();
-            internalTopics.writePlacement(List.of(placement.heartbeat()));
+            internalTopics.writePlacement(List.of(placement.heartbeat(outlook)));
             leaseEndMs = Leases.endMs(sentMs, settings.sessionTimeoutMs());
             internalTopics.writePlacement(
                     placement.round(units(), workers.reports().keySet()));
@@ -154,17 +166,47 @@ public final class Coordinator {
 
     private void assign() {
         boolean suspended = isSuspended();
-        List<StoredConnector> connectors =
-                suspended ? List.of() : internalTopics.configs().connectors();
-        List<Assignment> next = connectors.stream().flatMap(this::assignments).toList();
+        List<StoredConnector> stored = internalTopics.configs().connectors();
+        outlook = gate.advance(
+                stored, workers.reports().keySet(), internalTopics.placement().outlooks(), Threads.nowMs());
+        List<StoredConnector> connectors = suspended ? List.of() : stored;
+        List<Assignment> next = connectors.stream()
+                .flatMap(this::assignments)
+                .filter(gate::admits)
+                .toList();
         // A lost unit must be abandoned before the new assignments stop it cleanly.
         renewLeases(suspended);
         workers.assign(next, !connectors.isEmpty());
         generations.advance(connectors);
+        checkSecrets(connectors);
+    }
+
+    /** The restart of a connector also restarts those of its tasks whose secrets have changed. */
+    private void checkSecrets(List<StoredConnector> connectors) {
+        Map<String, Long> restarts = new HashMap<>();
+        for (StoredConnector connector : connectors) {
+            long last = internalTopics.placement().lastRestart(Unit.of(connector.name()));
+            restarts.put(connector.name(), last);
+            if (last > seenRestarts.getOrDefault(connector.name(), last)) {
+                workers.checkSecrets(connector.name());
+            }
+        }
+        seenRestarts = restarts;
     }
 
     private boolean isSuspended() {
-        return internalTopics.hasKafkaWorkers() || Threads.nowMs() - lastRoundMs > ISOLATION_LIMIT_MS;
+        return suspension().isPresent();
+    }
+
+    private Optional<String> suspension() {
+        if (internalTopics.hasKafkaWorkers()) {
+            return Optional.of("node " + self + " runs nothing while Kafka Connect workers of group " + settings.group()
+                    + " are running");
+        }
+        return Threads.nowMs() - lastRoundMs > ISOLATION_LIMIT_MS
+                ? Optional.of("node " + self + " runs nothing, because it cannot write and read topic "
+                        + settings.topic("placement"))
+                : Optional.empty();
     }
 
     private void renewLeases(boolean suspended) {
@@ -177,14 +219,33 @@ public final class Coordinator {
         return Assignment.of(connector, internalTopics.placement(), transactional.test(connector)).stream();
     }
 
+    private Map<Unit, StatusBoard.Local> reports() {
+        Map<Unit, StatusBoard.Local> local = new HashMap<>();
+        workers.reports()
+                .forEach((unit, report) -> local.put(unit, new StatusBoard.Local(report.status(), report.activity())));
+        generations
+                .failures()
+                .forEach((name, failure) ->
+                        local.put(Unit.of(name), new StatusBoard.Local(Status.of(Status.State.FAILED, failure), null)));
+        return local;
+    }
+
+    /** It has its own thread, because writing statuses blocks while the cluster is unavailable. */
+    private void judge() {
+        internalTopics.board().update(units(), reports(), suspension(), System.currentTimeMillis());
+    }
+
     private void publishStatus() {
         if (!internalTopics.hasKafkaWorkers()) {
+            Map<Unit, StatusState.Stored> judged = internalTopics.board().judged();
             Map<Unit, Status> local = new HashMap<>();
-            workers.reports().forEach((unit, report) -> local.put(unit, report.status()));
-            generations
-                    .failures()
-                    .forEach((name, failure) -> local.put(Unit.of(name), Status.of(Status.State.FAILED, failure)));
-            internalTopics.writeStatus(internalTopics.statuses().updates(self, local, internalTopics.placement()));
+            reports().forEach((unit, report) -> {
+                StatusState.Stored known = judged.get(unit);
+                local.put(unit, known == null ? report.status() : known.status());
+            });
+            internalTopics.writeStatus(internalTopics
+                    .statuses()
+                    .updates(self, local, internalTopics.placement(), System.currentTimeMillis()));
         }
     }
 

@@ -8,6 +8,7 @@ import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.ConfigState;
 import io.ottla.connect.state.Entry;
 import io.ottla.connect.state.Placement;
+import io.ottla.connect.state.StatusBoard;
 import io.ottla.connect.state.StatusState;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Unit;
@@ -34,6 +35,7 @@ public final class InternalTopics {
     private final ConfigState configs = new ConfigState();
     private final StatusState statuses = new StatusState();
     private final Placement placement;
+    private final StatusBoard board;
     private final ConnectSettings settings;
     private final Admin admin;
     private final EntryLog configLog;
@@ -50,6 +52,7 @@ public final class InternalTopics {
     InternalTopics(ConnectSettings settings, ClusterClients clients, String self) {
         this.settings = settings;
         placement = new Placement(self, settings.sessionTimeoutMs() / Coordinator.ROUND_MS);
+        board = new StatusBoard(self, settings.stallMs(), statuses, placement);
         admin = clients.admin("connect", EntryLog.TIMEOUT);
         TopicSetup topics = new TopicSetup(admin, settings);
         configLog = new EntryLog(topics.ensure("config", 1), admin);
@@ -119,9 +122,9 @@ public final class InternalTopics {
         }
     }
 
-    /** The unit's status as last read. */
+    /** The unit's status as last reported or read. */
     public StatusState.Stored status(Unit unit) {
-        return statuses.of(unit, placement.owner(unit));
+        return board.status(unit, System.currentTimeMillis());
     }
 
     /** The status topic as last read. */
@@ -142,6 +145,10 @@ public final class InternalTopics {
 
     ConfigState configs() {
         return configs;
+    }
+
+    StatusBoard board() {
+        return board;
     }
 
     Placement placement() {
@@ -174,7 +181,8 @@ public final class InternalTopics {
         List<String> group = List.of(settings.group());
         boolean hasMembers = exists(group)
                 && result(admin.describeClassicGroups(group).all()).values().stream()
-                        .anyMatch(found -> !found.members().isEmpty());
+                        .anyMatch(found -> "connect".equals(found.protocol())
+                                && !found.members().isEmpty());
         emptyChecks = hasMembers ? 0 : Math.min(EMPTY_CHECKS, emptyChecks + 1);
         kafkaWorkers = emptyChecks < EMPTY_CHECKS;
     }

@@ -43,8 +43,8 @@ final class WorkerJvm {
         void receive(Message message, Pipe worker);
     }
 
-    WorkerJvm(ConnectSettings settings, Message.Start start, Events events) {
-        child = launch(settings.jvmOptions(), Duration.ofMillis(start.stopTimeoutMs() + EXIT_MARGIN_MS), events);
+    WorkerJvm(List<String> options, Message.Start start, Events events) {
+        child = launch(options, Duration.ofMillis(start.stopTimeoutMs() + EXIT_MARGIN_MS), events);
         child.setIdle(true);
         pipe().send(start);
     }
@@ -125,7 +125,8 @@ final class WorkerJvm {
     }
 
     private ChildJvm launch(List<String> options, Duration stopTimeout, Events events) {
-        List<String> all = new ArrayList<>(List.of("-Dlogback.configurationFile=connect-worker-logback.xml"));
+        List<String> all = new ArrayList<>(
+                List.of("-Dlogback.configurationFile=connect-worker-logback.xml", "-XX:+DisplayVMOutputToStderr"));
         if (options.stream().noneMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {
             all.add("-XX:+UseSerialGC");
         }

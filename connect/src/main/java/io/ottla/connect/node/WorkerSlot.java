@@ -69,6 +69,12 @@ final class WorkerSlot {
         }
     }
 
+    void tell(Message message) {
+        if (jvm != null) {
+            jvm.pipe().send(message);
+        }
+    }
+
     void assign(List<Assignment> next, Map<String, String> logLevels) {
         assignments = next;
         exits.keySet().retainAll(next.stream().map(Assignment::unit).collect(Collectors.toSet()));
@@ -84,7 +90,7 @@ final class WorkerSlot {
             Status status = exits.containsKey(assignment.unit())
                     ? Status.of(jvm == null ? Status.State.FAILED : Status.State.RESTARTING, lastExit)
                     : Status.of(Status.State.UNASSIGNED, null);
-            reports.put(assignment.unit(), new Message.Report(assignment.unit(), status, Map.of()));
+            reports.put(assignment.unit(), new Message.Report(assignment.unit(), status, Map.of(), null));
         }
         if (jvm != null) {
             reports.putAll(jvm.reports());
@@ -108,6 +114,7 @@ final class WorkerSlot {
         return new Message.Report(
                 report.unit(),
                 new Status(status.state(), status.trace(), status.version(), progress),
-                report.metrics());
+                report.metrics(),
+                report.activity());
     }
 }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,7 +24,7 @@ public final class Workers {
     private static final long IDLE_MS = 60_000;
     private static final long HEAD_START_MS = 5_000;
 
-    private final Supplier<WorkerJvm> launcher;
+    private final Launcher launcher;
     private final LogLevels levels;
     private final ConnectorOwners owners;
     private final long isolationDelayMs;
@@ -37,13 +36,18 @@ public final class Workers {
     private long neededUntilMs = Long.MIN_VALUE;
     private boolean closed;
 
-    Workers(Supplier<WorkerJvm> launcher, LogLevels levels, ConnectorOwners owners, boolean exactlyOnce) {
+    /** Starts the shared process or an isolated one. */
+    interface Launcher {
+        WorkerJvm launch(boolean shared);
+    }
+
+    Workers(Launcher launcher, LogLevels levels, ConnectorOwners owners, boolean exactlyOnce) {
         // The other connectors restart first, unless they must wait for the suspect to abort its transaction.
         isolationDelayMs = exactlyOnce ? 0 : HEAD_START_MS;
         this.launcher = launcher;
         this.levels = levels;
         this.owners = owners;
-        shared = new WorkerSlot(launcher, new Backoff(100, 4_000));
+        shared = new WorkerSlot(() -> launcher.launch(true), new Backoff(100, 4_000));
     }
 
     /** Runs plugin code in the shared process, which starts if necessary. Blocks, and throws HttpError on failure. */
@@ -69,6 +73,10 @@ public final class Workers {
     synchronized void renewLeases(long endMs, Predicate<Assignment> isLost) {
         shared.renewLease(endMs, isLost);
         isolated.values().forEach(slot -> slot.renewLease(endMs, isLost));
+    }
+
+    synchronized void checkSecrets(String connector) {
+        isolated.getOrDefault(connector, shared).tell(new Message.CheckSecrets(connector));
     }
 
     /** Restarts the processes that have exited, and stops idle ones. */
@@ -127,7 +135,8 @@ public final class Workers {
         shared.reap()
                 .filter(name -> isolated.size() < MAX_ISOLATED)
                 .ifPresent(name -> isolated.computeIfAbsent(
-                                name, unused -> new WorkerSlot(launcher, new Backoff(1_000, 60_000)))
+                                name,
+                                unused -> new WorkerSlot(() -> launcher.launch(false), new Backoff(1_000, 60_000)))
                         .inheritExits(shared, isolationDelayMs));
     }
 

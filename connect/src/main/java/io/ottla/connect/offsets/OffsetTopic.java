@@ -3,6 +3,8 @@ package io.ottla.connect.offsets;
 import io.ottla.clients.TopicState;
 import io.ottla.connect.definition.BrokerCalls;
 import io.ottla.connect.definition.ClientFactory;
+import io.ottla.connect.definition.ConnectorKeys;
+import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.definition.PluginEnvironment;
 import io.ottla.parts.worker.Threads;
 import java.time.Duration;
@@ -67,11 +69,16 @@ public final class OffsetTopic implements AutoCloseable {
         producer = new Lazy<>(() -> clients.producer(writing));
         consumer = new Lazy<>(() -> clients.consumer(reading));
     }
-    /** The worker's topic, which must exist, accessed with the worker's own credentials. */
+    /** The worker's topic, which must exist, accessed with the worker's own credentials or the node's ticket for it. */
     public static OffsetTopic ofWorker(PluginEnvironment environment) {
         Map<String, String> settings = new HashMap<>(environment.settings().values());
         settings.keySet()
                 .removeIf(key -> !key.matches("(bootstrap|security|ssl|sasl|client|request|retry|reconnect)\\..*"));
+        Map<String, String> login = ConnectorKeys.below(environment.settings().values(), HostSettings.OFFSETS_LOGIN);
+        if (!login.isEmpty()) {
+            settings.keySet().removeIf(key -> key.matches("(security|ssl|sasl)\\..*"));
+            settings.putAll(login);
+        }
         settings.put("client.id", environment.settings().groupId() + "-offsets");
         return new OffsetTopic(
                 environment.settings().text("offset.storage.topic", "connect-offsets"),

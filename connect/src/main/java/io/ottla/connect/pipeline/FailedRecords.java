@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.connect.definition.BrokerCalls;
 import io.ottla.connect.definition.ConnectorDefinition;
+import io.ottla.connect.state.Culprit;
 import io.ottla.connect.task.TaskMeter.Measure;
 import io.ottla.connect.task.TaskScope;
 import java.util.Map;
@@ -65,9 +66,8 @@ public final class FailedRecords {
     /** Reports a sink's record. Its dead letter, if there is a queue, has the consumed bytes. */
     public Optional<ProducerRecord<byte[], byte[]>> report(
             ConsumerRecord<byte[], byte[]> record, RecordFailure failure) {
-        Map<String, String> origin =
-                Map.of("topic", record.topic(), "partition", "" + record.partition(), "offset", "" + record.offset());
-        count(failure, origin);
+        Map<String, String> origin = origin(record);
+        count(failure, Culprits.of(record), origin);
         return hasQueue()
                 ? Optional.of(withContext(
                         new ProducerRecord<>(
@@ -83,28 +83,51 @@ public final class FailedRecords {
     }
     /** Reports a source's record. Its dead letter has bytes as they are and other data as text; none of it if too large. */
     public Optional<ProducerRecord<byte[], byte[]>> report(SourceRecord record, RecordFailure failure) {
-        count(failure, record);
+        count(failure, Culprits.of(record), record);
         if (!hasQueue()) {
             return Optional.empty();
         }
-        ProducerRecord<byte[], byte[]> letter = new ProducerRecord<>(topic, new byte[0]);
-        if (!(failure.error instanceof RecordTooLargeException)) {
-            letter = new ProducerRecord<>(topic, plain(record.key()), plain(record.value()));
-            for (var header : record.headers()) {
-                letter.headers().add(header.key(), plain(header.value()));
-            }
+        if (failure.error instanceof RecordTooLargeException) {
+            return Optional.of(withoutData(record, failure));
         }
-        return Optional.of(withContext(
-                letter,
-                Map.of(
-                        "topic",
-                        String.valueOf(record.topic()),
-                        "source.partition",
-                        String.valueOf(Values.convertToString(null, record.sourcePartition())),
-                        "source.offset",
-                        String.valueOf(Values.convertToString(null, record.sourceOffset()))),
-                failure));
+        ProducerRecord<byte[], byte[]> letter = new ProducerRecord<>(topic, plain(record.key()), plain(record.value()));
+        for (var header : record.headers()) {
+            letter.headers().add(header.key(), plain(header.value()));
+        }
+        return Optional.of(withContext(letter, origin(record), failure));
     }
+
+    /** Replaces a dead letter that is too large. It always has the context headers, because nothing else names its record. */
+    public ProducerRecord<byte[], byte[]> withoutData(ConsumerRecord<byte[], byte[]> record, RecordFailure failure) {
+        return withoutData(origin(record), failure);
+    }
+
+    /** The same for a source. */
+    public ProducerRecord<byte[], byte[]> withoutData(SourceRecord record, RecordFailure failure) {
+        return withoutData(origin(record), failure);
+    }
+
+    private ProducerRecord<byte[], byte[]> withoutData(Map<String, String> origin, RecordFailure failure) {
+        ProducerRecord<byte[], byte[]> letter = new ProducerRecord<>(topic, new byte[0]);
+        addContext(letter, origin, failure);
+        letter.headers().add("__connect.errors.data.omitted", "true".getBytes(UTF_8));
+        return letter;
+    }
+
+    private static Map<String, String> origin(ConsumerRecord<byte[], byte[]> record) {
+        return Map.of("topic", record.topic(), "partition", "" + record.partition(), "offset", "" + record.offset());
+    }
+
+    private static Map<String, String> origin(SourceRecord record) {
+        return Map.of(
+                "topic",
+                String.valueOf(record.topic()),
+                "source.partition",
+                String.valueOf(Values.convertToString(null, record.sourcePartition())),
+                "source.offset",
+                String.valueOf(Values.convertToString(null, record.sourceOffset())));
+    }
+
     /** Counts a dead letter that was not written, and returns the error that ends the task. */
     public ConnectException unwritten(Exception error) {
         scope.meter().add(Measure.DEAD_LETTER_FAILURES, 1);
@@ -120,8 +143,14 @@ public final class FailedRecords {
                 : Values.convertToString(null, value).getBytes(UTF_8);
     }
 
-    private void count(RecordFailure failure, Object record) {
-        scope.meter().error(failure.error);
+    private void count(RecordFailure failure, Culprit culprit, Object record) {
+        scope.meter().error("At " + culprit.text() + ": " + failure.error);
+        if (!tolerates()) {
+            scope.memory().blame(culprit);
+            if (hasQueue()) {
+                scope.memory().wrote();
+            }
+        }
         scope.meter().add(Measure.ERRORS, 1);
         scope.meter().add(Measure.SKIPPED, tolerates() ? 1 : 0);
         scope.meter().add(Measure.DEAD_LETTERS, hasQueue() ? 1 : 0);
@@ -138,28 +167,32 @@ public final class FailedRecords {
     private ProducerRecord<byte[], byte[]> withContext(
             ProducerRecord<byte[], byte[]> letter, Map<String, String> origin, RecordFailure failure) {
         if (connector.is(QUEUE + "context.headers.enable", "true")) {
-            Map<String, String> context = new TreeMap<>(origin);
-            context.putAll(Map.of(
-                    "connector.name",
-                    connector.name(),
-                    "task.id",
-                    "" + scope.spec().task(),
-                    "stage",
-                    failure.stage.name(),
-                    "class.name",
-                    failure.step.getName(),
-                    "exception.class.name",
-                    failure.error.getClass().getName(),
-                    "exception.message",
-                    Objects.toString(failure.error.getMessage(), ""),
-                    "exception.stacktrace",
-                    Utils.stackTrace(failure.error)));
-            context.forEach((name, text) -> letter.headers()
-                    .add(
-                            "__connect.errors." + name,
-                            text.substring(0, Math.min(text.length(), MAX_HEADER_CHARS))
-                                    .getBytes(UTF_8)));
+            addContext(letter, origin, failure);
         }
         return letter;
+    }
+
+    private void addContext(ProducerRecord<byte[], byte[]> letter, Map<String, String> origin, RecordFailure failure) {
+        Map<String, String> context = new TreeMap<>(origin);
+        context.putAll(Map.of(
+                "connector.name",
+                connector.name(),
+                "task.id",
+                "" + scope.spec().task(),
+                "stage",
+                failure.stage.name(),
+                "class.name",
+                failure.step.getName(),
+                "exception.class.name",
+                failure.error.getClass().getName(),
+                "exception.message",
+                Objects.toString(failure.error.getMessage(), ""),
+                "exception.stacktrace",
+                Utils.stackTrace(failure.error)));
+        context.forEach((name, text) -> letter.headers()
+                .add(
+                        "__connect.errors." + name,
+                        text.substring(0, Math.min(text.length(), MAX_HEADER_CHARS))
+                                .getBytes(UTF_8)));
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.connect.rest;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.node.ConnectNode;
 import io.ottla.connect.state.Status;
+import io.ottla.connect.state.Unit;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -30,6 +31,7 @@ public final class ConnectMetrics implements MultiCollector {
         Scrape scrape = new Scrape();
         node.reports().forEach(scrape::addUnit);
         node.workerMetrics().forEach((name, value) -> scrape.add("worker_" + name, Labels.EMPTY, value));
+        node.judged().forEach((unit, stored) -> scrape.addStall(unit, stored.status()));
         List<MetricSnapshot> snapshots = new ArrayList<>();
         scrape.families.forEach((name, points) -> snapshots.add(snapshot(name, points)));
         return new MetricSnapshots(snapshots);
@@ -73,6 +75,16 @@ public final class ConnectMetrics implements MultiCollector {
             report.metrics()
                     .forEach((group, values) -> values.forEach(
                             (name, value) -> add(group.replace("-metrics", "") + "_" + name, task, value)));
+        }
+
+        void addStall(Unit unit, Status status) {
+            String task = unit.hasTask() ? Integer.toString(unit.task()) : "connector";
+            families.computeIfAbsent("ottla_connect_stalled_seconds", unused -> new HashMap<>())
+                    .put(
+                            Labels.of("connector", unit.connector(), "task", task),
+                            status.stall()
+                                    .map(stall -> stall.seconds(System.currentTimeMillis()))
+                                    .orElse(0.0));
         }
 
         private void add(String name, Labels labels, double value) {

@@ -64,7 +64,8 @@ final class ConnectorReads {
     }
 
     static HttpResponse taskStatus(Request request) {
-        return Responses.ok(Responses.unitStatus(request, request.task(), false));
+        String type = request.node().plugins().type(request.connector().config());
+        return Responses.ok(Responses.unitStatus(request, request.task(), type, false));
     }
 
     private static JsonNode infoOf(Request request, StoredConnector connector) {

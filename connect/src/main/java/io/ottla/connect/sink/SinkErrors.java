@@ -7,11 +7,18 @@ import io.ottla.connect.pipeline.Converters;
 import io.ottla.connect.pipeline.FailedRecords;
 import io.ottla.connect.pipeline.RecordFailure;
 import io.ottla.connect.task.TaskScope;
+import io.ottla.parts.worker.Threads;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.runtime.InternalSinkRecord;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
@@ -25,10 +32,15 @@ final class SinkErrors implements ErrantRecordReporter {
     private final FailedRecords failed;
     private final Converters converters;
     private final @Nullable Producer<byte[], byte[]> producer;
+    private final Queue<CompletableFuture<Void>> replacing = new ConcurrentLinkedQueue<>();
+    /** A send can block, so it must not run on the producer's own thread. */
+    private final ExecutorService replacer = Threads.pool("connect-dead-letters", 1, 100_000);
+
     private volatile @Nullable ConnectException fatal;
 
     SinkErrors(TaskScope scope, Converters converters) {
         this.converters = converters;
+        scope.control().atEnd(replacer::shutdown);
         failed = new FailedRecords(scope);
         producer = failed.hasQueue()
                 ? scope.newProducer(scope.connector().producerSettings("connector-dlq-producer-" + scope.spec()))
@@ -55,11 +67,10 @@ final class SinkErrors implements ErrantRecordReporter {
         failed.report(record, failure)
                 .ifPresentOrElse(
                         letter -> requireNonNull(producer).send(letter, (metadata, error) -> {
-                            if (error == null) {
-                                written.complete(null);
+                            if (error instanceof RecordTooLargeException) {
+                                replace(failed.withoutData(record, failure), written);
                             } else {
-                                fatal = failed.unwritten(error);
-                                written.completeExceptionally(error);
+                                finish(written, error);
                             }
                         }),
                         () -> written.complete(null));
@@ -69,10 +80,38 @@ final class SinkErrors implements ErrantRecordReporter {
         }
         return written;
     }
+
+    private void replace(ProducerRecord<byte[], byte[]> letter, CompletableFuture<Void> written) {
+        replacing.add(written);
+        try {
+            replacer.execute(() -> {
+                try {
+                    requireNonNull(producer).send(letter, (metadata, error) -> finish(written, error));
+                } catch (RuntimeException closed) {
+                    finish(written, closed);
+                }
+            });
+        } catch (RejectedExecutionException full) {
+            finish(written, full);
+        }
+    }
+
+    private void finish(CompletableFuture<Void> written, @Nullable Exception error) {
+        if (error == null) {
+            written.complete(null);
+        } else {
+            fatal = failed.unwritten(error);
+            written.completeExceptionally(error);
+        }
+        replacing.removeIf(CompletableFuture::isDone);
+    }
+
     /** Waits until all dead letters are written. Offsets may be committed only if it returns. */
     void flush() {
         if (producer != null) {
             producer.flush();
+            replacing.forEach(
+                    written -> written.exceptionally(seenByCheck -> null).join());
         }
         check();
     }

@@ -10,9 +10,9 @@ import io.ottla.connect.task.TaskMeter;
 import io.ottla.connect.task.TaskScope;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CloseOptions.GroupMembershipOperation;
@@ -21,7 +21,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.FencedInstanceIdException;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.runtime.InternalSinkRecord;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -43,9 +42,12 @@ public final class SinkLoop {
     private final SinkTask task;
     private final Consumer<byte[], byte[]> consumer;
     private final SinkPartitions partitions;
+    private final SinkLag lags;
     private final long startedMs = PluginTimer.nowMs();
     private long putMs = PluginTimer.nowMs();
     private long delayMs = POLL_MS;
+    private boolean arriving;
+    private boolean caughtUp;
     /** Creates the task, its plugins and its consumer. */
     public SinkLoop(TaskScope scope) {
         this.scope = scope;
@@ -59,7 +61,9 @@ public final class SinkLoop {
         settings.putIfAbsent(
                 "group.instance.id",
                 scope.connector().memberPrefix() + scope.spec().task());
+        Predecessor.remove(scope, settings);
         consumer = scope.connector().environment().clients().consumer(settings);
+        lags = SinkLag.of(consumer, settings);
         context = new SinkContext(scope, errors, consumer);
         partitions = new SinkPartitions(scope, task, context, errors, consumer);
     }
@@ -96,44 +100,88 @@ public final class SinkLoop {
         long intervalMs = scope.worker().commitIntervalMs();
         long committedMs = PluginTimer.nowMs();
         long measuredMs = committedMs;
+        boolean paused = false;
+        scope.pulse().commitsEvery(intervalMs);
         while (!control.isStopping()) {
-            scope.announce(control.isPaused());
-            pollAndPut();
+            boolean wasPaused = paused;
+            paused = control.isPaused();
+            if (paused && !wasPaused) {
+                // Nothing may reach the target after the status says PAUSED.
+                partitions.commit(context.assignment(), false);
+            }
+            scope.announce(paused);
+            boolean fetched = poll(paused);
+            if (!paused && !control.isAbandoned() && (fetched || PluginTimer.nowMs() - putMs >= delayMs)) {
+                put(fetched);
+            }
             long now = PluginTimer.nowMs();
-            if (context.commitRequested.getAndSet(false) || now - committedMs >= intervalMs) {
+            if (!paused && (context.commitRequested.getAndSet(false) || now - committedMs >= intervalMs)) {
                 partitions.commit(context.assignment(), false);
                 committedMs = now;
             }
             if (now - measuredMs >= LAG_INTERVAL_MS) {
                 measureLag();
-                measuredMs = now;
+                measuredMs = PluginTimer.nowMs();
             }
+            rest();
         }
     }
 
-    private void pollAndPut() {
-        ConsumerRecords<byte[], byte[]> records = partitions.poll(Duration.ofMillis(Math.min(POLL_MS, delayMs)));
-        partitions.stage(
-                records.isEmpty() ? List.of() : scope.timer().call("convert", () -> convert(records)),
-                records.nextOffsets());
-        if (control.isAbandoned() || (records.isEmpty() && PluginTimer.nowMs() - putMs < delayMs)) {
-            return;
-        }
+    /** Returns whether records have arrived. */
+    private boolean poll(boolean paused) {
+        ConsumerRecords<byte[], byte[]> records =
+                partitions.poll(Duration.ofMillis(paused ? POLL_MS : Math.min(POLL_MS, delayMs)));
+        partitions
+                .batch()
+                .add(records.isEmpty() ? List.of() : scope.timer().call("convert", () -> convert(records)), records);
+        arriving |= !records.isEmpty();
+        caughtUp &= records.isEmpty();
+        return !records.isEmpty();
+    }
+
+    private void put(boolean fetched) {
         scope.requireLease();
+        boolean hasRecords = fetched || partitions.batch().size() > 0;
+        boolean accepted = false;
         try {
             partitions.put();
-            // The same record may fail again. Early commits keep the batches before it from repeating at each restart.
-            if (control.isRetry()
-                    && !records.isEmpty()
-                    && PluginTimer.nowMs() - startedMs < scope.worker().commitIntervalMs()) {
-                context.requestCommit();
-            }
+            accepted = true;
         } catch (RetriableException e) {
             scope.meter().error(e);
             scope.meter().add(TaskMeter.Measure.RETRIES, 1);
         }
         putMs = PluginTimer.nowMs();
-        delayMs = context.takeDelayMs();
+        delayMs = accepted && partitions.batch().size() > 0 ? 0 : context.takeDelayMs();
+        if (accepted && hasRecords) {
+            scope.pulse().step();
+            commitEarly();
+        }
+    }
+
+    /**
+     * The same record may fail again, and early commits keep the batches before it from repeating at each restart. Among
+     * single records only the first is flushed. That reveals an outage, which a task with a buffer would not notice yet.
+     */
+    private void commitEarly() {
+        if (partitions.batch().isSuspected() && !partitions.hasFlushed()) {
+            partitions.commit(context.assignment(), false);
+            if (!partitions.hasFlushed()) {
+                control.await(context.takeDelayMs());
+            }
+        } else if (control.isRetry()
+                && !partitions.batch().isSuspected()
+                && PluginTimer.nowMs() - startedMs < scope.worker().commitIntervalMs()) {
+            context.requestCommit();
+        }
+    }
+
+    private void rest() {
+        if (caughtUp && scope.mayRest()) {
+            scope.pulse().step();
+            if (partitions.isCommitted()) {
+                scope.pulse().commitStep();
+            }
+        }
     }
 
     private List<SinkRecord> convert(ConsumerRecords<byte[], byte[]> records) {
@@ -154,24 +202,25 @@ public final class SinkLoop {
     }
 
     private void measureLag() {
-        Map<TopicPartition, Long> delivered = partitions.delivered();
-        scope.meter().set(TaskMeter.Measure.PARTITIONS, delivered.size());
-        try {
-            // Fetches carry the end offsets, but paused partitions are not fetched.
-            Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.paused(), Duration.ofSeconds(1));
-            long[] lags = delivered.entrySet().stream()
-                    .mapToLong(next -> {
-                        Long end = ends.get(next.getKey());
-                        return end == null ? consumer.currentLag(next.getKey()).orElse(-1) : end - next.getValue();
-                    })
-                    .toArray();
-            scope.meter()
-                    .lag(
-                            lags.length == 0 || Arrays.stream(lags).anyMatch(lag -> lag < 0)
-                                    ? -1
-                                    : Arrays.stream(lags).sum());
-        } catch (TimeoutException unreachable) {
-            scope.meter().lag(-1);
+        Set<TopicPartition> assigned = context.assignment();
+        scope.meter().set(TaskMeter.Measure.PARTITIONS, assigned.size());
+        long unfetched = partitions.hasShare() ? lags.measure(assigned, arriving) : SinkLag.UNKNOWN;
+        long lag = unfetched == SinkLag.UNKNOWN
+                ? unfetched
+                : unfetched + partitions.batch().size();
+        scope.meter().lag(lag);
+        arriving = false;
+        caughtUp = lag == 0;
+        if (!partitions.hasShare()) {
+            scope.pulse().waitsFor("it has no partitions from its consumer group; check that its topics exist");
+        } else if (lag == SinkLag.UNKNOWN) {
+            scope.pulse().waitsFor("its lag is unknown; check that its partitions have leaders");
+        } else {
+            scope.pulse()
+                    .waitsFor(
+                            context.paused.isEmpty()
+                                    ? "it has lag, but gets no records"
+                                    : "the plugin has paused its partitions");
         }
     }
 }

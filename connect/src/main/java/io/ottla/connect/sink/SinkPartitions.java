@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
 final class SinkPartitions implements ConsumerRebalanceListener {
     private static final Logger log = LoggerFactory.getLogger(SinkPartitions.class);
     private final SinkProgress<TopicPartition> progress = new SinkProgress<>();
-    private final List<SinkRecord> batch = new ArrayList<>();
-    private final Map<TopicPartition, OffsetAndMetadata> batchEnds = new HashMap<>();
+    private final SinkBatch batch;
+    private final boolean buffers;
     private final TaskScope scope;
     private final SinkTask task;
     private final SinkContext context;
@@ -42,6 +42,9 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     private final Consumer<byte[], byte[]> consumer;
     private @Nullable RuntimeException rebalanceFailure;
     private boolean joined;
+    private boolean member;
+    private boolean hasFlushed;
+    private boolean hasNamedOffsets;
     /** A task that has failed may have dropped records that it had buffered, so its flush proves nothing. */
     private boolean taskFailed;
 
@@ -52,6 +55,18 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         this.context = context;
         this.errors = errors;
         this.consumer = consumer;
+        batch = new SinkBatch(scope.memory().suspect());
+        buffers = mayBuffer(task);
+    }
+
+    /** A task with neither its own flush nor its own preCommit has written whatever put has accepted. */
+    private static boolean mayBuffer(SinkTask task) {
+        try {
+            return task.getClass().getMethod("flush", Map.class).getDeclaringClass() != SinkTask.class
+                    || task.getClass().getMethod("preCommit", Map.class).getDeclaringClass() != SinkTask.class;
+        } catch (NoSuchMethodException | LinkageError unknown) {
+            return true;
+        }
     }
 
     ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
@@ -67,22 +82,29 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         return records;
     }
 
-    void stage(List<SinkRecord> records, Map<TopicPartition, OffsetAndMetadata> ends) {
-        batch.addAll(records);
-        batchEnds.putAll(ends);
+    SinkBatch batch() {
+        return batch;
     }
-    /** Offers the batch to the task. It is kept if the task throws. */
+
+    /** Offers the next records to the task. They are kept if it throws. */
     void put() {
         long began = PluginTimer.nowMs();
-        callTask("put", () -> {
-            task.put(new ArrayList<>(batch));
-            errors.check();
-        });
+        List<SinkRecord> offered = batch.next();
+        try {
+            callTask("put", () -> task.put(new ArrayList<>(offered)));
+        } catch (Throwable e) {
+            if (!offered.isEmpty() && !(e instanceof RetriableException)) {
+                scope.memory().blame(SinkBatch.culprit(offered));
+            }
+            throw e;
+        }
+        errors.check();
         scope.meter().add(TaskMeter.Measure.BATCH_MS, PluginTimer.nowMs() - began);
-        scope.meter().add(TaskMeter.Measure.DELIVERED, batch.size());
-        batchEnds.forEach((partition, end) -> progress.deliver(partition, end.offset()));
-        batchEnds.clear();
-        batch.clear();
+        scope.meter().add(TaskMeter.Measure.DELIVERED, offered.size());
+        if (batch.isSuspected()) {
+            scope.memory().wrote();
+        }
+        batch.accept(offered, progress);
     }
 
     /** Code in other languages throws checked exceptions that its methods do not declare. */
@@ -90,7 +112,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         try {
             scope.timer().run(method, call);
         } catch (Throwable e) {
-            taskFailed |= !(e instanceof RetriableException && method.equals("put"));
+            taskFailed |= buffers && !(e instanceof RetriableException && method.equals("put"));
             throw e;
         }
     }
@@ -99,7 +121,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         applySeeks();
         Set<TopicPartition> flowing = new HashSet<>(consumer.assignment());
         Set<TopicPartition> held = new HashSet<>(flowing);
-        if (batch.isEmpty() && !scope.control().isPaused()) {
+        if (batch.size() == 0 && !scope.control().isPaused()) {
             held.retainAll(context.paused);
         }
         flowing.removeAll(held);
@@ -123,14 +145,9 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     private void seek(TopicPartition partition, long offset) {
         consumer.seek(partition, offset);
         progress.startAt(partition, offset);
-        unstage(partition);
+        batch.remove(partition);
     }
 
-    private void unstage(TopicPartition partition) {
-        batchEnds.remove(partition);
-        batch.removeIf(record -> record.originalKafkaPartition() == partition.partition()
-                && record.originalTopic().equals(partition.topic()));
-    }
     /** Commits what the task has flushed. If the flush fails, all partitions are rewound. */
     void commit(Set<TopicPartition> partitions, boolean closing) {
         if (taskFailed || partitions.isEmpty() || !scope.awaitLease()) {
@@ -149,6 +166,12 @@ final class SinkPartitions implements ConsumerRebalanceListener {
                             "preCommit",
                             () -> flushed.putAll(requireNonNullElse(
                                     task.preCommit(offered), Map.<TopicPartition, OffsetAndMetadata>of())));
+            hasFlushed = true;
+            hasNamedOffsets |= !flushed.isEmpty();
+            if (!hasNamedOffsets) {
+                // A plugin that never names an offset keeps its own, so ours are meant to stand still.
+                scope.pulse().commitStep();
+            }
         } catch (OutOfMemoryError e) {
             // The worker process ends on this error.
             taskFailed = true;
@@ -173,15 +196,24 @@ final class SinkPartitions implements ConsumerRebalanceListener {
 
     private void write(Map<TopicPartition, OffsetAndMetadata> offsets, boolean wait, long began) {
         if (!wait) {
-            consumer.commitAsync(offsets, (committed, error) -> finished(began, error));
+            consumer.commitAsync(offsets, (committed, error) -> written(offsets, began, error));
             return;
         }
         try {
             consumer.commitSync(offsets, scope.worker().commitTimeout());
-            finished(began, null);
+            written(offsets, began, null);
         } catch (KafkaException e) {
             finished(began, e);
         }
+    }
+
+    private void written(Map<TopicPartition, OffsetAndMetadata> offsets, long began, @Nullable Throwable error) {
+        finished(began, error);
+        offsets.forEach((partition, offset) -> {
+            if (error == null && progress.commit(partition, offset.offset())) {
+                scope.pulse().commitStep();
+            }
+        });
     }
 
     private void finished(long began, @Nullable Throwable error) {
@@ -211,7 +243,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         } finally {
             for (TopicPartition partition : open) {
                 progress.remove(partition);
-                unstage(partition);
+                batch.remove(partition);
             }
             close(open);
             context.paused.removeAll(open);
@@ -222,6 +254,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
         joined = true;
+        member = true;
         inRebalance(() -> {
             partitions.forEach(partition -> progress.startAt(partition, consumer.position(partition)));
             context.assigned.addAll(partitions);
@@ -235,10 +268,12 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
         inRebalance(() -> release(partitions, true));
+        member = !context.assigned.isEmpty();
     }
 
     @Override
     public void onPartitionsLost(Collection<TopicPartition> partitions) {
+        member = false;
         inRebalance(() -> release(partitions, false));
     }
     /** The consumer would wrap the plugin's exception, so {@link #poll} throws it afterwards. */
@@ -251,7 +286,17 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         }
     }
 
-    Map<TopicPartition, Long> delivered() {
-        return progress.delivered();
+    /** Whether the group has given the task its share, which may be empty. */
+    boolean hasShare() {
+        return member;
+    }
+
+    /** Whether a flush of this run has succeeded. */
+    boolean hasFlushed() {
+        return hasFlushed;
+    }
+
+    boolean isCommitted() {
+        return progress.isCommitted();
     }
 }

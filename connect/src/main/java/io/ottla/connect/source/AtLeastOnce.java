@@ -21,6 +21,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -46,7 +47,7 @@ final class AtLeastOnce implements Delivery {
     private final FailedRecords failed;
     private final Producer<byte[], byte[]> producer;
     private final ScheduledExecutorService committer;
-    private final StallWatch stall;
+    private final InFlight inFlight;
 
     AtLeastOnce(SourceCallbacks task, SourceOffsets offsets, FailedRecords failed, Producer<byte[], byte[]> producer) {
         this.scope = task.scope();
@@ -54,13 +55,14 @@ final class AtLeastOnce implements Delivery {
         this.offsets = offsets;
         this.failed = failed;
         this.producer = producer;
-        stall = new StallWatch(scope);
+        inFlight = new InFlight(scope);
         committer = Executors.newSingleThreadScheduledExecutor(work -> {
             Thread thread = new Thread(work, "connect-commit-" + task.scope().spec());
             thread.setDaemon(true);
             return thread;
         });
         long interval = scope.worker().commitIntervalMs();
+        scope.pulse().commitsEvery(interval);
         committer.scheduleWithFixedDelay(this::commit, interval, interval, TimeUnit.MILLISECONDS);
         if (scope.control().isRetry() && interval > RETRY_COMMIT_MS) {
             // The process may crash again. Early commits keep the same records from repeating at each restart.
@@ -85,10 +87,11 @@ final class AtLeastOnce implements Delivery {
             acknowledge(ticket, source, null);
             return;
         }
-        stall.sending(record.topic());
+        inFlight.sending(record.topic());
         producer.send(record, (metadata, error) -> {
             if (error == null) {
                 written.incrementAndGet();
+                scope.memory().wrote();
                 // An Error from the plugin would end the producer's thread without failing the task.
                 try {
                     acknowledge(ticket, source, metadata);
@@ -100,7 +103,7 @@ final class AtLeastOnce implements Delivery {
             } else {
                 refusals.add(() -> refused(ticket, source, error));
             }
-            if (stall.complete() == 0) {
+            if (inFlight.complete(error == null) == 0) {
                 measure();
             }
         });
@@ -125,7 +128,11 @@ final class AtLeastOnce implements Delivery {
     private void skip(Ticket<Map<String, ?>, Map<String, ?>> ticket, SourceRecord source, RecordFailure failure) {
         failed.report(source, failure).ifPresent(letter -> {
             try {
-                BrokerCalls.await(producer.send(letter), "send a failed record");
+                String action = "send a failed record";
+                if (BrokerCalls.awaitUnless(RecordTooLargeException.class, producer.send(letter), action)
+                        .isEmpty()) {
+                    BrokerCalls.await(producer.send(failed.withoutData(source, failure)), action);
+                }
             } catch (ConnectException e) {
                 throw failed.unwritten(e);
             }
@@ -148,6 +155,11 @@ final class AtLeastOnce implements Delivery {
     }
 
     @Override
+    public boolean isSettled() {
+        return inFlight.count() == 0;
+    }
+
+    @Override
     public void finish(boolean clean) {
         committer.shutdown();
         // Half of the time is left for the commit and the plugin's stop.
@@ -167,6 +179,9 @@ final class AtLeastOnce implements Delivery {
         try {
             offsets.write(ready);
             scope.meter().committed(began, null);
+            if (!ready.isEmpty() || (pending() == 0 && scope.mayRest())) {
+                scope.pulse().commitStep();
+            }
             task.commit();
         } catch (DataException | Error e) {
             refusals.add(() -> {
@@ -189,7 +204,7 @@ final class AtLeastOnce implements Delivery {
 
     private void measure() {
         scope.meter().add(Measure.DELIVERED, written.getAndSet(0));
-        scope.meter().set(Measure.ACTIVE, stall.inFlight());
+        scope.meter().set(Measure.ACTIVE, inFlight.count());
     }
 
     private int pending() {

@@ -13,6 +13,9 @@ interface Delivery {
     void reject(SourceRecord source, RecordFailure failure);
     /** Called after each poll, and regularly during a pause. */
     void endBatch();
+    /** Whether the broker has answered for every record. */
+    boolean isSettled();
+
     /** Commits what is safe before the task stops. It is not clean after a failure or in the middle of a batch. */
     void finish(boolean clean);
 }

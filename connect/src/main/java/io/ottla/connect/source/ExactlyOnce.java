@@ -2,6 +2,7 @@ package io.ottla.connect.source;
 
 import io.ottla.connect.definition.BrokerCalls;
 import io.ottla.connect.offsets.SourceOffsets;
+import io.ottla.connect.pipeline.Culprits;
 import io.ottla.connect.pipeline.FailedRecords;
 import io.ottla.connect.pipeline.RecordFailure;
 import io.ottla.connect.source.TransactionRequests.Request;
@@ -17,7 +18,9 @@ import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +40,7 @@ final class ExactlyOnce implements Delivery {
     private final FailedRecords failed;
     private final Producer<byte[], byte[]> producer;
     private final TransactionRequests requests;
-    private final StallWatch stall;
+    private final InFlight inFlight;
     private final boolean taskDecides;
     private final long intervalMs;
     private long committedMs = PluginTimer.nowMs();
@@ -55,10 +58,11 @@ final class ExactlyOnce implements Delivery {
         this.offsets = offsets;
         this.failed = failed;
         this.producer = producer;
-        stall = new StallWatch(scope);
+        inFlight = new InFlight(scope);
         this.requests = requests;
         taskDecides = scope.connector().is("transaction.boundary", "connector");
         intervalMs = intervalMs(scope);
+        scope.pulse().commitsEvery(taskDecides ? scope.worker().commitIntervalMs() : intervalMs);
     }
 
     static long intervalMs(TaskScope scope) {
@@ -72,7 +76,7 @@ final class ExactlyOnce implements Delivery {
     @Override
     public void send(SourceRecord source, @Nullable ProducerRecord<byte[], byte[]> record) {
         begin();
-        open.add(new Sent(source, record == null ? null : write(record)));
+        open.add(new Sent(source, record == null ? null : write(source, record)));
         obey(requests.after(source));
     }
 
@@ -84,7 +88,7 @@ final class ExactlyOnce implements Delivery {
         }
         begin();
         open.add(new Sent(source, null));
-        letter.ifPresent(this::write);
+        letter.ifPresent(record -> write(source, record));
         obey(requests.after(source));
     }
 
@@ -100,7 +104,15 @@ final class ExactlyOnce implements Delivery {
                         || scope.control().isPaused())) {
             commit();
         }
+        if (open.isEmpty() && scope.mayRest()) {
+            scope.pulse().commitStep();
+        }
         scope.meter().set(Measure.ACTIVE, open.size());
+    }
+
+    @Override
+    public boolean isSettled() {
+        return inFlight.count() == 0;
     }
 
     @Override
@@ -122,9 +134,14 @@ final class ExactlyOnce implements Delivery {
         }
     }
 
-    private Future<RecordMetadata> write(ProducerRecord<byte[], byte[]> record) {
-        stall.sending(record.topic());
-        return producer.send(record, (metadata, error) -> stall.complete());
+    private Future<RecordMetadata> write(SourceRecord source, ProducerRecord<byte[], byte[]> record) {
+        inFlight.sending(record.topic());
+        return producer.send(record, (metadata, error) -> {
+            inFlight.complete(error == null);
+            if (error instanceof RecordTooLargeException || error instanceof InvalidRecordException) {
+                scope.memory().blame(Culprits.of(source));
+            }
+        });
     }
 
     private void begin() {
@@ -165,6 +182,8 @@ final class ExactlyOnce implements Delivery {
                         e);
             }
             scope.meter().committed(committedMs, null);
+            scope.pulse().commitStep();
+            scope.memory().wrote();
             scope.meter().add(Measure.TRANSACTION_SIZE, open.size());
         }
         scope.timer().run("commit", this::confirm);

@@ -15,6 +15,7 @@ import io.ottla.connect.task.TaskMeter;
 import io.ottla.connect.task.TaskScope;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -114,9 +115,7 @@ public final class SourceLoop {
                 if (scope.announce(control.isPaused())) {
                     control.await(500);
                 } else {
-                    List<SourceRecord> polled = poll();
-                    scope.requireLease();
-                    scope.timer().run(PluginTimer.SEND, () -> send(polled, delivery));
+                    poll().ifPresent(polled -> pass(polled, delivery));
                 }
                 delivery.endBatch();
             }
@@ -126,7 +125,16 @@ public final class SourceLoop {
         }
     }
 
-    private List<SourceRecord> poll() {
+    private void pass(List<SourceRecord> polled, Delivery delivery) {
+        scope.requireLease();
+        scope.timer().run(PluginTimer.SEND, () -> send(polled, delivery));
+        if (delivery.isSettled() && scope.mayRest()) {
+            scope.pulse().step();
+        }
+    }
+
+    /** Empty if the plugin asks for a retry. */
+    private Optional<List<SourceRecord>> poll() {
         long began = PluginTimer.nowMs();
         try {
             List<SourceRecord> records = scope.timer().call("poll", () -> {
@@ -143,11 +151,11 @@ public final class SourceLoop {
                 scope.meter().add(TaskMeter.Measure.READ, records.size());
                 scope.meter().add(TaskMeter.Measure.BATCH_MS, PluginTimer.nowMs() - began);
             }
-            return records;
+            return Optional.of(records);
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             scope.meter().error(e);
             control.await(100);
-            return List.of();
+            return Optional.empty();
         }
     }
 

@@ -27,6 +27,7 @@ public final class Placement {
     private final Liveness liveness;
     private final Map<Unit, Owner> owners = new LinkedHashMap<>();
     private final Map<Unit, Long> restarts = new HashMap<>();
+    private final Map<String, GenerationGate.Outlook> outlooks = new HashMap<>();
     private List<String> previousNodes = List.of();
 
     /** If the two nodes differ, the first stops the unit and then hands it to the second. The first has owned it since {@code firstEpoch}. */
@@ -41,6 +42,24 @@ public final class Placement {
     /** This node's heartbeat. */
     public Entry heartbeat() {
         return new Entry(NODE + self, ConnectJson.object());
+    }
+
+    /** The same with this node's outlook. */
+    public Entry heartbeat(GenerationGate.Outlook outlook) {
+        return new Entry(NODE + self, ConnectJson.tree(outlook));
+    }
+
+    /** The outlooks of the other live nodes. Nodes of 0.1.0 send none. */
+    public synchronized List<GenerationGate.Outlook> outlooks() {
+        return outlooks.entrySet().stream()
+                .filter(node -> !node.getKey().equals(self) && liveness.isLive(node.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** The offset of the last request to restart the unit; -1 if there is none. */
+    public synchronized long lastRestart(Unit unit) {
+        return restarts.getOrDefault(unit, -1L);
     }
 
     /** Releases this node's units without waiting for its session to expire. */
@@ -59,8 +78,9 @@ public final class Placement {
         JsonNode value = entry.value();
         if (key.startsWith(NODE) && value == null) {
             liveness.left(key.substring(NODE.length()));
-        } else if (key.startsWith(NODE)) {
-            liveness.heard(key.substring(NODE.length()));
+            outlooks.remove(key.substring(NODE.length()));
+        } else if (key.startsWith(NODE) && value != null) {
+            heard(key.substring(NODE.length()), value);
         } else if (value == null) {
             Unit.parse(OWNER, key).ifPresent(owners::remove);
             Unit.parse(RESTART, key).ifPresent(restarts::remove);
@@ -126,6 +146,17 @@ public final class Placement {
             previousNodes = nodes;
         }
         return entries;
+    }
+
+    private void heard(String node, JsonNode heartbeat) {
+        liveness.heard(node);
+        outlooks.remove(node);
+        if (heartbeat.has("newest")) {
+            Set<String> ending = new HashSet<>();
+            heartbeat.path("ending").forEach(name -> ending.add(name.asText()));
+            outlooks.put(
+                    node, new GenerationGate.Outlook(heartbeat.path("newest").asLong(), ending));
+        }
     }
 
     private void setOwner(Unit unit, String node, String next, long offset) {

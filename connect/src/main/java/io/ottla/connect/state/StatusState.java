@@ -2,6 +2,7 @@ package io.ottla.connect.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.parts.stall.Stall;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ public final class StatusState {
     private static final String OF_CONNECTOR = ":connector-";
 
     private final Map<Unit, Stored> statuses = new HashMap<>();
+    private final Map<Unit, Long> writtenMs = new HashMap<>();
     private final Set<String> topicKeys = new TreeSet<>();
 
     /** A status and the node that reported it. */
@@ -28,21 +30,37 @@ public final class StatusState {
         JsonNode value = entry.value();
         if (value == null) {
             topicKeys.remove(entry.key());
-            Unit.parse(STATUS, entry.key()).ifPresent(statuses::remove);
+            Unit.parse(STATUS, entry.key()).ifPresent(unit -> {
+                statuses.remove(unit);
+                writtenMs.remove(unit);
+            });
         } else if (entry.key().startsWith(TOPIC) && entry.key().contains(OF_CONNECTOR)) {
             topicKeys.add(entry.key());
         } else {
             Stored stored = decode(value);
-            Unit.parse(STATUS, entry.key()).ifPresent(unit -> statuses.put(unit, stored));
+            Unit.parse(STATUS, entry.key()).ifPresent(unit -> {
+                statuses.put(unit, stored);
+                writtenMs.put(unit, value.path("at_ms").asLong(Long.MAX_VALUE));
+            });
         }
     }
 
-    /** The status that the unit's live owner reported, else UNASSIGNED. */
-    public synchronized Stored of(Unit unit, Optional<String> owner) {
-        Stored stored = statuses.get(unit);
-        return stored != null && owner.equals(Optional.of(stored.worker()))
-                ? stored
-                : new Stored(owner.orElse(""), Status.of(Status.State.UNASSIGNED, null));
+    /** The status that the unit's live owner reported, with its ages as of now; else UNASSIGNED. */
+    synchronized Stored of(Unit unit, Optional<String> owner, long nowMs) {
+        long ageMs = Math.max(0, nowMs - writtenMs.getOrDefault(unit, nowMs));
+        return reported(unit, owner)
+                .map(stored -> new Stored(stored.worker(), stored.status().agedBy(ageMs)))
+                .orElseGet(() -> new Stored(owner.orElse(""), Status.of(Status.State.UNASSIGNED, null)));
+    }
+
+    synchronized Optional<Stored> reported(Unit unit, Optional<String> owner) {
+        return Optional.ofNullable(statuses.get(unit)).filter(stored -> owner.equals(Optional.of(stored.worker())));
+    }
+
+    /** The stall in the unit's last status, whoever wrote it. */
+    synchronized Optional<Stall> stall(Unit unit) {
+        return Optional.ofNullable(statuses.get(unit))
+                .flatMap(stored -> stored.status().stall());
     }
 
     /** Whether a task of the connector has not yet reported its end. */
@@ -52,13 +70,19 @@ public final class StatusState {
     }
 
     /** The records that publish this node's statuses, and delete those of ended units and expired nodes. */
-    public synchronized List<Entry> updates(String self, Map<Unit, Status> local, Placement placement) {
+    public synchronized List<Entry> updates(String self, Map<Unit, Status> local, Placement placement, long nowMs) {
         List<Entry> entries = new ArrayList<>();
-        local.forEach((unit, status) -> {
-            if (placement.epoch(unit).isPresent() && !new Stored(self, status).equals(statuses.get(unit))) {
+        local.forEach((unit, current) -> {
+            Status status = current.lasting();
+            boolean published = reported(unit, Optional.of(self))
+                    .filter(stored -> stored.status().timeless().equals(status.timeless()))
+                    .isPresent();
+            if (!published && placement.epoch(unit).isPresent()) {
                 // Generation 0 lets every status of a Kafka worker replace this one.
-                ObjectNode value =
-                        status.json(self).put("trace", status.trace()).put("generation", 0);
+                ObjectNode value = status.json(self)
+                        .put("trace", status.trace())
+                        .put("generation", 0)
+                        .put("at_ms", nowMs);
                 value.set("progress", ConnectJson.tree(status.progress()));
                 entries.add(new Entry(STATUS + unit.key(), value));
             }

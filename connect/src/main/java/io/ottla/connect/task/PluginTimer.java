@@ -36,7 +36,8 @@ public final class PluginTimer {
         return current == null ? 0 : (System.nanoTime() - enteredNanos) / 1_000_000;
     }
 
-    synchronized @Nullable String current() {
+    /** The method that is running, if any. */
+    public synchronized @Nullable String current() {
         return current;
     }
 

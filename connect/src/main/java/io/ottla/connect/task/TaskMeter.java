@@ -28,10 +28,15 @@ public final class TaskMeter {
         PAUSED_MS
     }
 
+    /** A task that is blocked measures nothing, so an older lag is unknown. */
+    private static final long LAG_VALID_MS = 6_000;
+
+    private final Pulse pulse = new Pulse();
     private final long startMs = PluginTimer.nowMs();
     private final Map<Measure, Samples> samples = new EnumMap<>(Measure.class);
     private long lastRecordAt = -1;
     private long lag = -1;
+    private long lagAt;
     private long lastErrorTimestamp;
     private @Nullable String lastError;
     private Runnable check = () -> {};
@@ -54,16 +59,38 @@ public final class TaskMeter {
         add(Measure.COMMIT_FAILED, failure == null ? 0 : 1);
         if (failure != null) {
             error(failure);
+            pulse.commitProblem(failure.toString());
         }
     }
     /** Records an error that the task survives. */
     public synchronized void error(Throwable error) {
-        lastError = error.toString();
+        error(error.toString());
+    }
+
+    /** The same with its text. */
+    public synchronized void error(String text) {
+        lastError = text;
+        pulse.problem(text);
         lastErrorTimestamp = System.currentTimeMillis();
     }
     /** Sets the lag in records; -1 if it is unknown. */
     public synchronized void lag(long records) {
         lag = records;
+        lagAt = ageMs();
+    }
+
+    /** The task's progress. */
+    public Pulse pulse() {
+        return pulse;
+    }
+
+    /** Forgets what was true only of the run that has failed. Totals stay. */
+    synchronized void endRun() {
+        lag = -1;
+        lastError = null;
+        check = () -> {};
+        set(Measure.ACTIVE, 0);
+        set(Measure.PARTITIONS, 0);
     }
     /** Sets a check that runs on the reporting thread. It must not block. */
     public synchronized void beforeEachReport(Runnable action) {
@@ -73,14 +100,18 @@ public final class TaskMeter {
     /** A snapshot. */
     public synchronized TaskReport report(PluginTimer timer, boolean sink) {
         check.run();
+        long leaseMs = pulse.leaseWaitMs();
+        String call = leaseMs < 0 ? timer.current() : Pulse.LEASE;
+        long callMs = leaseMs < 0 ? timer.currentMs() : leaseMs;
         return new TaskReport(
-                timer.current(),
-                timer.currentMs(),
+                call,
+                callMs,
                 timer.totalMs(),
                 lastRecordAt < 0 ? -1 : ageMs() - lastRecordAt,
-                lag,
+                ageMs() - lagAt < LAG_VALID_MS ? lag : -1,
                 of(Measure.DELIVERED).total(),
                 lastError,
+                pulse.activity(call, callMs),
                 Map.of(
                         "connector-task-metrics",
                         common(),

@@ -1,5 +1,6 @@
 package io.ottla.connect.task;
 
+import io.ottla.connect.state.Activity;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -21,4 +22,5 @@ public record TaskReport(
         long lag,
         long records,
         @Nullable String lastError,
+        Activity activity,
         Map<String, Map<String, Double>> metrics) {}

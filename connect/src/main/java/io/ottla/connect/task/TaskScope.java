@@ -19,7 +19,9 @@ public final class TaskScope {
     private final TaskSpec spec;
     private final ConnectorDefinition connector;
     private final RunControl control;
+    private final TaskMemory memory;
     private final TaskMeter meter;
+    private final long trustedFromMs;
     private final TaskListener listener;
     private final Set<String> topics = new HashSet<>();
     private Announced announced = Announced.NOTHING;
@@ -32,11 +34,18 @@ public final class TaskScope {
     }
     /** The scope of a task that is about to start. */
     public TaskScope(
-            TaskSpec spec, ConnectorDefinition connector, RunControl control, TaskMeter meter, TaskListener listener) {
+            TaskSpec spec,
+            ConnectorDefinition connector,
+            RunControl control,
+            TaskMemory memory,
+            TaskListener listener) {
         this.spec = spec;
         this.connector = connector;
         this.control = control;
-        this.meter = meter;
+        this.memory = memory;
+        meter = memory.meter();
+        trustedFromMs = PluginTimer.nowMs()
+                + (control.isRetry() ? connector.environment().settings().stallMs() / 2 : 0);
         this.listener = listener;
     }
     /** The task. */
@@ -55,6 +64,21 @@ public final class TaskScope {
     public TaskMeter meter() {
         return meter;
     }
+    /** What the task keeps from run to run. */
+    public TaskMemory memory() {
+        return memory;
+    }
+
+    /** The task's progress. */
+    public Pulse pulse() {
+        return meter.pulse();
+    }
+
+    /** Whether having nothing to do counts as progress. After a failure it does so only once the run has lasted. */
+    public boolean mayRest() {
+        return PluginTimer.nowMs() >= trustedFromMs;
+    }
+
     /** The timer of plugin calls. */
     public PluginTimer timer() {
         return control.timer();
@@ -97,6 +121,10 @@ public final class TaskScope {
             meter.add(TaskMeter.Measure.PAUSED_MS, now - checkedMs);
         }
         checkedMs = now;
+        if (paused) {
+            pulse().step();
+            pulse().commitStep();
+        }
         Announced state = paused ? Announced.PAUSED : Announced.RUNNING;
         if (state != announced && !control.isAbandoned()) {
             announced = state;
@@ -110,10 +138,21 @@ public final class TaskScope {
     }
     /** Waits until the task may write, also during a stop. Returns false if it was abandoned. For any thread. */
     public boolean awaitLease() {
-        while (!control.isAbandoned() && !listener.hasLease()) {
-            LockSupport.parkNanos(LEASE_POLL_NANOS);
+        if (lacksLease()) {
+            pulse().beginLeaseWait();
+            try {
+                do {
+                    LockSupport.parkNanos(LEASE_POLL_NANOS);
+                } while (lacksLease());
+            } finally {
+                pulse().endLeaseWait();
+            }
         }
         return !control.isAbandoned();
+    }
+
+    private boolean lacksLease() {
+        return !control.isAbandoned() && !listener.hasLease();
     }
 
     /** Waits until the task may write, and ends the run if it was abandoned. */

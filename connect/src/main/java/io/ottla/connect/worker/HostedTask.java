@@ -5,22 +5,27 @@ import io.ottla.connect.offsets.OffsetTopic;
 import io.ottla.connect.sink.SinkLoop;
 import io.ottla.connect.source.SourceLoop;
 import io.ottla.connect.task.TaskListener;
-import io.ottla.connect.task.TaskMeter;
+import io.ottla.connect.task.TaskMemory;
 import io.ottla.connect.task.TaskReport;
 import io.ottla.connect.task.TaskScope;
 import io.ottla.connect.task.TaskSpec;
+import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a source or sink task. A task that begins paused is not started until it is resumed. */
 final class HostedTask extends ControlledRun implements TaskRun {
-    private final TaskMeter meter = new TaskMeter();
+    private final Supplier<ConnectorDefinition> definition;
     private final TaskSpec spec;
     private final TaskListener listener;
     private final OffsetTopic offsets;
+    private volatile TaskMemory memory = new TaskMemory(0);
+    private volatile @Nullable Map<String, String> resolved;
     private volatile boolean sink;
 
     HostedTask(Supplier<ConnectorDefinition> definition, TaskSpec spec, TaskListener listener, OffsetTopic offsets) {
         super(definition);
+        this.definition = definition;
         this.spec = spec;
         this.listener = listener;
         this.offsets = offsets;
@@ -29,7 +34,8 @@ final class HostedTask extends ControlledRun implements TaskRun {
     @Override
     protected void execute(ConnectorDefinition connector) {
         sink = connector.isSink();
-        TaskScope scope = new TaskScope(spec, connector, this, meter, listener);
+        resolved = connector.config();
+        TaskScope scope = new TaskScope(spec, connector, this, memory, listener);
         while (isPaused() && !isStopping()) {
             scope.announce(true);
             await(1000);
@@ -45,8 +51,19 @@ final class HostedTask extends ControlledRun implements TaskRun {
         }
     }
 
+    /** Continues the task's earlier runs. Call it before {@link #run}. */
+    void remember(TaskMemory earlier) {
+        memory = earlier;
+    }
+
+    /** Whether the connector's settings resolve to other values than when the task started. Calls config providers. */
+    boolean hasOldSecrets() {
+        Map<String, String> started = resolved;
+        return started != null && !started.equals(definition.get().config());
+    }
+
     @Override
     public TaskReport report() {
-        return meter.report(timer(), sink);
+        return memory.meter().report(timer(), sink);
     }
 }

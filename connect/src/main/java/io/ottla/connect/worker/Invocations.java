@@ -16,7 +16,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** RunFactory the plugin calls that the node requests. A call that times out is interrupted. */
+/** Runs the plugin calls that the node requests. A call that times out is interrupted. */
 final class Invocations {
     private static final int TIMEOUT_SECONDS = 60;
 

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 interface RunFactory {
     Run create(Assignment assignment, Consumer<Status.State> onState);
 
-    /** RunFactory an attempt on the calling thread. */
+    /** Runs an attempt on the calling thread. */
     default void execute(Unit unit, Run run) {
         run.run();
     }

@@ -27,6 +27,9 @@ final class Supervisor extends AbstractBehavior<Supervisor.Command> {
     /** Ends the writes of units that may already run elsewhere. */
     record Abandon(List<Unit> units) implements Command {}
 
+    /** Makes the tasks of a connector look for changed secrets. */
+    record CheckSecrets(String connector) implements Command {}
+
     /** Stops all units, and then the supervisor. */
     record Shutdown() implements Command {}
 
@@ -54,6 +57,7 @@ final class Supervisor extends AbstractBehavior<Supervisor.Command> {
         return newReceiveBuilder()
                 .onMessage(Assign.class, assign -> assign(assign.assignments()))
                 .onMessage(Abandon.class, lost -> abandon(lost.units()))
+                .onMessage(CheckSecrets.class, check -> checkSecrets(check.connector()))
                 .onMessage(ChildEnded.class, ended -> onEnded(ended.unit()))
                 .onMessage(Shutdown.class, shutdown -> {
                     shuttingDown = true;
@@ -86,6 +90,15 @@ final class Supervisor extends AbstractBehavior<Supervisor.Command> {
                 environment.node().accept(new Message.Released(unit));
             }
         }
+        return this;
+    }
+
+    private Behavior<Command> checkSecrets(String connector) {
+        children.forEach((unit, child) -> {
+            if (unit.connector().equals(connector)) {
+                child.actor().tell(UnitActor.Signal.CHECK_SECRETS);
+            }
+        });
         return this;
     }
 

@@ -9,12 +9,15 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ottla.clients.Backoff;
+import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Target;
+import io.ottla.connect.task.TaskMemory;
 import io.ottla.parts.worker.Threads;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
         STOP_TIMED_OUT,
         ABANDON,
         RESTART,
+        CHECK_SECRETS,
         REPORT
     }
 
@@ -51,6 +55,8 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
     private final Assignment assignment;
     private final Backoff backoff;
     private final UnitHistory history = new UnitHistory();
+    private final TaskMemory memory;
+    private final AtomicBoolean checkingSecrets = new AtomicBoolean();
     private @Nullable Run run;
     private long startedMs;
     private boolean paused;
@@ -68,6 +74,8 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
         this.assignment = assignment;
         backoff = new Backoff(
                 environment.settings().backoffMs(), environment.settings().maxBackoffMs());
+        memory = new TaskMemory(
+                Integer.parseInt(environment.settings().properties().getOrDefault(HostSettings.RECORD_ATTEMPTS, "0")));
         paused = assignment.target() == Target.PAUSED;
     }
 
@@ -106,6 +114,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
             }
             case STOP_TIMED_OUT -> Behaviors.stopped();
             case RESTART -> start(Status.State.RESTARTING);
+            case CHECK_SECRETS -> checkSecrets();
             case REPORT -> report();
         };
     }
@@ -119,6 +128,9 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
         if (state == Status.State.RESTARTING && attempt instanceof ControlledRun controlled) {
             controlled.markRetry();
         }
+        if (attempt instanceof HostedTask task) {
+            task.remember(memory);
+        }
         run = attempt;
         starting = true;
         startedMs = Threads.nowMs();
@@ -130,7 +142,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
         return enter(state);
     }
 
-    /** RunFactory on the unit's thread. The trace is rendered here, because an exception's methods are plugin code. */
+    /** Runs on the unit's thread. The trace is rendered here, because an exception's methods are plugin code. */
     private void execute(Run attempt, ActorRef<Command> self) {
         String trace = null;
         try {
@@ -154,12 +166,32 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
             return enter(Status.State.UNASSIGNED);
         }
         endStartup(false);
-        history.failed(trace);
-        if (environment.settings().backoffMs() > 0) {
+        TaskMemory.Failure failure = memory.failed();
+        history.failed(trace, failure);
+        failure.verdict()
+                .ifPresent(verdict -> log.warn("{}: {}", assignment.unit().key(), verdict));
+        if (environment.settings().backoffMs() > 0 && failure.verdict().isEmpty()) {
             timers.startSingleTimer(
                     Signal.RESTART, Duration.ofMillis(backoff.afterFailure(Threads.nowMs() - startedMs)));
         }
         return report();
+    }
+
+    /** Config providers are plugin code, so they get a thread. */
+    private Behavior<Command> checkSecrets() {
+        if (run instanceof HostedTask task && !stopping && checkingSecrets.compareAndSet(false, true)) {
+            Threads.daemon(assignment.unit().key() + "-secrets", () -> {
+                        try {
+                            if (task.hasOldSecrets()) {
+                                environment.node().accept(new Message.SecretsChanged(assignment.unit()));
+                            }
+                        } finally {
+                            checkingSecrets.set(false);
+                        }
+                    })
+                    .start();
+        }
+        return this;
     }
 
     private void endStartup(boolean succeeded) {

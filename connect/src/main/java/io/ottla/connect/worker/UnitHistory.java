@@ -1,8 +1,10 @@
 package io.ottla.connect.worker;
 
 import io.ottla.connect.ipc.Message;
+import io.ottla.connect.state.Activity;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
+import io.ottla.connect.task.TaskMemory;
 import io.ottla.connect.task.TaskReport;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +20,24 @@ final class UnitHistory {
     private @Nullable String trace;
     private String lastError = "";
     private int restarts;
+    private long steps;
+    private boolean wasHealthy;
+    private @Nullable TaskRun lastTask;
 
     void enter(Status.State next) {
         state = next;
         if (next == Status.State.RESTARTING) {
             restarts++;
         }
+    }
+
+    /** The record and the verdict precede the trace, so that they are in its first line. */
+    void failed(String stackTrace, TaskMemory.Failure failure) {
+        failed(failure.verdict().map(verdict -> verdict + " ").orElse("")
+                + failure.record()
+                        .map(record -> "At " + truncate(record, MAX_ERROR_CHARS / 4) + ": ")
+                        .orElse("")
+                + stackTrace);
     }
 
     void failed(String stackTrace) {
@@ -33,8 +47,8 @@ final class UnitHistory {
                 .lines()
                 .filter(line -> line.startsWith("Caused by: "))
                 .reduce("", (outer, inner) -> "; " + inner);
-        lastError = truncate(stackTrace.lines().findFirst().orElse(""), MAX_ERROR_CHARS / 2)
-                + truncate(rootCause, MAX_ERROR_CHARS / 2);
+        lastError = truncate(stackTrace.lines().findFirst().orElse(""), MAX_ERROR_CHARS * 2 / 3)
+                + truncate(rootCause, MAX_ERROR_CHARS / 3);
     }
 
     Message.Report report(Unit unit, @Nullable Run run) {
@@ -45,7 +59,12 @@ final class UnitHistory {
             progress.put("last_error", lastError);
         }
         if (run instanceof TaskRun task) {
-            TaskReport report = task.report();
+            lastTask = task;
+        }
+        Activity activity;
+        if (lastTask != null) {
+            TaskReport report = lastTask.report();
+            activity = report.activity();
             metrics = report.metrics();
             Optional.ofNullable(report.lastError())
                     .ifPresent(error -> progress.put("last_error", truncate(error, MAX_ERROR_CHARS)));
@@ -55,14 +74,33 @@ final class UnitHistory {
             putIfKnown(progress, "last_record_age_ms", report.lastRecordAgeMs());
             putIfKnown(progress, "lag", report.lag());
             putIfKnown(progress, "records", report.records());
-        } else if (run instanceof ConnectorRun connector) {
-            putIfKnown(progress, "plugin_call_ms", connector.pluginCallMs());
+        } else {
+            activity = ofConnector(run, progress);
         }
         boolean failing = state == Status.State.FAILED || state == Status.State.RESTARTING;
         return new Message.Report(
                 unit,
                 new Status(state, failing ? trace : null, run == null ? "undefined" : run.version(), progress),
-                metrics);
+                metrics,
+                activity);
+    }
+
+    /** A connector object has no records. It is healthy if it was so at two reports in a row, so that a restart loop is not. */
+    private Activity ofConnector(@Nullable Run run, Map<String, String> progress) {
+        String obstacle = null;
+        if (run instanceof ConnectorRun connector) {
+            String call = connector.timer().current();
+            putIfKnown(progress, "plugin_call_ms", connector.pluginCallMs());
+            if (call != null) {
+                progress.put("plugin_call", call);
+                obstacle = connector.pluginCallMs() >= Activity.LONG_CALL_MS ? Activity.blockedIn(call) : null;
+            }
+        }
+        boolean healthy =
+                (state == Status.State.RUNNING || state == Status.State.PAUSED) && !progress.containsKey("plugin_call");
+        steps += healthy && wasHealthy ? 1 : 0;
+        wasHealthy = healthy;
+        return new Activity(System.currentTimeMillis(), steps, obstacle, "it is starting", 0, null, -1);
     }
 
     private static void putIfKnown(Map<String, String> progress, String name, long value) {

@@ -81,6 +81,8 @@ public final class WorkerMain {
         } else if (started != null && message instanceof Message.Lease lease) {
             leases.renew(Threads.nowMs() + lease.durationMs(), lease.lost());
             started.system().tell(new Supervisor.Abandon(lease.lost()));
+        } else if (started != null && message instanceof Message.CheckSecrets check) {
+            started.system().tell(new Supervisor.CheckSecrets(check.connector()));
         } else if (started != null && message instanceof Message.Invoke request) {
             started.invocations().submit(request);
         } else if (started != null && message instanceof Message.Assign assign) {

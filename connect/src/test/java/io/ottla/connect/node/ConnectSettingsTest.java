@@ -36,6 +36,15 @@ class ConnectSettingsTest {
     }
 
     @Test
+    void onlyTheSharedProcessOpensPorts() {
+        String options = "-Dcom.sun.management.jmxremote.port=1 -agentlib:jdwp=address=2 -javaagent:jmx.jar=3:rules.yml"
+                + " -javaagent:jolokia.jar=host=a,port=4 -javaagent:tracing.jar -Da=1";
+        AbstractConfig given = ConnectSettingGroup.GROUP.read(Map.of("ottla.connect.jvm.options", options));
+        assertThat(new ConnectSettings(given, Map.of(), Path.of("")).isolatedJvmOptions())
+                .containsExactly("-Xmx512m", "-javaagent:tracing.jar", "-Da=1");
+    }
+
+    @Test
     void jvmOptionsFollowTheHeap() {
         AbstractConfig given = ConnectSettingGroup.GROUP.read(Map.of("ottla.connect.jvm.options", "-Da=1  -Db=2"));
         assertThat(new ConnectSettings(given, Map.of(), Path.of("")).jvmOptions())

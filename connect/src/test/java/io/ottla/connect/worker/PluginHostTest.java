@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.definition.ClientFactory;
+import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.task.TaskListener;
 import io.ottla.connect.task.TaskSpec;
 import java.io.IOException;
@@ -65,6 +67,7 @@ class PluginHostTest implements ClientFactory, TaskListener {
                     host.task(new TaskSpec("c", 0, config, Map.of("task.class", DemoTask.class.getName())), this);
             assertThatThrownBy(task::run).isInstanceOf(ConnectException.class);
             assertThat(task.report().lastError()).contains("no record was acknowledged", "topic t ");
+            assertThat(task.report().activity().obstacle()).contains("topic t ");
         }
     }
 
@@ -161,6 +164,19 @@ class PluginHostTest implements ClientFactory, TaskListener {
                     "1"));
             assertThat(host.validate(config).errors().toString())
                     .contains("tasks.max", "transforms.r.regex", "producer.override.acks");
+        }
+    }
+
+    @Test
+    void validationGroupsTheSettingsOfATransform() {
+        config.putAll(Map.of("transforms", "r", "transforms.r.type", "RegexRouter"));
+        try (PluginHost host = new PluginHost(Map.of(), this)) {
+            JsonNode result = ConnectJson.tree(host.validate(config));
+            assertThat(result.findValue("groups").toString()).contains("Transforms: r");
+            assertThat(result.findValues("definition"))
+                    .filteredOn(definition -> definition.path("group").asText().equals("Transforms: r"))
+                    .extracting(definition -> definition.path("name").asText().replace("transforms.r.", ""))
+                    .containsExactlyInAnyOrder("type", "regex", "replacement", "predicate", "negate", "plugin.version");
         }
     }
 

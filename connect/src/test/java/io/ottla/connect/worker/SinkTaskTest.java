@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.connect.definition.ClientFactory;
 import io.ottla.connect.task.TaskListener;
+import io.ottla.connect.task.TaskReport;
 import io.ottla.connect.task.TaskSpec;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -70,6 +71,8 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     private Runnable abandon = () -> {};
     private int leaseRefusals;
     private int pausedPolls;
+    private Runnable withoutLease = () -> {};
+    private TaskRun task;
 
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("earliest") {
         @Override
@@ -102,7 +105,11 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     @Test
     void taskContinuesWhenItsLeaseReturns() {
         leaseRefusals = 3;
+        List<TaskReport> reports = new ArrayList<>();
+        withoutLease = () -> reports.add(task.report());
         run("'a'");
+        assertThat(reports.get(2).pluginCall()).isEqualTo("lease");
+        assertThat(reports.get(2).activity().obstacle()).contains("waits for its lease");
         assertThat(ACCEPTED.get()).containsExactly("a");
         assertThat(commits).containsExactly(1L);
     }
@@ -118,6 +125,7 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     @Test
     void pollsWithPausedPartitionsWhileTheTargetIsDown() {
         run("'retry'");
+        assertThat(task.report().lastError()).contains("busy");
         assertThat(pausedPolls).isGreaterThanOrEqualTo(REFUSALS);
         assertThat(ACCEPTED.get()).containsExactly("retry");
     }
@@ -133,6 +141,8 @@ class SinkTaskTest implements ClientFactory, TaskListener {
         run("'unflushable'");
         assertThat(ACCEPTED.get()).hasSize(1);
         assertThat(commits).isEmpty();
+        assertThat(task.report().lastError()).contains("flush failed");
+        assertThat(task.report().activity().commitProblem()).contains("flush failed");
     }
 
     @Test
@@ -146,6 +156,7 @@ class SinkTaskTest implements ClientFactory, TaskListener {
                                         .value(),
                                 UTF_8))
                 .containsExactly("dead { VALUE_CONVERTER", "dead \"report\" TASK_PUT");
+        assertThat(task.report().lastError()).contains("topic t, partition 0, offset 1");
         assertThat(commits).containsExactly(3L);
     }
 
@@ -174,8 +185,7 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     private void run(String... values) {
         ACCEPTED.remove();
         try (PluginHost host = new PluginHost(Map.of(), this)) {
-            TaskRun task =
-                    host.task(new TaskSpec("c", 0, config, Map.of("task.class", DemoTask.class.getName())), this);
+            task = host.task(new TaskSpec("c", 0, config, Map.of("task.class", DemoTask.class.getName())), this);
             abandon = task::abandon;
             consumer.updateBeginningOffsets(Map.of(PARTITION, 0L));
             consumer.updateEndOffsets(Map.of(PARTITION, (long) values.length));
@@ -233,6 +243,9 @@ class SinkTaskTest implements ClientFactory, TaskListener {
         if (movedAfter.test(ACCEPTED.get())) {
             abandon.run();
             return false;
+        }
+        if (leaseRefusals > 0) {
+            withoutLease.run();
         }
         return leaseRefusals-- <= 0;
     }

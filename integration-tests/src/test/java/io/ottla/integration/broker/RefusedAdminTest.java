@@ -17,12 +17,15 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.resource.ResourceType;
@@ -160,6 +163,19 @@ class RefusedAdminTest {
                     .hasCauseInstanceOf(TransactionalIdAuthorizationException.class);
             root.fenceProducers(id).all().get();
         }
+    }
+
+    @Test
+    void connectsGroupNeedsTheRightToWriteItsConfigTopic() throws Exception {
+        root.createAcls(List.of(acl(ResourceType.GROUP, "ottla-connect", AclOperation.READ, AclPermissionType.ALLOW)))
+                .all()
+                .get();
+        root.createTopics(List.of(topic("read-by-group"))).all().get();
+        var offsets = Map.of(new TopicPartition("read-by-group", 0), new OffsetAndMetadata(0));
+        root.alterConsumerGroupOffsets("ottla-connect", offsets).all().get();
+        assertThatThrownBy(carol.alterConsumerGroupOffsets("ottla-connect", offsets)
+                        .all()::get)
+                .hasCauseInstanceOf(GroupAuthorizationException.class);
     }
 
     private static Admin admin(String user) {

@@ -65,6 +65,23 @@ public class ConnectClient {
         });
     }
 
+    /** Waits until the first task is stalled for a reason that contains the text. */
+    void awaitStall(String name, String reason) {
+        awaitTask(name, "stalled/reason", reason);
+    }
+
+    /** Waits until the connector has tasks, and all of it runs and makes progress. */
+    void awaitHealthy(String name) {
+        await().untilAsserted(() -> {
+            JsonNode status = status(name);
+            assertThat(status.findValuesAsText("state"))
+                    .as("%s", status)
+                    .hasSizeGreaterThan(1)
+                    .containsOnly("RUNNING");
+            assertThat(status.findValues("stalled")).isEmpty();
+        });
+    }
+
     void stop(String name) {
         expect(204, "PUT", "/connectors/" + name + "/stop", Map.of());
         await().until(() -> status(name).findValuesAsText("state"), List.of("STOPPED")::equals);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClientProcess;
+import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.Ottla;
@@ -33,6 +34,12 @@ class ConnectorsIT {
                     "ottla.connect.config",
                     Build.peerSources().resolve("connect-worker.properties").toString())
             .with("ottla.connect.restart.backoff.ms", "200")
+            .with("ottla.connect.stall.ms", "5000")
+            .with(
+                    "ottla.connect.jvm.options",
+                    "-Dcom.sun.management.jmxremote.port="
+                            + FreePorts.addresses(1).get(0).replaceFirst(".*:", "")
+                            + " -Dcom.sun.management.jmxremote.host=127.0.0.1 -Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false")
             .with("ottla.connect.offset.flush.interval.ms", "200")
             .with("ottla.connect.value.converter", "org.apache.kafka.connect.storage.StringConverter"));
 
@@ -177,9 +184,10 @@ class ConnectorsIT {
         FileCopy old = running("old");
         FileCopy added = running("added");
         api.create("growing", old.sink("value.converter=LongConverter"));
-        api.awaitTask("growing", "state", "FAILED");
+        api.awaitTask("growing", "trace", "topic old, partition 0, offset 0");
         api.expect(200, "PUT", "/connectors/growing/config", added.sink("topics=old,added"));
         added.awaitSink("a", "a");
+        api.awaitHealthy("growing");
     }
 
     @Test
@@ -210,9 +218,10 @@ class ConnectorsIT {
         FileCopy faulty = faulty("throw");
         api.awaitTask("throw", "trace", "planned failure");
         await().until(() -> api.task("throw").path("restarts").asInt() >= 2);
+        api.awaitStall("throw", "planned failure");
         Files.delete(faulty.file());
         await().until(() -> faulty.values().contains("healthy"));
-        api.awaitTask("throw", "state", "RUNNING");
+        api.awaitHealthy("throw");
     }
 
     @Test
@@ -262,6 +271,8 @@ class ConnectorsIT {
             FileCopy faulty = faulty("block");
             api.awaitTask("block", "plugin_call", "poll");
             running("beside-block");
+            api.awaitStall("block", "has not returned from poll");
+            api.awaitStall("put", "has not returned from put");
             Files.delete(faulty.file());
             await().until(
                             () -> api.task("put"),
@@ -276,6 +287,7 @@ class ConnectorsIT {
             await().until(() -> faulty.values().contains("healthy"));
             successor.awaitTopic("a");
             piped.awaitSink("x".repeat(200_000));
+            List.of("block", "put", "stop").forEach(api::awaitHealthy);
         }
     }
 
@@ -289,6 +301,7 @@ class ConnectorsIT {
         healthy.awaitTopic("a", "b");
         await().until(() -> faulty.values().contains("healthy"));
         assertThat(Workers.of(NODE.process())).hasSize(2);
+        List.of("memory", "beside-memory").forEach(api::awaitHealthy);
     }
 
     @Test
@@ -319,6 +332,7 @@ class ConnectorsIT {
         copy.append("b");
         NODE.process().restart();
         copy.awaitSink("a", "b");
+        List.of("resumed", "resumed-sink").forEach(api::awaitHealthy);
     }
 
     private FileCopy copy(String name, String... lines) throws IOException {

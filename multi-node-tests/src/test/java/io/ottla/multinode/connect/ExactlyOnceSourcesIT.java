@@ -46,6 +46,7 @@ class ExactlyOnceSourcesIT {
             append(copies, "after " + node.bootstrap());
             compare(copies);
             node.restart();
+            copies.forEach(copy -> new ConnectClient(node.addresses().http()).awaitHealthy(copy.topic()));
         }
     }
 

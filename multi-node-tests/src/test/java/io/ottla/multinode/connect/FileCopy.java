@@ -48,7 +48,7 @@ record FileCopy(String bootstrap, String topic, Path file) {
         await().untilAsserted(() -> assertThat(Path.of(file + ".out")).exists().hasContent(String.join("\n", lines)));
     }
 
-    private static Map<String, String> plus(Map<String, String> base, String... more) {
+    static Map<String, String> plus(Map<String, String> base, String... more) {
         Map<String, String> all = new HashMap<>(base);
         for (String setting : more) {
             String[] parts = setting.split("=", 2);

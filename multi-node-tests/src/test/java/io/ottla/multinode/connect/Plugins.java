@@ -47,6 +47,12 @@ public final class Plugins {
         buildJar("FaultySource.java", classPath, classes, plugins.resolve("faulty.jar"));
     }
 
+    /** Installs the plugin that {@link ScriptedConnector} directs. */
+    static void installScripted(Path plugins, Path classes) {
+        String classPath = kafkaJar("connect-api") + ":" + kafkaJar("kafka-clients");
+        buildJar("Scripted.java", classPath, classes, plugins.resolve("scripted.jar"));
+    }
+
     /** Compiles one of the peers' source files into a jar. */
     public static void buildJar(String source, String classPath, Path classes, Path jar) {
         String file = Build.peerSources().resolve(source).toString();

@@ -71,6 +71,7 @@ final class TableCopy {
             }
             change(database);
             awaitEqualTables(database);
+            List.of("orders-source", "orders-sink").forEach(api()::awaitHealthy);
         }
     }
 

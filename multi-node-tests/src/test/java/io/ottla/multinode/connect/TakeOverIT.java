@@ -37,17 +37,21 @@ class TakeOverIT {
                         answer -> answer.status() / 100 == 2);
         appendAndCompare(copy, "kafka");
 
-        node.restartWith(original.with("ottla.connect.config", kafka.file().toString()));
+        node.restartWith(
+                original.with("ottla.connect.config", kafka.file().toString()).with("ottla.connect.stall.ms", "5000"));
         appendThroughKafka(kafka, copy, "waiting");
         assertThat(Workers.of(node))
                 .as("Ottla's workers while Kafka's worker runs")
                 .isEmpty();
+        ConnectClient api = new ConnectClient(node.addresses().http());
+        api.awaitStall("lines", "Kafka Connect workers of group connect are running");
         kafka.process().terminate();
         appendAndCompare(copy, "ottla");
 
         append(copy, "in-flight");
         Workers.kill9(node);
         appendAndCompare(copy, "restarted");
+        api.awaitHealthy("lines");
 
         node.restartWith(original);
         kafka.process().restart();

@@ -1,5 +1,9 @@
 package io.ottla.keys;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +35,13 @@ public class ReloadingEngines implements SslEngineFactory {
         if (given.get(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG) != null) {
             // A connector's own authorities replace the file that it inherits. Kafka refuses to have both.
             settings.remove(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG);
+        }
+        if ("PEM".equals(settings.get(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG))
+                && isBinary(settings.get(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG))) {
+            // A connector's own store inherits the type of the node's file. This type reads PKCS12 too.
+            Map<String, Object> retyped = new HashMap<>(settings);
+            retyped.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, SslConfigs.DEFAULT_SSL_TRUSTSTORE_TYPE);
+            settings = retyped;
         }
         reloader = new Reloader("A Kafka client of the node", "certificates", version());
         engines.configure(settings);
@@ -77,6 +88,17 @@ public class ReloadingEngines implements SslEngineFactory {
     private synchronized DefaultSslEngineFactory current() {
         Objects.requireNonNull(reloader, "the factory is not configured").refresh(version(), this::reload);
         return engines;
+    }
+
+    private static boolean isBinary(@Nullable Object file) {
+        try {
+            return file != null
+                    && Files.readString(Path.of(file.toString()), StandardCharsets.ISO_8859_1)
+                                    .indexOf(0)
+                            >= 0;
+        } catch (IOException reportedByKafka) {
+            return false;
+        }
     }
 
     private void reload() {

@@ -15,21 +15,31 @@ final class ConnectTables {
     }
 
     static Table list(List<JsonNode> statuses) {
-        Table table = new Table("NAME", "TYPE", "STATE", "TASKS RUNNING");
+        Table table = new Table("NAME", "TYPE", "STATE", "TASKS RUNNING", "STALLED");
         for (JsonNode status : statuses) {
             List<String> tasks = status.path("tasks").findValuesAsText("state");
             table.row(
                     text(status, "name"),
                     text(status, "type"),
                     text(status.path("connector"), "state"),
-                    Collections.frequency(tasks, "RUNNING") + "/" + tasks.size());
+                    Collections.frequency(tasks, "RUNNING") + "/" + tasks.size(),
+                    Integer.toString(status.findValues("stalled").size()));
         }
         return table;
     }
 
     static Table status(List<JsonNode> statuses) {
-        Table table =
-                new Table("NAME", "TASK", "STATE", "NODE", "LAG", "LAST RECORD", "IN PLUGIN", "RESTARTS", "LAST ERROR");
+        Table table = new Table(
+                "NAME",
+                "TASK",
+                "STATE",
+                "NODE",
+                "LAG",
+                "LAST RECORD",
+                "IN PLUGIN",
+                "RESTARTS",
+                "LAST ERROR",
+                "STALLED");
         for (JsonNode status : statuses) {
             addUnit(table, text(status, "name"), status.path("connector"));
             status.path("tasks").forEach(task -> addUnit(table, text(status, "name"), task));
@@ -43,11 +53,14 @@ final class ConnectTables {
                 text(unit, "id"),
                 text(unit, "state"),
                 text(unit, "worker_id"),
-                text(unit, "lag"),
+                unit.path("lag").isNull() ? "unknown" : text(unit, "lag"),
                 unit.has("last_record_age_ms") ? unit.path("last_record_age_ms").asLong() / 1_000 + " s ago" : "-",
                 unit.has("plugin_call") ? text(unit, "plugin_call") + " " + text(unit, "plugin_call_ms") + " ms" : "-",
                 text(unit, "restarts"),
-                text(unit, unit.has("last_error") ? "last_error" : "trace"));
+                text(unit, unit.has("last_error") ? "last_error" : "trace"),
+                unit.has("stalled")
+                        ? "since " + text(unit.path("stalled"), "since") + ": " + text(unit.path("stalled"), "reason")
+                        : "-");
     }
 
     private static String text(JsonNode object, String field) {

@@ -7,8 +7,12 @@ import java.util.Map;
 public final class SinkProgress<P> {
     private final Map<P, Long> delivered = new HashMap<>();
     private final Map<P, Long> flushed = new HashMap<>();
+    private final Map<P, Long> accepted = new HashMap<>();
+    private final Map<P, Long> committed = new HashMap<>();
     /** Starts a partition at an offset, after an assignment or a seek. */
     public void startAt(P partition, long offset) {
+        committed.putIfAbsent(partition, offset);
+        accepted.remove(partition);
         delivered.put(partition, offset);
         flushed.put(partition, offset);
     }
@@ -16,6 +20,23 @@ public final class SinkProgress<P> {
     public void deliver(P partition, long next) {
         delivered.replace(partition, next);
     }
+    /** The task has accepted the record at this offset. Delivery can be further ahead, behind markers or dropped records. */
+    public void accept(P partition, long offset) {
+        accepted.put(partition, offset);
+    }
+
+    /** The group has stored an offset. Returns whether it has moved. */
+    public boolean commit(P partition, long offset) {
+        Long before = committed.replace(partition, offset);
+        return before != null && before != offset;
+    }
+
+    /** Whether the committed offsets cover every record that the task has accepted. */
+    public boolean isCommitted() {
+        return accepted.entrySet().stream()
+                .allMatch(last -> last.getValue() < committed.getOrDefault(last.getKey(), 0L));
+    }
+
     /** The next offset to deliver in each assigned partition. */
     public Map<P, Long> delivered() {
         return new HashMap<>(delivered);
@@ -37,5 +58,7 @@ public final class SinkProgress<P> {
     public void remove(P partition) {
         delivered.remove(partition);
         flushed.remove(partition);
+        accepted.remove(partition);
+        committed.remove(partition);
     }
 }

@@ -2,33 +2,27 @@ import { formatCount, formatDuration, sumOf } from '../../core/format.js';
 import { usePolling, useRight } from '../../core/polling.js';
 import { h } from '../../core/view.js';
 import { alterConnectorOffsets, connectorApi, connectorButtons, resetConnectorOffsets } from './changes.js';
-import { connectorBadge } from './list.js';
-import {
-  badge,
-  button,
-  card,
-  codeBlock,
-  dangerButton,
-  figures,
-  loaded,
-  pageHeader,
-  tabs,
-} from '../../widgets/blocks.js';
+import { connectorBadge, lagText, stallText, unitBadge } from './list.js';
+import { button, card, codeBlock, dangerButton, figures, loaded, pageHeader, tabs } from '../../widgets/blocks.js';
 import { column, numberColumn, proseColumn, table } from '../../widgets/table.js';
 
 const SLOW_CALL_MS = 5000;
 
-function reason({ trace, last_error: error, plugin_call: call, plugin_call_ms: callMs }) {
-  if (trace) return h('details', null, h('summary', null, error ?? trace.split('\n')[0]), codeBlock(trace));
+function reason(unit) {
+  const { trace, last_error: error, plugin_call: call, plugin_call_ms: callMs } = unit;
+  const stall = stallText(unit);
+  if (trace) return h('details', null, h('summary', null, stall ?? error ?? trace.split('\n')[0]), codeBlock(trace));
+  if (stall) return stall;
+  if (call === 'lease') return `The task has waited for its lease for ${formatDuration(callMs)}.`;
   if (callMs > SLOW_CALL_MS) return `The plugin has been in ${call ?? 'one call'} for ${formatDuration(callMs)}.`;
   return error && `Last error: ${error}`;
 }
 
 const UNITS = [
   column('Task', (unit) => unit.id ?? 'Connector'),
-  column('State', (unit) => badge(unit.state)),
+  column('State', unitBadge),
   column('Worker', (unit) => unit.worker_id),
-  numberColumn('Lag', 'lag'),
+  numberColumn('Lag', 'lag', (lag) => lagText([{ lag }])),
   numberColumn('Since last record', 'last_record_age_ms', formatDuration),
   numberColumn('Restarts', 'restarts'),
   proseColumn('Reason', reason),
@@ -58,7 +52,7 @@ export function ConnectorPage({ name }) {
         State: connectorBadge(status.data),
         Type: type,
         Records: formatCount(sumOf(tasks, 'records')),
-        Lag: formatCount(sumOf(tasks, 'lag')),
+        Lag: lagText(tasks),
       }),
       tabs({
         Tasks: () => card('Tasks', null, table('Tasks', UNITS, [connector, ...tasks])),
