@@ -77,6 +77,11 @@ public final class Peers implements AfterTestExecutionCallback, AfterEachCallbac
         return launch(dir, List.of(Build.launcher().toString()), arguments);
     }
 
+    /** The same with the launcher of a release. */
+    public PeerProcess startOttla(Version version, Path dir, String... arguments) {
+        return launch(dir, List.of("env", "OTTLA_BUILD=off", version.launcher().toString()), arguments);
+    }
+
     private PeerProcess launch(Path dir, List<String> program, String... arguments) {
         List<String> words = new ArrayList<>(program);
         words.addAll(List.of(arguments));

@@ -14,7 +14,15 @@ import io.ottla.multinode.harness.Peers;
 import io.ottla.multinode.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +108,63 @@ class FlowOperationsIT {
         JavaClients.createTopic(pair.source(), TOPIC, 1, Map.of());
         pair.startFlow(peers, "plugin.path=" + plugins, "topic.filter.class=OrdersFilter", "east->here.topics=none");
         writeAndAwaitCopy(10);
+    }
+
+    @Test
+    void aGroupReadsTheRecordsThatReplacedLostOnes() {
+        TopicPartition partition = new TopicPartition(TOPIC, 0);
+        JavaClients.createTopic(pair.source(), TOPIC, 1, Map.of());
+        PeerProcess flow = pair.startFlow(peers, "offset-syncs.topic.location=target", "emit.heartbeats.enabled=false");
+        for (int batch = 0; batch < 4; batch++) {
+            writeAndAwaitCopy(25);
+        }
+        var last = JavaClients.readAll(pair.source(), TOPIC).get(99);
+        try (Admin admin = JavaClients.admin(pair.source())) {
+            JavaClients.get(admin.alterConsumerGroupOffsets(
+                            "readers", Map.of(partition, new OffsetAndMetadata(100, last.leaderEpoch(), "")))
+                    .all());
+        }
+        LogCut.killAndCut(source, partition, 0.6);
+        source.restart();
+        JavaClients.produce(pair.source(), TOPIC, 0, 70);
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(JavaClients.readAll(pair.target(), ClusterPair.COPY))
+                        .hasSize(170));
+        assertThat(flow.log()).contains("offsets of orders-0");
+
+        long firstNew =
+                JavaClients.readAll(pair.target(), ClusterPair.COPY).get(100).offset();
+        try (Admin admin = JavaClients.admin(pair.target())) {
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(JavaClients.get(
+                                    admin.listConsumerGroupOffsets("readers").partitionsToOffsetAndMetadata()))
+                            .containsValue(new OffsetAndMetadata(firstNew)));
+        }
+    }
+
+    /** The backlog needs more than the transaction timeout at this rate. */
+    @Test
+    void aSlowTargetAbortsNoTransaction() {
+        JavaClients.createTopic(pair.source(), TOPIC, 1, Map.of());
+        try (var producer = JavaClients.producer(pair.source(), Map.of());
+                Admin admin = JavaClients.admin(pair.target())) {
+            for (int i = 0; i < 1500; i++) {
+                var unused = producer.send(new ProducerRecord<>(TOPIC, "x".repeat(10_000)));
+            }
+            var everyone = new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.CLIENT_ID, null));
+            var rate = new ClientQuotaAlteration.Op("producer_byte_rate", 200_000.0);
+            JavaClients.get(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(everyone, List.of(rate))))
+                    .all());
+        }
+        JavaClients.createTopic(pair.target(), ClusterPair.COPY, 1, Map.of());
+        PeerProcess flow = pair.startFlow(peers, "here.producer.transaction.timeout.ms=40000");
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(5))
+                .untilAsserted(() -> assertThat(JavaClients.readAll(pair.target(), ClusterPair.COPY)
+                                .size())
+                        .isEqualTo(1500));
+        assertThat(flow.log()).doesNotContain("retrying", "stalled");
     }
 
     private void copyThroughAKillOf(OttlaProcess broker) {

@@ -9,6 +9,7 @@ import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.PeerProcess;
 import io.ottla.multinode.harness.Peers;
 import io.ottla.multinode.workload.Workload;
+import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -73,6 +74,20 @@ class FlowWithKafkaIT {
         PeerProcess flow = pair.startFlow(peers);
         pair.awaitExactCopy();
         assertThat(flow.log()).containsOnlyOnce("at least once: upgrade it to Kafka 2.5");
+    }
+
+    @Test
+    void namesTheWayOutIfKafkaCannotCreateItsTransactionLog() {
+        String kafka = ApacheKafka.start(peers, "kafka", settings -> {
+            Map<String, String> defaults = new HashMap<>(settings);
+            defaults.remove("transaction.state.log.replication.factor");
+            return defaults;
+        });
+        PeerProcess flow = new ClusterPair(ottla.bootstrap(), kafka)
+                .startFlow(peers, "here.producer.max.block.ms=2000", "ottla.stall.ms=10000");
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(flow.log())
+                        .containsPattern("is stalled since .*here.exactly.once.source.support=disabled"));
     }
 
     private void copyThroughAKillOfTheFlow(ClusterPair pair) {
