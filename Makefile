@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test lint test-system long coverage compile peers simulate oracle streams-oracle multi-node operator starve soak twin fuzz scale bench format run dist
+.PHONY: help build install test lint test-system long coverage compile peers simulate oracle streams-oracle multi-node operator starve soak twin flow-twin fuzz scale bench format run dist
 .NOTPARALLEL:
 
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
@@ -62,6 +62,9 @@ soak:            ## MINUTES=n of faults, compaction and retention under load: hi
 
 twin:            ## MINUTES=n of generated requests to Ottla and Apache Kafka 4.4.0, from SEED=n on; every response is compared
 	$(PROCESSES) -Dit.test=TwinIT -Dottla.twin.minutes=$(or $(MINUTES),5) $(if $(SEED),-Dottla.seed=$(SEED))
+
+flow-twin:       ## MINUTES=n of a flow beside MirrorMaker 2 through faults and take-overs, one round for each seed from SEED=n on
+	$(PROCESSES) -Dit.test=FlowTwinIT -Dottla.twin.minutes=$(or $(MINUTES),5) $(if $(SEED),-Dottla.seed=$(SEED))
 
 fuzz:            ## each parser under Jazzer for SECONDS=n, or only TARGET=name; fails after a finding
 	mvn -B -q -Dquick -Pjazzer test-compile -pl fuzz -am && fuzz/run $(or $(SECONDS),300) $(TARGET)

@@ -81,6 +81,7 @@
     <tests.sideBySide>
       cli/*IT, clients/*IT, harness/*IT, hostile/*IT, connect/ConnectorsIT, connect/ConvertersIT, connect/DebeziumOnOneNodeIT,
       connect/ConnectFaultsIT, connect/TakeOverIT, http/SchemasOnApacheKafkaIT, http/ShareGroupsIT, link/LinkTourIT, link/MigrationIT, platform/FlowIT,
+      platform/FlowTwinIT,
       platform/StreamsRunIT, release/LibrariesIT, release/*ReleaseIT
     </tests.sideBySide>
     <tests.nested>**/*$*</tests.nested>
