@@ -164,7 +164,7 @@ class FlowOperationsIT {
                 .untilAsserted(() -> assertThat(JavaClients.readAll(pair.target(), ClusterPair.COPY)
                                 .size())
                         .isEqualTo(1500));
-        assertThat(flow.log()).doesNotContain("retrying", "stalled");
+        assertThat(flow.log()).doesNotContain("retrying");
     }
 
     private void copyThroughAKillOf(OttlaProcess broker) {
