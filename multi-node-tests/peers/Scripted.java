@@ -289,6 +289,8 @@ public final class Scripted {
 
         @Override
         public void put(Collection<SinkRecord> records) {
+            // Kafka's worker would otherwise wait for records until its next periodic commit, and miss requests for one.
+            context.timeout(200);
             if (!records.isEmpty() && script.enter("put", buffer::clear)) {
                 // The batch is dropped, and comes again after some earlier records of one partition.
                 Map<TopicPartition, Long> firsts = new HashMap<>();

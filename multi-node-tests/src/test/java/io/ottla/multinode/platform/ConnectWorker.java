@@ -27,6 +27,12 @@ public final class ConnectWorker extends ConnectClient {
 
     /** The same with a given session timeout. */
     public static ConnectWorker start(Peers peers, String bootstrap, String name, int replicas, int sessionMs) {
+        return start(peers, bootstrap, name, replicas, Map.of("session.timeout.ms", String.valueOf(sessionMs)));
+    }
+
+    /** The same with settings that replace the usual ones. */
+    public static ConnectWorker start(
+            Peers peers, String bootstrap, String name, int replicas, Map<String, String> own) {
         String address = FreePorts.addresses(1).get(0);
         Path dir = peers.folder(name);
         Path file = dir.resolve("worker.properties");
@@ -43,10 +49,11 @@ public final class ConnectWorker extends ConnectClient {
             settings.put(topic + ".storage.replication.factor", String.valueOf(replicas));
         }
         // A killed worker's tasks move as soon as brokers allow.
-        settings.put("session.timeout.ms", String.valueOf(sessionMs));
+        settings.put("session.timeout.ms", "6000");
         settings.put("heartbeat.interval.ms", "1000");
         settings.put("scheduled.rebalance.max.delay.ms", "0");
         settings.put("offset.flush.interval.ms", "1000");
+        settings.putAll(own);
         PropertiesFile.write(file, settings);
         return new ConnectWorker(
                 peers.start(dir, "kafka-connect", "org.apache.kafka.connect.cli.ConnectDistributed", file.toString()),
