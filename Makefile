@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test lint test-system long coverage compile peers simulate oracle streams-oracle multi-node operator starve soak twin flow-twin fuzz scale bench format run dist
+.PHONY: help build install test lint test-system long coverage compile peers simulate oracle streams-oracle multi-node operator starve soak twin connect-twin flow-twin fuzz scale bench format run dist
 .NOTPARALLEL:
 
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
@@ -65,6 +65,9 @@ twin:            ## MINUTES=n of generated requests to Ottla and Apache Kafka 4.
 
 flow-twin:       ## MINUTES=n of a flow beside MirrorMaker 2 through faults and take-overs, one round for each seed from SEED=n on
 	$(PROCESSES) -Dit.test=FlowTwinIT -Dottla.twin.minutes=$(or $(MINUTES),5) $(if $(SEED),-Dottla.seed=$(SEED))
+
+connect-twin:    ## MINUTES=n of a scripted plugin in Kafka Connect's worker and in Ottla's, from SEED=n on; losses and duplicates are compared
+	$(PROCESSES) -Dit.test=ConnectTwinIT -Dottla.twin.minutes=$(or $(MINUTES),5) $(if $(SEED),-Dottla.seed=$(SEED))
 
 fuzz:            ## each parser under Jazzer for SECONDS=n, or only TARGET=name; fails after a finding
 	mvn -B -q -Dquick -Pjazzer test-compile -pl fuzz -am && fuzz/run $(or $(SECONDS),300) $(TARGET)
