@@ -37,7 +37,9 @@ public final class WriterSchemas {
         this.useMetadata = properties(settings.getString(SerdeSettings.USE_METADATA));
         this.strict = settings.getBoolean(strictSetting());
         if (autoRegister && selectsAnother()) {
-            log.warn("use.schema.* and use.latest.* have no effect unless {}=false", SerdeSettings.AUTO_REGISTER);
+            log.warn(
+                    "use.schema.* and use.latest.* have no effect on writing unless {}=false",
+                    SerdeSettings.AUTO_REGISTER);
         }
     }
 
@@ -65,6 +67,16 @@ public final class WriterSchemas {
         if (useGuid != null) {
             return new RegisteredSchema(registry.idOf(subject, useGuid), -1, registry.byGuid(useGuid), useGuid);
         }
+        return latest(subject);
+    }
+
+    /** Whether the settings ask for the latest schema, with or without certain metadata. */
+    public boolean selectsLatest() {
+        return useLatest || !useMetadata.isEmpty();
+    }
+
+    /** The subject's latest schema that has the metadata of the settings. */
+    public RegisteredSchema latest(String subject) {
         return useMetadata.isEmpty() ? registry.latest(subject) : registry.latestWithMetadata(subject, useMetadata);
     }
 

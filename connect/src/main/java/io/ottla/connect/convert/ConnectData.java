@@ -17,6 +17,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.DataException;
+import org.jspecify.annotations.Nullable;
 
 /** The parts of Connect's data model that all registry formats treat alike. */
 public final class ConnectData {
@@ -55,6 +57,34 @@ public final class ConnectData {
         });
         return symbols;
     }
+    /** Throws unless the struct has the schema's fields in their order. Values are taken by position. */
+    @SuppressWarnings("ReferenceEquality") // It is nearly always the same object.
+    public static void requireFields(Schema schema, Struct struct) {
+        if (struct.schema() != schema && !fieldTypes(struct.schema()).equals(fieldTypes(schema))) {
+            throw new DataException("the schema has the fields " + fieldTypes(schema) + ", but its struct has "
+                    + fieldTypes(struct.schema())
+                    + "; the connector or a transform must build the struct from that schema");
+        }
+    }
+
+    private static List<String> fieldTypes(Schema schema) {
+        return schema.type() == Schema.Type.STRUCT
+                ? schema.fields().stream()
+                        .map(field -> field.name() + " " + field.schema().type().getName())
+                        .toList()
+                : List.of();
+    }
+
+    /** Whether a schema of this type can have the name. That of a logical type fits only one. */
+    public static boolean mayName(Schema.Type type, @Nullable String name) {
+        return switch (requireNonNullElse(name, "")) {
+            case Decimal.LOGICAL_NAME -> type == Schema.Type.BYTES;
+            case Date.LOGICAL_NAME, Time.LOGICAL_NAME -> type == Schema.Type.INT32;
+            case Timestamp.LOGICAL_NAME -> type == Schema.Type.INT64;
+            default -> true;
+        };
+    }
+
     /** The schema's name; empty if it has none. */
     public static String name(Schema schema) {
         return requireNonNullElse(schema.name(), "");
@@ -82,8 +112,8 @@ public final class ConnectData {
             case Timestamp.LOGICAL_NAME -> Timestamp.toLogical(schema, ((Number) value).longValue());
             default ->
                 switch (schema.type()) {
-                    case INT8 -> ((Number) value).byteValue();
-                    case INT16 -> ((Number) value).shortValue();
+                    case INT8 -> (byte) within((Number) value, Byte.MIN_VALUE, Byte.MAX_VALUE);
+                    case INT16 -> (short) within((Number) value, Short.MIN_VALUE, Short.MAX_VALUE);
                     case INT32 -> ((Number) value).intValue();
                     case INT64 -> ((Number) value).longValue();
                     case FLOAT32 -> ((Number) value).floatValue();
@@ -93,6 +123,14 @@ public final class ConnectData {
                 };
         };
     }
+
+    private static int within(Number number, int min, int max) {
+        if (number.longValue() < min || number.longValue() > max) {
+            throw new DataException("a number lies outside its type, which is from " + min + " to " + max);
+        }
+        return number.intValue();
+    }
+
     /** Whether a map can be written as an object, not as a list of entries. */
     public static boolean hasStringKeys(Schema map) {
         return map.keySchema().type() == Schema.Type.STRING && !map.keySchema().isOptional();

@@ -3,6 +3,7 @@ package io.ottla.connect.convert.avro;
 import static java.util.Objects.requireNonNull;
 
 import io.ottla.connect.convert.Options;
+import io.ottla.connect.convert.ReaderSchemas;
 import io.ottla.connect.convert.RegistryConverter;
 import io.ottla.connect.convert.SchemaVersions;
 import io.ottla.schemas.LruCache;
@@ -52,20 +53,26 @@ public final class AvroConverter extends RegistryConverter<org.apache.avro.Schem
             super(new AvroLanguage());
         }
 
+        private org.apache.avro.Schema parse(SchemaText text) {
+            return ((AvroSchema) context().parse(text)).schema();
+        }
+
         @Override
         protected Object read(String topic, WireFormat.Framed framed) throws IOException {
-            SchemaText text = context().writerSchema(topic, framed.schema());
-            Plan plan = plans.get(List.of(topic, text), unused -> {
-                var avro = ((AvroSchema) context().parse(text)).schema();
+            SchemaText written = context().writerSchema(topic, framed.schema());
+            SchemaText text = ReaderSchemas.of(
+                    context(), topic, written, () -> parse(written).getFullName());
+            Plan plan = plans.get(List.of(topic, written, text), unused -> {
+                var avro = parse(text);
                 return new Plan(
                         SchemaVersions.add(
                                 new FromAvro(Options.of(context().settings().originals())).schema(avro, false, null),
                                 context(),
                                 topic,
                                 text),
-                        new GenericDatumReader<>(avro));
+                        new GenericDatumReader<>(parse(written), avro));
             });
-            var avro = plan.reader().getSchema();
+            var avro = plan.reader().getExpected();
             Object datum = avro.getType() == org.apache.avro.Schema.Type.BYTES
                     ? ByteBuffer.wrap(framed.bytes(), framed.begin(), framed.length())
                     : plan.reader()

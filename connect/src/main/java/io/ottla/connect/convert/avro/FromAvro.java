@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericFixed;
 import org.apache.avro.generic.IndexedRecord;
@@ -79,12 +80,7 @@ final class FromAvro {
         if (avro.getType() == org.apache.avro.Schema.Type.RECORD) {
             open.put(identity, builder);
             avro.getFields()
-                    .forEach(field -> builder.field(
-                            field.name(),
-                            schema(
-                                    field.schema(),
-                                    false,
-                                    field.hasDefaultValue() ? GenericData.get().getDefaultValue(field) : null)));
+                    .forEach(field -> builder.field(field.name(), schema(field.schema(), false, defaultOf(field))));
             open.remove(identity);
         } else if (avro.isUnion()) {
             branches(avro)
@@ -98,6 +94,15 @@ final class FromAvro {
             builder.defaultValue(value(builder, avro, fallback)).parameter(ToAvro.FIELD_DEFAULT, "true");
         }
         return builder.build();
+    }
+
+    /** Older registries accepted defaults that do not fit their field. Such a default is ignored. */
+    private static @Nullable Object defaultOf(org.apache.avro.Schema.Field field) {
+        try {
+            return field.hasDefaultValue() ? GenericData.get().getDefaultValue(field) : null;
+        } catch (AvroRuntimeException invalid) {
+            return null;
+        }
     }
 
     private SchemaBuilder builder(org.apache.avro.Schema avro) {
@@ -128,8 +133,9 @@ final class FromAvro {
     }
 
     private static void annotate(org.apache.avro.Schema avro, SchemaBuilder builder) {
-        String logical = LOGICAL.get(String.valueOf(avro.getProp("logicalType")));
-        String name = logical != null ? logical : avro.getProp("connect.name");
+        // Avro's specification ignores a logical type that does not fit.
+        String logical = fitting(builder, LOGICAL.get(String.valueOf(avro.getProp("logicalType"))));
+        String name = logical != null ? logical : fitting(builder, avro.getProp("connect.name"));
         if (name != null) {
             builder.name(name);
         } else if (Set.of(
@@ -162,6 +168,10 @@ final class FromAvro {
         if (avro.getObjectProp("connect.parameters") instanceof Map<?, ?> parameters) {
             parameters.forEach((key, value) -> builder.parameter(key.toString(), value.toString()));
         }
+    }
+
+    private static @Nullable String fitting(SchemaBuilder builder, @Nullable String name) {
+        return ConnectData.mayName(builder.type(), name) ? name : null;
     }
 
     private static void keepDocs(org.apache.avro.Schema avro, SchemaBuilder builder) {

@@ -218,6 +218,9 @@ final class ToAvro {
         if (value == null) {
             return null;
         }
+        if (value instanceof Struct struct) {
+            ConnectData.requireFields(schema, struct);
+        }
         if (value instanceof Struct union && UNION.equals(schema.name())) {
             return ConnectData.branch(union)
                     .map(field ->

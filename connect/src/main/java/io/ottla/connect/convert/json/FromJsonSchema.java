@@ -1,128 +1,228 @@
 package io.ottla.connect.convert.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
+import io.ottla.connect.convert.ConnectData;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.errors.DataException;
+import org.jspecify.annotations.Nullable;
 
-/** Translates a JSON Schema to Connect. The depth counts the references that were followed. {@code structs} holds the translated structs, and for recursive fields the builders of unfinished ones. */
-record FromJsonSchema(JsonNode root, Map<String, String> references, int depth, Map<List<Object>, Schema> structs) {
-    private static final int MAX_DEPTH = 32;
+/** Translates one JSON Schema to Connect. */
+final class FromJsonSchema {
+    /** The translated structs, and for recursive fields the builders of unfinished ones. */
+    private final Map<List<Object>, Schema> structs = new HashMap<>();
 
-    static JsonNode parse(String text) {
-        try {
-            return JsonSchemaConverter.JSON.readTree(text);
-        } catch (IOException e) {
-            throw new DataException("the schema is not JSON; use the converter for its type", e);
+    Schema schema(SchemaNode node, boolean optional) {
+        JsonNode json = node.json();
+        if (node.allowsAnyValue()) {
+            return described(SchemaBuilder.string().optional().name(JsonSchemaConverter.ANY), json);
         }
+        if (json.path("type").isArray()) {
+            List<SchemaNode> types = json.path("type")
+                    .valueStream()
+                    .map(type -> node.with("type", type))
+                    .toList();
+            return choice(node, types, optional);
+        }
+        List<SchemaNode> parts =
+                node.parts().stream().filter(part -> !part.allowsAnyValue()).toList();
+        boolean onlyParts = !json.has("properties") && node.branches().isEmpty();
+        if (json.has("$ref") && onlyParts && parts.size() <= 1 && !json.has("required")) {
+            return schema(node.parts().get(0), optional);
+        }
+        if (mayBeObject(json) && new DeclaredProperties(node).hasCommon()) {
+            boolean nullable = node.branches().stream().anyMatch(FromJsonSchema::isNull);
+            return struct(node, optional || nullable);
+        }
+        if (!node.branches().isEmpty()) {
+            List<SchemaNode> branches = node.branches().stream()
+                    .map(branch -> json.has("type") && !hasOwnType(branch.json())
+                            ? branch.with("type", json.path("type"))
+                            : branch)
+                    .toList();
+            // Branches that only constrain a value leave its type alone.
+            if (!node.branches().stream().allMatch(SchemaNode::allowsAnyValue)) {
+                return choice(node, branches, optional);
+            }
+        }
+        return !parts.isEmpty() && (json.has("$ref") || !json.has("type") || mayBeObject(json))
+                ? schema(parts.get(0), optional)
+                : plain(node, optional);
     }
 
-    Schema schema(JsonNode node, boolean optional) {
-        if (node.has("$ref")) {
-            return follow(node.path("$ref").asText(), optional);
+    private static boolean mayBeObject(JsonNode json) {
+        return json.path("type").asText("object").equals("object") && !json.has("connect.type");
+    }
+
+    private static boolean hasOwnType(JsonNode json) {
+        return json.has("type") || json.has("$ref");
+    }
+
+    private static boolean isNull(SchemaNode node) {
+        return node.json().path("type").asText().equals("null");
+    }
+
+    private Schema choice(SchemaNode node, List<SchemaNode> given, boolean optional) {
+        List<SchemaNode> choices = new ArrayList<>(given);
+        boolean nullable = choices.removeIf(FromJsonSchema::isNull) || optional;
+        if (choices.size() <= 1) {
+            return schema(choices.isEmpty() ? given.get(0) : choices.get(0), nullable);
         }
-        List<JsonNode> choices = new ArrayList<>();
-        node.path(node.has("oneOf") ? "oneOf" : "anyOf").forEach(choices::add);
-        node.path("type")
-                .forEach(type -> choices.add(((ObjectNode) node).deepCopy().put("type", type.asText())));
-        boolean nullable =
-                choices.removeIf(choice -> choice.path("type").asText().equals("null")) || optional;
-        if (choices.size() == 1) {
-            return schema(choices.get(0), nullable);
+        return recursive(
+                node,
+                nullable,
+                JsonSchemaConverter.UNION,
+                builder -> choices.forEach(choice -> addBranch(builder, schema(choice, true))));
+    }
+
+    private static void addBranch(SchemaBuilder union, Schema branch) {
+        union.field(JsonSchemaConverter.UNION + ".field." + union.fields().size(), branch);
+    }
+
+    private Schema struct(SchemaNode node, boolean optional) {
+        return recursive(node, optional, node.json().path("title").textValue(), builder -> {
+            DeclaredProperties properties = new DeclaredProperties(node);
+            properties
+                    .names()
+                    .forEach(name -> builder.field(name, field(properties.of(name), properties.isOptional(name))));
+        });
+    }
+
+    /** A property that several branches declare is a union only if their types differ. */
+    private Schema field(List<SchemaNode> declarations, boolean optional) {
+        if (declarations.stream().map(SchemaNode::json).distinct().count() == 1) {
+            return schema(declarations.get(0), optional);
         }
-        List<Object> identity = List.of(root, node, nullable);
+        Map<Object, Schema> kinds = new LinkedHashMap<>();
+        for (SchemaNode declaration : declarations) {
+            Schema branch = schema(declaration, true);
+            boolean simple = branch.type().isPrimitive() && !JsonSchemaConverter.ANY.equals(branch.name());
+            kinds.putIfAbsent(
+                    simple ? branch.type() : declaration.json(),
+                    simple ? SchemaBuilder.type(branch.type()).optional().build() : branch);
+        }
+        if (kinds.size() == 1) {
+            return kinds.values().iterator().next();
+        }
+        SchemaBuilder union =
+                SchemaBuilder.struct().name(JsonSchemaConverter.UNION).optional();
+        kinds.values().forEach(branch -> addBranch(union, branch));
+        return union.build();
+    }
+
+    private Schema recursive(SchemaNode node, boolean optional, @Nullable String name, Consumer<SchemaBuilder> fields) {
+        List<Object> identity = List.of(node.document(), node.json(), optional);
         Schema known = structs.get(identity);
         if (known != null) {
             return known;
         }
-        SchemaBuilder builder = choices.isEmpty()
-                ? builder(node).name(node.path("title").textValue())
-                : SchemaBuilder.struct().name(JsonSchemaConverter.UNION);
-        if (nullable || node.path("enum").valueStream().anyMatch(JsonNode::isNull)) {
+        SchemaBuilder builder = SchemaBuilder.struct().name(name);
+        if (optional) {
             builder.optional();
         }
-        if (builder.type() == Schema.Type.STRUCT) {
-            structs.put(identity, builder);
-            if (choices.isEmpty()) {
-                fields(node).forEach(builder::field);
-            }
+        structs.put(identity, builder);
+        fields.accept(builder);
+        Schema built = described(builder, node.json());
+        structs.put(identity, built);
+        return built;
+    }
+
+    private Schema plain(SchemaNode node, boolean optional) {
+        JsonNode json = node.json();
+        String type = type(json);
+        if (type.equals("object")
+                && json.has("properties")
+                && !json.path("additionalProperties").isObject()) {
+            return struct(node, optional);
         }
-        node.path("enum")
+        if (type.isEmpty()) {
+            return schema(node.at(JsonSchemaConverter.JSON.createObjectNode()), true);
+        }
+        SchemaBuilder builder = builder(node, type);
+        String title = json.path("title").textValue();
+        builder.name(ConnectData.mayName(builder.type(), title) ? title : null);
+        if (optional || json.path("enum").valueStream().anyMatch(JsonNode::isNull)) {
+            builder.optional();
+        }
+        json.path("enum")
                 .valueStream()
                 .filter(JsonNode::isTextual)
                 .forEach(symbol -> builder.parameter(JsonSchemaConverter.ENUM, "")
                         .parameter(JsonSchemaConverter.ENUM + "." + symbol.asText(), symbol.asText()));
-        choices.forEach(choice -> builder.field(
-                JsonSchemaConverter.UNION + ".field." + builder.fields().size(), schema(choice, true)));
-        builder.doc(node.path("description").textValue());
-        if (node.has("connect.version")) {
-            builder.version(node.path("connect.version").asInt());
-        }
-        node.path("connect.parameters")
-                .properties()
-                .forEach(entry ->
-                        builder.parameter(entry.getKey(), entry.getValue().asText()));
-        if (builder.type() != Schema.Type.STRUCT && JsonReader.fit(builder, node.path("default")) > 0) {
-            builder.defaultValue(JsonReader.value(builder, node.path("default")));
-        }
-        Schema built = builder.build();
-        structs.replace(identity, built);
-        return built;
+        return described(builder, json);
     }
 
-    private Schema follow(String reference, boolean optional) {
-        String[] parts = reference.split("#", 2);
-        JsonNode document = parts[0].isEmpty() ? root : parse(references.getOrDefault(parts[0], ""));
-        JsonNode target = parts.length == 1 ? document : document.at(parts[1]);
-        if (target.isMissingNode() || depth == MAX_DEPTH) {
-            throw new DataException(
-                    "the reference " + reference + " is missing, or nested deeper than " + MAX_DEPTH + " references");
+    /** The declared type, or else the one that the keywords imply; empty if values of several types are allowed. */
+    private static String type(JsonNode json) {
+        if (json.has("connect.type") || json.has("type")) {
+            return json.path("connect.type").asText(json.path("type").asText());
         }
-        return new FromJsonSchema(document, references, depth + 1, structs).schema(target, optional);
+        if (json.has("items") || json.has("properties") || json.has("additionalProperties")) {
+            return json.has("items") ? "array" : "object";
+        }
+        List<JsonNode> values = Stream.concat(json.path("enum").valueStream(), Stream.of(json.path("const")))
+                .filter(value -> !value.isNull() && !value.isMissingNode())
+                .toList();
+        if (values.isEmpty()) {
+            return "";
+        }
+        return Stream.of(
+                        Map.<String, Predicate<JsonNode>>entry("string", JsonNode::isTextual),
+                        Map.<String, Predicate<JsonNode>>entry("boolean", JsonNode::isBoolean),
+                        Map.<String, Predicate<JsonNode>>entry("integer", JsonNode::isIntegralNumber),
+                        Map.<String, Predicate<JsonNode>>entry("number", JsonNode::isNumber))
+                .filter(kind -> values.stream().allMatch(kind.getValue()))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse("");
     }
 
-    private SchemaBuilder builder(JsonNode node) {
-        String type = node.path("connect.type")
-                .asText(node.path("type").asText(node.has("enum") || node.has("const") ? "string" : "object"));
+    private SchemaBuilder builder(SchemaNode node, String type) {
         return switch (type) {
             case "integer" -> SchemaBuilder.int64();
             case "number" -> SchemaBuilder.float64();
             case "null" -> SchemaBuilder.string().optional();
-            case "array" -> SchemaBuilder.array(schema(node.path("items"), false));
-            case "map" ->
-                node.has("items")
+            // The items of a tuple differ, so each may be any value.
+            case "array" ->
+                SchemaBuilder.array(schema(node.get(node.json().has("prefixItems") ? "prefixItems" : "items"), false));
+            // An object that declares no properties is a dictionary.
+            case "map", "object" ->
+                node.json().has("items")
                         ? SchemaBuilder.map(
-                                schema(node.at("/items/properties/key"), false),
-                                schema(node.at("/items/properties/value"), false))
-                        : SchemaBuilder.map(Schema.STRING_SCHEMA, schema(node.path("additionalProperties"), false));
-            case "object" -> SchemaBuilder.struct();
+                                schema(node.at(node.json().at("/items/properties/key")), false),
+                                schema(node.at(node.json().at("/items/properties/value")), false))
+                        : SchemaBuilder.map(Schema.STRING_SCHEMA, schema(node.get("additionalProperties"), false));
             default -> SchemaBuilder.type(Schema.Type.valueOf(type.toUpperCase(Locale.ROOT)));
         };
     }
-    /** A property that Connect did not write is optional unless it is listed as required. */
-    private Map<String, Schema> fields(JsonNode node) {
-        Map<String, Schema> fields = new LinkedHashMap<>();
-        node.path("allOf")
-                .forEach(part ->
-                        schema(part, false).fields().forEach(field -> fields.put(field.name(), field.schema())));
-        List<String> required =
-                node.path("required").valueStream().map(name -> name.asText()).toList();
-        node.path("properties").properties().stream()
-                .sorted(Comparator.comparingInt(
-                        entry -> entry.getValue().path("connect.index").asInt(Integer.MAX_VALUE)))
-                .forEach(entry -> fields.put(
-                        entry.getKey(),
-                        schema(
-                                entry.getValue(),
-                                !entry.getValue().has("connect.index") && !required.contains(entry.getKey()))));
-        return fields;
+
+    private static Schema described(SchemaBuilder builder, JsonNode json) {
+        builder.doc(json.path("description").textValue());
+        if (json.has("connect.version")) {
+            builder.version(json.path("connect.version").asInt());
+        }
+        json.path("connect.parameters")
+                .properties()
+                .forEach(entry ->
+                        builder.parameter(entry.getKey(), entry.getValue().asText()));
+        JsonNode fallback = json.path("default");
+        if (builder.type() != Schema.Type.STRUCT && !fallback.isMissingNode() && !fallback.isNull()) {
+            try {
+                builder.defaultValue(new JsonValues(name -> {}).value(builder, fallback));
+            } catch (DataException | IllegalArgumentException invalid) {
+                // JSON Schema does not demand a valid default.
+                return builder.build();
+            }
+        }
+        return builder.build();
     }
 }

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Stands in for {@code io.confluent.connect.json.JsonSchemaConverter}. */
 public final class JsonSchemaConverter extends RegistryConverter<JsonNode, JsonRecord> {
     static final String UNION = ConnectData.JSON_UNION;
+    /** The name of a string that holds any JSON value: a text as it is, and another value as JSON. */
+    static final String ANY = "io.ottla.connect.json.Any";
+
     static final String ENUM = "io.confluent.connect.json.Enum";
     static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
     /** The worker calls {@code configure} next. */
@@ -48,6 +51,7 @@ public final class JsonSchemaConverter extends RegistryConverter<JsonNode, JsonR
                     .toList();
         }
         if (value instanceof Struct struct) {
+            ConnectData.requireFields(schema, struct);
             if (UNION.equals(schema.name())) {
                 return ConnectData.branch(struct)
                         .map(field -> plain(field.schema(), struct.get(field), options))

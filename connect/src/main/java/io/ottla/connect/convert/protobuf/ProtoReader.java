@@ -5,9 +5,12 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.ottla.connect.convert.ConnectData;
 import io.ottla.connect.convert.Options;
+import io.ottla.connect.convert.ReaderSchemas;
 import io.ottla.connect.convert.SchemaVersions;
 import io.ottla.schemas.LruCache;
 import io.ottla.schemas.protobuf.DynamicMessages;
@@ -24,6 +27,8 @@ import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Field;
@@ -32,6 +37,7 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.DataException;
 
 /** Reads Protobuf records as Connect data. A oneof becomes a struct with one field set. */
 final class ProtoReader extends RegistryDeserializer<SchemaAndValue> {
@@ -44,10 +50,17 @@ final class ProtoReader extends RegistryDeserializer<SchemaAndValue> {
     @Override
     protected Object read(String topic, WireFormat.Framed framed) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(framed.bytes(), framed.begin(), framed.length());
-        SchemaText text = context().writerSchema(topic, framed.schema());
-        ProtobufSchema written = (ProtobufSchema) context().parse(text);
-        var parsed = DynamicMessages.parse(
-                written.file(), MessageIndexes.read(in), in, () -> context().isFromLevel1(topic, framed.schema()));
+        SchemaText written = context().writerSchema(topic, framed.schema());
+        Message parsed = DynamicMessages.parse(
+                file(written), MessageIndexes.read(in), in, () -> context().isFromLevel1(topic, framed.schema()));
+        String name = parsed.getDescriptorForType().getFullName();
+        SchemaText text = ReaderSchemas.of(context(), topic, written, () -> name);
+        if (!text.equals(written)) {
+            parsed = DynamicMessage.parseFrom(
+                    find(file(text).getMessageTypes(), name)
+                            .orElseThrow(() -> new DataException("the latest schema has no message " + name)),
+                    parsed.toByteString());
+        }
         Descriptor type = parsed.getDescriptorForType();
         Schema schema = schemas.get(
                 List.of(topic, type),
@@ -57,6 +70,17 @@ final class ProtoReader extends RegistryDeserializer<SchemaAndValue> {
                         topic,
                         text));
         return new SchemaAndValue(schema, value(schema, parsed));
+    }
+
+    private FileDescriptor file(SchemaText text) {
+        return ((ProtobufSchema) context().parse(text)).file();
+    }
+
+    private static Optional<Descriptor> find(List<Descriptor> types, String name) {
+        return types.stream()
+                .flatMap(type ->
+                        type.getFullName().equals(name) ? Stream.of(type) : find(type.getNestedTypes(), name).stream())
+                .findFirst();
     }
 
     private static Object value(Schema schema, Object datum) {

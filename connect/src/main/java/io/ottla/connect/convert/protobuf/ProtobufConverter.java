@@ -38,6 +38,7 @@ public final class ProtobufConverter extends RegistryConverter<Descriptor, Messa
     protected Message encode(Schema schema, Descriptor type, Object value, Options options) {
         DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
         if (value instanceof Struct struct) {
+            ConnectData.requireFields(schema, struct);
             setFields(message, struct, options);
         } else if (value instanceof Map.Entry<?, ?> entry) {
             set(message, "key", schema.keySchema(), entry.getKey(), options);

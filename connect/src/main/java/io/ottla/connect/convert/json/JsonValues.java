@@ -1,0 +1,110 @@
+package io.ottla.connect.convert.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.connect.convert.ConnectData;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.DataException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates JSON values to Connect.
+ *
+ * @param undeclared is told the name of each property for which the struct has no field
+ */
+record JsonValues(Consumer<String> undeclared) {
+    @Nullable
+    Object value(Schema schema, JsonNode node) {
+        if (node.isNull() || node.isMissingNode()) {
+            return schema.isOptional() ? null : schema.defaultValue();
+        }
+        if (JsonSchemaConverter.UNION.equals(schema.name())) {
+            Field best = Collections.max(
+                    schema.fields(), Comparator.comparingLong((Field field) -> fit(field.schema(), node)));
+            return new Struct(schema).put(best, value(best.schema(), node));
+        }
+        if (JsonSchemaConverter.ANY.equals(schema.name())) {
+            return node.isTextual() ? node.textValue() : node.toString();
+        }
+        if (fit(schema, node) == 0) {
+            throw new DataException("a JSON " + node.getNodeType() + " does not fit the type " + schema.type());
+        }
+        return switch (schema.type()) {
+            case BOOLEAN -> node.booleanValue();
+            case STRING -> node.textValue();
+            case BYTES ->
+                node.isNumber()
+                        ? node.decimalValue()
+                                .setScale(Integer.parseInt(schema.parameters().getOrDefault("scale", "0")))
+                        : ConnectData.logical(schema, Base64.getDecoder().decode(node.asText()));
+            case ARRAY ->
+                node.valueStream()
+                        .map(item -> value(schema.valueSchema(), item))
+                        .toList();
+            case MAP -> {
+                Map<Object, Object> map = new LinkedHashMap<>();
+                if (node.isObject()) {
+                    node.properties()
+                            .forEach(entry -> map.put(entry.getKey(), value(schema.valueSchema(), entry.getValue())));
+                } else {
+                    node.forEach(entry -> map.put(
+                            value(schema.keySchema(), entry.path("key")),
+                            value(schema.valueSchema(), entry.path("value"))));
+                }
+                yield map;
+            }
+            case STRUCT -> {
+                Struct struct = new Struct(schema);
+                schema.fields().forEach(field -> struct.put(field, value(field.schema(), node.path(field.name()))));
+                node.propertyStream()
+                        .filter(property -> schema.field(property.getKey()) == null)
+                        .forEach(property -> undeclared.accept(property.getKey()));
+                yield struct;
+            }
+            default -> ConnectData.logical(schema, node.numberValue());
+        };
+    }
+    /** 0 if the value cannot have this schema. A type fits better than any value, and a struct the better the more of its fields the value has. */
+    private static long fit(Schema schema, JsonNode node) {
+        if (JsonSchemaConverter.ANY.equals(schema.name())) {
+            return 1;
+        }
+        if (JsonSchemaConverter.UNION.equals(schema.name())) {
+            return schema.fields().stream()
+                    .mapToLong(branch -> fit(branch.schema(), node))
+                    .max()
+                    .orElse(0);
+        }
+        boolean fits =
+                switch (schema.type()) {
+                    case BOOLEAN -> node.isBoolean();
+                    case STRING -> node.isTextual();
+                    case BYTES -> node.isTextual() || (node.isNumber() && Decimal.LOGICAL_NAME.equals(schema.name()));
+                    case FLOAT32, FLOAT64 -> node.isNumber();
+                    case INT64 -> node.canConvertToExactIntegral() && node.canConvertToLong();
+                    case INT32 -> node.isInt();
+                    case INT16 -> node.isInt() && node.intValue() == (short) node.intValue();
+                    case INT8 -> node.isInt() && node.intValue() == (byte) node.intValue();
+                    case ARRAY -> node.isArray();
+                    case MAP -> node.isContainerNode();
+                    case STRUCT -> node.isObject();
+                };
+        if (!fits) {
+            return 0;
+        }
+        return schema.type() == Schema.Type.STRUCT
+                ? 2
+                        + schema.fields().stream()
+                                .filter(field -> node.has(field.name()))
+                                .count()
+                : 2;
+    }
+}
