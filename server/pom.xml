@@ -207,11 +207,29 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Runs after the shade plugin: prepares the jar for a fast start, adds the libraries' licences and renames it into place. -->
+      <!-- Runs after the shade plugin: checks the jar, prepares it for a fast start, adds the libraries' licences and renames it into place. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <id>check-classes</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>runtime</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>${project.basedir}/../packaging/CheckClasses.java</argument>
+                <argument>${project.build.directory}/ottla.jar.new</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <execution>
             <id>fast-start</id>
             <phase>package</phase>
