@@ -45,7 +45,7 @@ record PluginFolder(Path location, Map<Path, String> archives, List<PluginInfo> 
         }
     }
 
-    private static boolean isArchive(Path file) {
+    static boolean isArchive(Path file) {
         String name = file.toString().toLowerCase(Locale.ROOT);
         return (name.endsWith(".jar") || name.endsWith(".zip")) && Files.isRegularFile(file);
     }

@@ -25,9 +25,11 @@ final class PluginLoader extends URLClassLoader {
     private static final int MAX_DRIVERS = 100;
     private static final Pattern SHARED =
             Pattern.compile("(javax?|org\\.(w3c\\.dom|xml\\.sax|slf4j|apache\\.kafka))\\..*");
-    private static final Pattern REPLACEABLE = Pattern.compile(
-            "org\\.apache\\.kafka\\.(common\\.config\\.provider\\..*|connect\\."
-                    + "((transforms|json|file|mirror|converters|connector\\.policy)\\..*|storage\\.(String|SimpleHeader)Converter))");
+    private static final Pattern REPLACEABLE =
+            Pattern.compile("org\\.apache\\.kafka\\.(common\\.config\\.provider\\..*|connect\\."
+                    + "((transforms|json|file|mirror|converters|connector\\.policy)\\..*|storage\\.(String|SimpleHeader)Converter"
+                    // The node has only what MirrorMaker's connectors call of these.
+                    + "|runtime\\.ConnectorConfig|util\\.(Callback|KafkaBasedLog|TopicAdmin.*)))");
     private static final Pattern INTERFACES = Pattern.compile(
             ".*\\.(Transformation|Predicate|ConfigProvider|ConnectorClientConfig(OverridePolicy|Request.*))");
 
@@ -37,11 +39,11 @@ final class PluginLoader extends URLClassLoader {
 
     private final AtomicBoolean driversLoaded = new AtomicBoolean();
 
-    PluginLoader(PluginFolder folder) {
+    PluginLoader(PluginFolder folder, ClassLoader shared) {
         super(
                 String.valueOf(folder.location().getFileName()),
                 folder.archives().keySet().stream().map(PluginLoader::url).toArray(URL[]::new),
-                PluginLoader.class.getClassLoader());
+                shared);
     }
     /** DriverManager only knows drivers whose classes were initialized. */
     void loadDrivers() {
@@ -99,7 +101,7 @@ final class PluginLoader extends URLClassLoader {
         return Collections.enumeration(found);
     }
 
-    private static URL url(Path file) {
+    static URL url(Path file) {
         try {
             return file.toUri().toURL();
         } catch (MalformedURLException e) {

@@ -18,12 +18,19 @@ public final class Plugins implements AutoCloseable {
     private static final long RESCAN_MS = 2_000;
 
     private final Map<Path, FolderLoader> loaders = new HashMap<>();
+    private final SharedJars shared;
     private volatile PluginIndex index;
     private long scannedMs;
 
     private record FolderLoader(PluginFolder folder, PluginLoader loader) {}
     /** The plugins in these directories, and the built-in ones. */
     public Plugins(List<Path> pluginPath) {
+        this(pluginPath, List.of());
+    }
+
+    /** The same with folders of {@link SharedJars}. */
+    public Plugins(List<Path> pluginPath, List<Path> sharedPath) {
+        shared = new SharedJars(sharedPath);
         index = PluginIndex.scan(pluginPath);
         scannedMs = Threads.nowMs();
     }
@@ -95,15 +102,20 @@ public final class Plugins implements AutoCloseable {
     public synchronized ClassLoader loader(PluginInfo plugin) {
         Path location = plugin.location();
         if (location == null) {
-            return Plugins.class.getClassLoader();
+            return shared.forWorker();
         }
         PluginFolder folder = index.folder(location);
         FolderLoader known = loaders.get(location);
         if (known == null || !known.folder().equals(folder)) {
-            known = new FolderLoader(folder, new PluginLoader(folder));
+            known = new FolderLoader(folder, new PluginLoader(folder, shared.forPlugins()));
             loaders.put(location, known);
         }
         return known.loader();
+    }
+
+    /** The context loader for the worker's own threads. */
+    public ClassLoader workerLoader() {
+        return shared.forWorker();
     }
 
     private synchronized PluginIndex recent() {
@@ -120,5 +132,6 @@ public final class Plugins implements AutoCloseable {
     @Override
     public synchronized void close() {
         loaders.values().forEach(known -> Utils.closeQuietly(known.loader(), "a plugin's class loader"));
+        shared.close();
     }
 }

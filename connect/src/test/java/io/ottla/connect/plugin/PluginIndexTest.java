@@ -1,14 +1,17 @@
 package io.ottla.connect.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.ClassWriter;
@@ -66,6 +69,42 @@ class PluginIndexTest {
         writeLibrary(root.resolve("demo"), "2");
         assertThat(before.rescan().hasSameArchives(before)).isFalse();
         assertThat(before.rescan().problems().toString()).contains("library-2.0.jar", "version 1.0");
+    }
+
+    @Test
+    void aPluginSeesConnectsApiAndTheSharedJarsButNothingElseOfTheNode(@TempDir Path root) throws Exception {
+        writeLibrary(root.resolve("shared"), "1");
+        Path folder = Files.createDirectories(root.resolve("plugins/demo"));
+        new JarOutputStream(Files.newOutputStream(folder.resolve("empty.jar")), new Manifest()).close();
+        try (Plugins plugins = new Plugins(List.of(folder.getParent()), List.of(root.resolve("shared")))) {
+            ClassLoader loader = plugins.loader(new PluginInfo("a.Demo", PluginKind.SINK, "1", folder));
+            for (String shown : List.of(
+                    "java.sql.Driver",
+                    "org.apache.kafka.connect.json.JsonConverter",
+                    "org.apache.kafka.clients.producer.KafkaProducer",
+                    "com.fasterxml.jackson.databind.ObjectMapper",
+                    "org.slf4j.Logger",
+                    "a.Library")) {
+                assertThat(loader.loadClass(shown))
+                        .isSameAs(plugins.workerLoader().loadClass(shown));
+            }
+            for (String hidden : List.of(
+                    "akka.actor.ActorSystem",
+                    "scala.Option",
+                    "com.google.protobuf.Message",
+                    "org.apache.avro.Schema",
+                    "io.micrometer.core.instrument.Meter",
+                    "ch.qos.logback.classic.Logger",
+                    "com.fasterxml.jackson.datatype.jsr310.JavaTimeModule",
+                    Plugins.class.getName())) {
+                assertThat(plugins.workerLoader().loadClass(hidden)).isNotNull();
+                assertThatThrownBy(() -> loader.loadClass(hidden)).isInstanceOf(ClassNotFoundException.class);
+                assertThat(loader.getResource(hidden.replace('.', '/') + ".class"))
+                        .isNull();
+            }
+            assertThat(loader.getResources("reference.conf").hasMoreElements()).isFalse();
+            assertThatCode(() -> ObjectMapper.findModules(loader)).doesNotThrowAnyException();
+        }
     }
 
     private static void writeLibrary(Path folder, String version) throws IOException {

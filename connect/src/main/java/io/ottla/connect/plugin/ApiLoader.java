@@ -1,0 +1,68 @@
+package io.ottla.connect.plugin;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows of the node's jar only what Kafka's worker has too: the JDK, Connect's API, Kafka's clients and their libraries.
+ * A plugin's library that looks for an optional class must not find one of the node's.
+ */
+final class ApiLoader extends ClassLoader {
+    private static final String SERVICES = "META-INF/services/";
+    private static final Pattern VISIBLE = Pattern.compile("(org[./]apache[./]kafka(?![./]streams[./])|org[./]slf4j"
+            + "|com[./]fasterxml[./]jackson[./](core|databind|annotation|datatype[./]jdk8|module[./]blackbird)"
+            + "|com[./]github[./]luben[./]zstd|net[./]jpountz|org[./]xerial[./]snappy|org[./]jose4j"
+            + "|jakarta[./]ws[./]rs|org[./]apache[./]maven[./]artifact)[./].*"
+            + "|kafka/kafka-version\\.properties"
+            // The node names this class in the settings of a task's clients.
+            + "|io\\.ottla\\.keys\\.ReloadingEngines");
+
+    static {
+        registerAsParallelCapable();
+    }
+
+    private final ClassLoader node = ApiLoader.class.getClassLoader();
+
+    ApiLoader() {
+        super("connect-api", getPlatformClassLoader());
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        if (!VISIBLE.matcher(name).matches()) {
+            throw new ClassNotFoundException(name);
+        }
+        return node.loadClass(name);
+    }
+
+    @Override
+    protected @Nullable URL findResource(String name) {
+        URL found = node.getResource(name);
+        return found != null && isVisible(name, found) ? found : null;
+    }
+
+    @Override
+    protected Enumeration<URL> findResources(String name) throws IOException {
+        List<URL> found = Collections.list(node.getResources(name));
+        found.removeIf(resource -> !isVisible(name, resource));
+        return Collections.enumeration(found);
+    }
+
+    /** A service file that names a hidden class would fail every search for that service. */
+    private static boolean isVisible(String name, URL resource) {
+        if (!name.startsWith(SERVICES)) {
+            return VISIBLE.matcher(name).matches();
+        }
+        try (InputStream in = resource.openStream()) {
+            return Archives.classNames(in).stream().allMatch(VISIBLE.asMatchPredicate());
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+}
