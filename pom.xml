@@ -62,7 +62,7 @@
     <!-- These work at large sizes, or start several nodes for each case. Only `make test-system` runs them. -->
     <tests.large>
       storage/LargestSegmentTest, storage/RecoveryProperties, api/ManyGroupsTest, api/ForgottenTest, broker/HttpRightsTest,
-      broker/MisroutedClientTest, mirror/SecuredMirrorTest, mirror/FlowFaultsTest, mirror/FlowProgressTest,
+      broker/MisroutedClientTest, mirror/SecuredMirrorTest, mirror/LinkOperationsTest, mirror/FlowFaultsTest, mirror/FlowProgressTest,
       rest/GroupMemberTest, rest/MemberDeliveryTest,
       streamsnode/HostedApplicationTest, runtime/DeploymentTest, runtime/InputsTest, runtime/RestoringTest
     </tests.large>
@@ -79,7 +79,7 @@
     <tests.smoke>cli/FirstMinuteIT, cli/PartsIT, cluster/DevNodesIT</tests.smoke>
     <!-- `make test-system` runs two of these at a time, and every other *IT alone. None of these breaks a cluster of several nodes. -->
     <tests.sideBySide>
-      cli/*IT, clients/*IT, harness/*IT, hostile/*IT, connect/ConnectorsIT, connect/ConvertersIT, connect/DebeziumOnOneNodeIT,
+      cli/*IT, clients/*IT, harness/*IT, hostile/*IT, connect/ConnectorsIT, connect/ConvertersIT, connect/KafkasJarsIT, connect/DebeziumOnOneNodeIT,
       connect/ConnectFaultsIT, connect/ConnectTwinIT, connect/TakeOverIT, http/SchemasOnApacheKafkaIT, http/ShareGroupsIT, link/LinkTourIT, link/MigrationIT, platform/FlowIT,
       platform/FlowTwinIT,
       platform/StreamsRunIT, release/LibrariesIT, release/*ReleaseIT

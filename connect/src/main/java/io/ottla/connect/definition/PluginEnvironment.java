@@ -6,6 +6,7 @@ import io.ottla.connect.plugin.PluginKind;
 import io.ottla.connect.plugin.Plugins;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +19,7 @@ import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePo
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigRequest;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigRequest.ClientType;
 import org.apache.kafka.connect.health.ConnectorType;
+import org.jspecify.annotations.Nullable;
 
 /** What all connectors of one worker process share. */
 public record PluginEnvironment(
@@ -29,9 +31,7 @@ public record PluginEnvironment(
         implements AutoCloseable {
     /** Indexes the plugins, and creates the config providers and the override policy. It opens no connection. */
     public static PluginEnvironment of(Map<String, String> worker, ClientFactory clients) {
-        Plugins plugins = new Plugins(ConnectorKeys.list(worker.get("plugin.path")).stream()
-                .map(Path::of)
-                .toList());
+        Plugins plugins = new Plugins(folders(worker.get("plugin.path")), folders(worker.get("shared.path")));
         Secrets secrets = new Secrets(worker, plugins);
         HostSettings settings = new HostSettings(secrets.resolve(worker).data());
         var policy = plugins.create(
@@ -44,6 +44,11 @@ public record PluginEnvironment(
         policy.run(plugin -> plugin.configure(settings.values()));
         return new PluginEnvironment(settings, plugins, secrets, policy, clients);
     }
+
+    private static List<Path> folders(@Nullable String list) {
+        return ConnectorKeys.list(list).stream().map(Path::of).toList();
+    }
+
     /** Publishes the metrics that plugins add (KIP-877) over JMX. */
     public static void publish(Metrics metrics) {
         JmxReporter reporter = new JmxReporter();

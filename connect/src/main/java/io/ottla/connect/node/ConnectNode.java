@@ -2,7 +2,9 @@ package io.ottla.connect.node;
 
 import io.ottla.clients.ClusterClients;
 import io.ottla.connect.definition.HostSettings;
+import io.ottla.connect.ipc.Beans;
 import io.ottla.connect.ipc.Message;
+import io.ottla.connect.login.DelegatedLogin;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.Entry;
 import io.ottla.connect.state.StatusState;
@@ -36,6 +38,7 @@ public final class ConnectNode implements AutoCloseable {
     private final ConnectSettings settings;
     private final Host host;
     private final ConnectorOwners owners;
+    private final Optional<DelegatedLogin> login;
     private final LogLevels levels = new LogLevels();
     private final InstalledPlugins plugins;
     private final Periodic jobs = new Periodic();
@@ -66,6 +69,7 @@ public final class ConnectNode implements AutoCloseable {
     public ConnectNode(ConnectSettings settings, Host host) {
         this.settings = settings;
         this.host = host;
+        login = settings.delegatedLogin();
         owners = new ConnectorOwners(settings, host.clients(), host.key());
         plugins = new InstalledPlugins(settings.pluginPath());
     }
@@ -177,6 +181,12 @@ public final class ConnectNode implements AutoCloseable {
         return active == null ? Map.of() : active.internalTopics().board().judged();
     }
 
+    /** What the plugins in this node's workers publish over JMX. */
+    public List<Beans.Value> beans() {
+        Workers existing = workers;
+        return existing == null ? List.of() : existing.beans();
+    }
+
     /** The metrics that belong to no unit. */
     public Map<String, Double> workerMetrics() {
         Workers existing = workers;
@@ -213,6 +223,7 @@ public final class ConnectNode implements AutoCloseable {
             Optional.ofNullable(workers).ifPresent(running -> running.stop().join());
             Optional.ofNullable(coordinator).ifPresent(Coordinator::stop);
             Optional.ofNullable(clients).ifPresent(ClusterClients::close);
+            login.ifPresent(DelegatedLogin::close);
         }
     }
 
@@ -227,7 +238,7 @@ public final class ConnectNode implements AutoCloseable {
         if (coordinator != null) {
             return;
         }
-        ClusterClients attempt = settings.clients();
+        ClusterClients attempt = settings.clients(login);
         try {
             InternalTopics internalTopics = new InternalTopics(settings, attempt, host.workerId());
             internalTopics.load(attempt, levels);

@@ -16,6 +16,7 @@ import org.apache.kafka.common.config.ConfigException;
 public final class ConnectSettingGroup {
     static final List<String> WORKER_PROPERTIES = List.of(
             "plugin.path",
+            "shared.path",
             "bootstrap.servers",
             "group.id",
             "key.converter",

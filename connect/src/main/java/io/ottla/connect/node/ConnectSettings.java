@@ -4,6 +4,7 @@ import io.ottla.clients.ClusterClients;
 import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.definition.Secrets;
 import io.ottla.connect.ipc.Message;
+import io.ottla.connect.login.DelegatedLogin;
 import io.ottla.connect.state.ConnectJson;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
@@ -63,6 +65,7 @@ public final class ConnectSettings {
         worker.putIfAbsent(
                 "plugin.path",
                 dataDirectory.resolve(ConnectSettingGroup.PLUGIN_FOLDER).toString());
+        worker.putIfAbsent("shared.path", dataDirectory.resolve("libs").toString());
         worker.putIfAbsent("group.id", "ottla-connect");
         worker.putIfAbsent("config.storage.topic", "_" + group() + "-configs");
         worker.putIfAbsent("offset.storage.topic", "_" + group() + "-offsets");
@@ -179,16 +182,29 @@ public final class ConnectSettings {
     }
 
     List<Path> pluginPath() {
-        return Arrays.stream(worker("plugin.path").split(","))
+        return folders("plugin.path");
+    }
+
+    private List<Path> folders(String property) {
+        return Arrays.stream(worker(property).split(","))
                 .map(String::strip)
                 .filter(path -> !path.isEmpty())
                 .map(Path::of)
                 .toList();
     }
 
-    ClusterClients clients() {
+    /** The login of the node's own clients, if it needs classes that must not run in the node. */
+    Optional<DelegatedLogin> delegatedLogin() {
+        return storeConnection.isEmpty() && DelegatedLogin.isNeeded(security())
+                ? Optional.of(new DelegatedLogin(security(), folders("shared.path"), isolatedJvmOptions()))
+                : Optional.empty();
+    }
+
+    ClusterClients clients(Optional<DelegatedLogin> login) {
         return storeConnection.isEmpty()
-                ? new ClusterClients(worker("bootstrap.servers"), security())
+                ? new ClusterClients(
+                        worker("bootstrap.servers"),
+                        login.map(DelegatedLogin::clientSettings).orElseGet(this::security))
                 : new ClusterClients(text(storeConnection.get("bootstrap.servers")), storeConnection);
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.connect.node;
 
+import io.ottla.connect.ipc.Beans;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.LeaseHolders;
@@ -28,6 +29,7 @@ final class WorkerJvm {
     private static final Set<Integer> KILLED = Set.of(129, 130, 137, 143);
 
     private static final long EXIT_MARGIN_MS = 2_000;
+    private static final long BEANS_VALID_MS = 30_000;
 
     private final ChildJvm child;
     private final Map<Unit, Message.Report> reports = new ConcurrentHashMap<>();
@@ -37,6 +39,8 @@ final class WorkerJvm {
     private long leaseEndMs = Long.MIN_VALUE;
 
     private volatile @Nullable String outOfMemory;
+    private volatile List<Beans.Value> beans = List.of();
+    private volatile long beansAtMs;
 
     /** Receives a worker's events on the thread that reads its pipe. Must not block. */
     interface Events {
@@ -55,6 +59,11 @@ final class WorkerJvm {
 
     Map<Unit, Message.Report> reports() {
         return reports;
+    }
+
+    /** None while a plugin's getter blocks, because old values would look current. */
+    List<Beans.Value> beans() {
+        return Threads.nowMs() - beansAtMs < BEANS_VALID_MS ? beans : List.of();
     }
 
     long uptimeMs() {
@@ -117,6 +126,9 @@ final class WorkerJvm {
             reports.put(report.unit(), report);
         } else if (received instanceof Message.Released released) {
             reports.remove(released.unit());
+        } else if (received instanceof Beans published) {
+            beans = published.values();
+            beansAtMs = Threads.nowMs();
         } else if (received instanceof Message.OutOfMemory notice) {
             outOfMemory = notice.connector();
         } else if (received instanceof Message message) {

@@ -1,6 +1,7 @@
 package io.ottla.connect.node;
 
 import io.ottla.clients.Backoff;
+import io.ottla.connect.ipc.Beans;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Status;
@@ -81,6 +82,10 @@ final class WorkerSlot {
         if (jvm != null || restart.remainingMs() == 0) {
             started().assign(new Message.Assign(next, logLevels));
         }
+    }
+
+    List<Beans.Value> beans() {
+        return jvm == null ? List.of() : jvm.beans();
     }
 
     /** A report for each unit that is assigned or still stopping. */

@@ -2,6 +2,7 @@ package io.ottla.connect.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.clients.Backoff;
+import io.ottla.connect.ipc.Beans;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.ConnectJson;
@@ -112,6 +113,12 @@ public final class Workers {
         Map<Unit, Message.Report> reports = shared.reports();
         isolated.values().forEach(slot -> reports.putAll(slot.reports()));
         return reports;
+    }
+
+    synchronized List<Beans.Value> beans() {
+        return Stream.concat(Stream.of(shared), isolated.values().stream())
+                .flatMap(slot -> slot.beans().stream())
+                .toList();
     }
 
     synchronized CompletableFuture<Void> stop() {

@@ -12,8 +12,8 @@ final class Lazy<T> {
     private @Nullable T client;
     private boolean closed;
 
-    Lazy(Supplier<T> factory) {
-        this.factory = new Loaded<>(factory, Lazy.class.getClassLoader());
+    Lazy(ClassLoader worker, Supplier<T> factory) {
+        this.factory = new Loaded<>(factory, worker);
     }
 
     synchronized T get() {

@@ -40,6 +40,7 @@ public final class OffsetTopic implements AutoCloseable {
     OffsetTopic(
             String name,
             ClientFactory clients,
+            ClassLoader loader,
             Map<String, String> adminSettings,
             Map<String, String> producerSettings,
             Map<String, String> consumerSettings) {
@@ -65,9 +66,9 @@ public final class OffsetTopic implements AutoCloseable {
                 "false",
                 "fetch.max.wait.ms",
                 "50"));
-        admin = new Lazy<>(() -> clients.admin(adminSettings));
-        producer = new Lazy<>(() -> clients.producer(writing));
-        consumer = new Lazy<>(() -> clients.consumer(reading));
+        admin = new Lazy<>(loader, () -> clients.admin(adminSettings));
+        producer = new Lazy<>(loader, () -> clients.producer(writing));
+        consumer = new Lazy<>(loader, () -> clients.consumer(reading));
     }
     /** The worker's topic, which must exist, accessed with the worker's own credentials or the node's ticket for it. */
     public static OffsetTopic ofWorker(PluginEnvironment environment) {
@@ -83,6 +84,7 @@ public final class OffsetTopic implements AutoCloseable {
         return new OffsetTopic(
                 environment.settings().text("offset.storage.topic", "connect-offsets"),
                 environment.clients(),
+                environment.plugins().workerLoader(),
                 settings,
                 settings,
                 settings);

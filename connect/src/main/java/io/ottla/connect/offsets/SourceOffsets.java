@@ -58,6 +58,7 @@ public final class SourceOffsets implements OffsetStorageReader, AutoCloseable {
         return Optional.of(new OffsetTopic(
                 name,
                 connector.environment().clients(),
+                connector.environment().plugins().workerLoader(),
                 connector.adminSettings(),
                 producer,
                 connector.consumerSettings(clientId)));

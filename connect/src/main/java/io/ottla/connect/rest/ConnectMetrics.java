@@ -1,5 +1,6 @@
 package io.ottla.connect.rest;
 
+import io.ottla.connect.ipc.Beans;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.node.ConnectNode;
 import io.ottla.connect.state.Status;
@@ -32,6 +33,7 @@ public final class ConnectMetrics implements MultiCollector {
         node.reports().forEach(scrape::addUnit);
         node.workerMetrics().forEach((name, value) -> scrape.add("worker_" + name, Labels.EMPTY, value));
         node.judged().forEach((unit, stored) -> scrape.addStall(unit, stored.status()));
+        node.beans().forEach(scrape::addBean);
         List<MetricSnapshot> snapshots = new ArrayList<>();
         scrape.families.forEach((name, points) -> snapshots.add(snapshot(name, points)));
         return new MetricSnapshots(snapshots);
@@ -85,6 +87,15 @@ public final class ConnectMetrics implements MultiCollector {
                             status.stall()
                                     .map(stall -> stall.seconds(System.currentTimeMillis()))
                                     .orElse(0.0));
+        }
+
+        /** Prometheus reserves some endings of names, so those get one more word. */
+        void addBean(Beans.Value bean) {
+            String name = bean.name().matches(".*_(total|created|bucket|info)") ? bean.name() + "_value" : bean.name();
+            Labels labels = Labels.of(
+                    List.copyOf(bean.labels().keySet()),
+                    List.copyOf(bean.labels().values()));
+            families.computeIfAbsent(name, unused -> new HashMap<>()).merge(labels, bean.value(), Double::sum);
         }
 
         private void add(String name, Labels labels, double value) {

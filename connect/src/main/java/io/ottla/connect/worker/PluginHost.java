@@ -32,6 +32,11 @@ final class PluginHost implements AutoCloseable {
         environment = PluginEnvironment.of(worker, clients);
         offsets = OffsetTopic.ofWorker(environment);
     }
+    /** The context loader for the worker's own threads, whose Kafka clients may need the shared jars. */
+    ClassLoader loader() {
+        return environment.plugins().workerLoader();
+    }
+
     /** Checks a configuration. An unknown connector class throws {@link ConnectException}. */
     public Validation validate(Map<String, String> config) {
         return ConnectorValidator.validate(environment, config);

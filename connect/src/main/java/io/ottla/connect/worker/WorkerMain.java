@@ -93,6 +93,9 @@ public final class WorkerMain {
 
     private Started start(Message.Start settings, MemoryGuard memory) {
         PluginHost host = new PluginHost(settings.properties());
+        // Every later thread inherits it.
+        Thread.currentThread().setContextClassLoader(host.loader());
+        Threads.daemon("connect-beans", () -> PluginBeans.report(node)).start();
         ActorSystem<Supervisor.Command> system = ActorSystem.create(
                 Supervisor.create(new UnitActor.Environment(
                         settings, new PluginRunFactory(host, node, memory, leases, crashed), this::send)),

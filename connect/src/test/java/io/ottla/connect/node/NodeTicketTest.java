@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NodeTicketTest {
@@ -24,7 +25,7 @@ class NodeTicketTest {
         Map<String, String> worker = settings.start(Map.of()).properties();
         assertThat(worker).containsEntry("bootstrap.servers", "clients:1").doesNotContainValue("node-ticket");
         assertThat(worker.get("producer.sasl.jaas.config")).contains("ScramLoginModule", "etl");
-        assertThat(settings.clients().connection()).containsEntry("sasl.jaas.config", "node-ticket");
+        assertThat(settings.clients(Optional.empty()).connection()).containsEntry("sasl.jaas.config", "node-ticket");
     }
 
     @Test

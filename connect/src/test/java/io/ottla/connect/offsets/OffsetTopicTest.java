@@ -38,7 +38,8 @@ class OffsetTopicTest implements ClientFactory {
         consumer.schedulePollTask(
                 () -> consumer.addRecord(new ConsumerRecord<>(NAME, 0, 0, written.key(), written.value())));
 
-        try (OffsetTopic topic = new OffsetTopic(NAME, this, Map.of(), Map.of(), Map.of())) {
+        try (OffsetTopic topic =
+                new OffsetTopic(NAME, this, getClass().getClassLoader(), Map.of(), Map.of(), Map.of())) {
             assertThat(topic.readToEnd().offset("files", FILE)).isEqualTo(Map.of("line", 7L));
         }
     }

@@ -1,5 +1,6 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.mirror.job.EpochEnd;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class EpochEnds {
     private static final int MAX_ENDS = 10_000;
-    private static final long BEYOND_ALL = Long.MAX_VALUE - 1;
 
     private final Cluster source;
     private final Map<TopicPartition, Optional<Integer>> current = new HashMap<>();
@@ -71,22 +70,12 @@ final class EpochEnds {
         return lowered;
     }
 
-    /** Clients ask for the end of an epoch only to validate a position. */
     private long end(Key key) {
         if (consumer == null) {
             consumer = source.consumer(Map.of("auto.offset.reset", "none"));
         }
-        Consumer<byte[], byte[]> asker = consumer;
-        asker.assign(List.of(key.partition()));
-        asker.endOffsets(List.of(key.partition())); // A position is validated only if the leader is known.
-        asker.seek(key.partition(), new OffsetAndMetadata(BEYOND_ALL, Optional.of(key.epoch()), ""));
-        try {
-            return asker.position(key.partition());
-        } catch (LogTruncationException e) {
-            OffsetAndMetadata end = e.divergentOffsets().get(key.partition());
-            return end == null ? BEYOND_ALL : end.offset();
-        } finally {
-            asker.unsubscribe();
-        }
+        return EpochEnd.of(consumer, key.partition(), key.epoch())
+                .map(OffsetAndMetadata::offset)
+                .orElse(Long.MAX_VALUE);
     }
 }

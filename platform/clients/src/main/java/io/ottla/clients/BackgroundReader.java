@@ -63,7 +63,8 @@ public final class BackgroundReader {
         return requireNonNull(barriers.get(partition)).reached(offset);
     }
 
-    void stop() {
+    /** Makes {@link #run} return. */
+    public void stop() {
         stopped = true;
         state.wakeup();
     }
