@@ -197,6 +197,7 @@ public final class Scripted {
             for (String name : script.file("").toFile().list((folder, name) -> name.startsWith("available-"))) {
                 available = Math.max(available, Long.parseLong(name.substring("available-".length())));
             }
+            int poisonBytes = Integer.parseInt(script.settings.getOrDefault("poison.bytes", "500000"));
             List<SourceRecord> records = new ArrayList<>();
             for (int partition : next.keySet()) {
                 for (long at = next.get(partition); at < available; next.put(partition, ++at)) {
@@ -207,10 +208,7 @@ public final class Scripted {
                             script.settings.get("topic"),
                             partition,
                             null,
-                            // A producer splits a refused batch for ever if a tiny record fits behind the oversized one.
-                            value.repeat(20),
-                            null,
-                            value.equals(script.settings.get("poison")) ? "x".repeat(500_000) : value));
+                            value.equals(script.settings.get("poison")) ? "x".repeat(poisonBytes) : value));
                 }
             }
             return records;

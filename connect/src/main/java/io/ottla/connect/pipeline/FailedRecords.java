@@ -48,6 +48,11 @@ public final class FailedRecords {
     public boolean hasQueue() {
         return !topic.isEmpty();
     }
+    /** Whether the record goes to the dead letter queue. */
+    public boolean isLetter(ProducerRecord<?, ?> record) {
+        return record.topic().equals(topic);
+    }
+
     /** Whether failed records are logged. */
     public boolean logs() {
         return connector.is("errors.log.enable", "true");

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.ottla.connect.pipeline.Converters;
 import io.ottla.connect.pipeline.FailedRecords;
 import io.ottla.connect.pipeline.RecordFailure;
+import io.ottla.connect.pipeline.RecordWriter;
 import io.ottla.connect.task.TaskScope;
 import io.ottla.parts.worker.Threads;
 import java.util.Optional;
@@ -16,7 +17,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class SinkErrors implements ErrantRecordReporter {
     private final FailedRecords failed;
     private final Converters converters;
-    private final @Nullable Producer<byte[], byte[]> producer;
+    private final @Nullable RecordWriter writer;
     private final Queue<CompletableFuture<Void>> replacing = new ConcurrentLinkedQueue<>();
     /** A send can block, so it must not run on the producer's own thread. */
     private final ExecutorService replacer = Threads.pool("connect-dead-letters", 1, 100_000);
@@ -42,8 +42,8 @@ final class SinkErrors implements ErrantRecordReporter {
         this.converters = converters;
         scope.control().atEnd(replacer::shutdown);
         failed = new FailedRecords(scope);
-        producer = failed.hasQueue()
-                ? scope.newProducer(scope.connector().producerSettings("connector-dlq-producer-" + scope.spec()))
+        writer = failed.hasQueue()
+                ? new RecordWriter(scope, scope.connector().producerSettings("connector-dlq-producer-" + scope.spec()))
                 : null;
     }
 
@@ -66,7 +66,7 @@ final class SinkErrors implements ErrantRecordReporter {
         CompletableFuture<Void> written = new CompletableFuture<>();
         failed.report(record, failure)
                 .ifPresentOrElse(
-                        letter -> requireNonNull(producer).send(letter, (metadata, error) -> {
+                        letter -> requireNonNull(writer).send(letter, (metadata, error) -> {
                             if (error instanceof RecordTooLargeException) {
                                 replace(failed.withoutData(record, failure), written);
                             } else {
@@ -86,7 +86,7 @@ final class SinkErrors implements ErrantRecordReporter {
         try {
             replacer.execute(() -> {
                 try {
-                    requireNonNull(producer).send(letter, (metadata, error) -> finish(written, error));
+                    requireNonNull(writer).send(letter, (metadata, error) -> finish(written, error));
                 } catch (RuntimeException closed) {
                     finish(written, closed);
                 }
@@ -108,8 +108,8 @@ final class SinkErrors implements ErrantRecordReporter {
 
     /** Waits until all dead letters are written. Offsets may be committed only if it returns. */
     void flush() {
-        if (producer != null) {
-            producer.flush();
+        if (writer != null) {
+            writer.producer().flush();
             replacing.forEach(
                     written -> written.exceptionally(seenByCheck -> null).join());
         }

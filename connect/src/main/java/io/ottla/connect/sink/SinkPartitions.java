@@ -44,7 +44,6 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     private boolean joined;
     private boolean member;
     private boolean hasFlushed;
-    private boolean hasNamedOffsets;
     /** A task that has failed may have dropped records that it had buffered, so its flush proves nothing. */
     private boolean taskFailed;
 
@@ -167,9 +166,8 @@ final class SinkPartitions implements ConsumerRebalanceListener {
                             () -> flushed.putAll(requireNonNullElse(
                                     task.preCommit(offered), Map.<TopicPartition, OffsetAndMetadata>of())));
             hasFlushed = true;
-            hasNamedOffsets |= !flushed.isEmpty();
-            if (!hasNamedOffsets) {
-                // A plugin that never names an offset keeps its own, so ours are meant to stand still.
+            if (flushed.isEmpty()) {
+                // The plugin keeps its own offsets, or is filling a file. Ours are meant to stand still.
                 scope.pulse().commitStep();
             }
         } catch (OutOfMemoryError e) {

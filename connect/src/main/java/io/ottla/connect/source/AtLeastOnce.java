@@ -6,10 +6,12 @@ import io.ottla.connect.offsets.state.SourceProgress;
 import io.ottla.connect.offsets.state.SourceProgress.Ticket;
 import io.ottla.connect.pipeline.FailedRecords;
 import io.ottla.connect.pipeline.RecordFailure;
+import io.ottla.connect.pipeline.RecordWriter;
 import io.ottla.connect.task.PluginTimer;
 import io.ottla.connect.task.TaskMeter.Measure;
 import io.ottla.connect.task.TaskScope;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
@@ -45,16 +47,18 @@ final class AtLeastOnce implements Delivery {
     private final SourceCallbacks task;
     private final SourceOffsets offsets;
     private final FailedRecords failed;
+    private final RecordWriter writer;
     private final Producer<byte[], byte[]> producer;
     private final ScheduledExecutorService committer;
     private final InFlight inFlight;
 
-    AtLeastOnce(SourceCallbacks task, SourceOffsets offsets, FailedRecords failed, Producer<byte[], byte[]> producer) {
+    AtLeastOnce(SourceCallbacks task, SourceOffsets offsets, FailedRecords failed, RecordWriter writer) {
         this.scope = task.scope();
         this.task = task;
         this.offsets = offsets;
         this.failed = failed;
-        this.producer = producer;
+        this.writer = writer;
+        producer = writer.producer();
         inFlight = new InFlight(scope);
         committer = Executors.newSingleThreadScheduledExecutor(work -> {
             Thread thread = new Thread(work, "connect-commit-" + task.scope().spec());
@@ -88,7 +92,7 @@ final class AtLeastOnce implements Delivery {
             return;
         }
         inFlight.sending(record.topic());
-        producer.send(record, (metadata, error) -> {
+        writer.send(record, (metadata, error) -> {
             if (error == null) {
                 written.incrementAndGet();
                 scope.memory().wrote();
@@ -173,13 +177,20 @@ final class AtLeastOnce implements Delivery {
         }
         long began = PluginTimer.nowMs();
         Map<Map<String, ?>, Map<String, ?>> ready;
+        Optional<Ticket<Map<String, ?>, Map<String, ?>>> overdue;
         synchronized (progress) {
             ready = progress.take();
+            overdue = progress.overdue();
         }
         try {
             offsets.write(ready);
             scope.meter().committed(began, null);
-            if (!ready.isEmpty() || (pending() == 0 && scope.mayRest())) {
+            if (overdue.isPresent()) {
+                // Other source partitions may flow, and would hide this one.
+                scope.pulse()
+                        .commitProblem("the broker has not acknowledged a record of source partition "
+                                + overdue.get().partition());
+            } else if (!ready.isEmpty() || (pending() == 0 && scope.mayRest())) {
                 scope.pulse().commitStep();
             }
             task.commit();

@@ -5,6 +5,7 @@ import io.ottla.connect.offsets.SourceOffsets;
 import io.ottla.connect.pipeline.Culprits;
 import io.ottla.connect.pipeline.FailedRecords;
 import io.ottla.connect.pipeline.RecordFailure;
+import io.ottla.connect.pipeline.RecordWriter;
 import io.ottla.connect.source.TransactionRequests.Request;
 import io.ottla.connect.task.PluginTimer;
 import io.ottla.connect.task.RunControl;
@@ -38,6 +39,7 @@ final class ExactlyOnce implements Delivery {
     private final SourceCallbacks task;
     private final SourceOffsets offsets;
     private final FailedRecords failed;
+    private final RecordWriter writer;
     private final Producer<byte[], byte[]> producer;
     private final TransactionRequests requests;
     private final InFlight inFlight;
@@ -51,13 +53,14 @@ final class ExactlyOnce implements Delivery {
             SourceCallbacks task,
             SourceOffsets offsets,
             FailedRecords failed,
-            Producer<byte[], byte[]> producer,
+            RecordWriter writer,
             TransactionRequests requests) {
         this.scope = task.scope();
         this.task = task;
         this.offsets = offsets;
         this.failed = failed;
-        this.producer = producer;
+        this.writer = writer;
+        producer = writer.producer();
         inFlight = new InFlight(scope);
         this.requests = requests;
         taskDecides = scope.connector().is("transaction.boundary", "connector");
@@ -88,7 +91,7 @@ final class ExactlyOnce implements Delivery {
         }
         begin();
         open.add(new Sent(source, null));
-        letter.ifPresent(record -> write(source, record));
+        letter.ifPresent(record -> write(source, fits(record) ? record : failed.withoutData(source, failure)));
         obey(requests.after(source));
     }
 
@@ -134,12 +137,20 @@ final class ExactlyOnce implements Delivery {
         }
     }
 
+    /** A refused letter would abort the transaction. If the topic's limit is unknown, the next run learns from that. */
+    private boolean fits(ProducerRecord<byte[], byte[]> letter) {
+        return RecordWriter.size(letter) < scope.memory().refusedLetterBytes() && writer.fits(letter);
+    }
+
     private Future<RecordMetadata> write(SourceRecord source, ProducerRecord<byte[], byte[]> record) {
         inFlight.sending(record.topic());
-        return producer.send(record, (metadata, error) -> {
+        return writer.send(record, (metadata, error) -> {
             inFlight.complete(error == null);
             if (error instanceof RecordTooLargeException || error instanceof InvalidRecordException) {
                 scope.memory().blame(Culprits.of(source));
+            }
+            if (error instanceof RecordTooLargeException && failed.isLetter(record)) {
+                scope.memory().letterRefused(RecordWriter.size(record));
             }
         });
     }

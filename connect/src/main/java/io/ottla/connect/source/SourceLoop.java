@@ -8,6 +8,7 @@ import io.ottla.connect.offsets.SourceOffsets;
 import io.ottla.connect.pipeline.Converters;
 import io.ottla.connect.pipeline.FailedRecords;
 import io.ottla.connect.pipeline.RecordFailure;
+import io.ottla.connect.pipeline.RecordWriter;
 import io.ottla.connect.pipeline.Transforms;
 import io.ottla.connect.task.PluginTimer;
 import io.ottla.connect.task.RunControl;
@@ -62,8 +63,8 @@ public final class SourceLoop {
     public void run() {
         boolean transactional = scope.worker().exactlyOnce();
         FailedRecords failed = new FailedRecords(scope);
-        Producer<byte[], byte[]> producer = scope.newProducer(producerSettings(transactional));
-        if (transactional && !fencePredecessor(producer)) {
+        RecordWriter writer = new RecordWriter(scope, producerSettings(transactional));
+        if (transactional && !fencePredecessor(writer.producer())) {
             return;
         }
         TransactionRequests requests = new TransactionRequests();
@@ -80,8 +81,8 @@ public final class SourceLoop {
         SourceCallbacks callbacks = new SourceCallbacks(scope, task);
         deliver(
                 transactional
-                        ? new ExactlyOnce(callbacks, offsets, failed, producer, requests)
-                        : new AtLeastOnce(callbacks, offsets, failed, producer));
+                        ? new ExactlyOnce(callbacks, offsets, failed, writer, requests)
+                        : new AtLeastOnce(callbacks, offsets, failed, writer));
     }
 
     private boolean fencePredecessor(Producer<byte[], byte[]> producer) {

@@ -48,7 +48,8 @@ public final class Pulse {
         problem = shortened(text);
     }
 
-    void commitProblem(String text) {
+    /** Says what keeps the committed offsets from moving, until they do. */
+    public void commitProblem(String text) {
         commitProblem = shortened(text);
     }
 

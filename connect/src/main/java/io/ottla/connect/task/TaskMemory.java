@@ -11,6 +11,7 @@ public final class TaskMemory {
     private final RepeatedFailures failures;
     private @Nullable Culprit culprit;
     private volatile boolean wrote;
+    private long refusedLetterBytes = Long.MAX_VALUE;
 
     /**
      * How a run has failed.
@@ -42,6 +43,16 @@ public final class TaskMemory {
         if (!wrote) {
             wrote = true;
         }
+    }
+
+    /** A dead letter of this size was too large. */
+    public synchronized void letterRefused(long bytes) {
+        refusedLetterBytes = Math.min(refusedLetterBytes, bytes);
+    }
+
+    /** The size of the smallest dead letter that was too large. */
+    public synchronized long refusedLetterBytes() {
+        return refusedLetterBytes;
     }
 
     /** What an earlier run has failed on. */

@@ -149,6 +149,16 @@ class PluginHostTest implements ClientFactory, TaskListener {
         }
     }
 
+    /** A refused letter would abort the transaction. */
+    @Test
+    void deadLetterThatIsTooLargeEntersATransactionWithoutItsData() {
+        config.putAll(Map.of(
+                "errors.tolerance", "all",
+                "errors.deadletterqueue.topic.name", "dead",
+                "producer.override.max.request.size", "50"));
+        assertThat(run("enabled", "exhausted")).containsExactly("t", "", "t", "{\"at\":2}");
+    }
+
     @Test
     void validationNamesEachWrongSetting() {
         try (PluginHost host = new PluginHost(Map.of("connector.client.config.override.policy", "None"), this)) {

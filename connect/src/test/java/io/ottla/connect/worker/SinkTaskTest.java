@@ -31,6 +31,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -145,6 +146,16 @@ class SinkTaskTest implements ClientFactory, TaskListener {
         assertThat(task.report().activity().commitProblem()).contains("flush failed");
     }
 
+    /** Such a plugin writes files of a certain size or age, and names offsets only when it has closed one. */
+    @Test
+    void aTaskThatNamesNoOffsetIsNotBehindWithItsCommits() {
+        run("'hold'");
+        assertThat(commits).isEmpty();
+        assertThat(task.report().activity().commitSteps())
+                .as("the first offset, and no offset")
+                .isEqualTo(2);
+    }
+
     @Test
     void unreadableAndReportedRecordsBecomeDeadLetters() {
         run("{", "'report'", "'a'");
@@ -233,9 +244,12 @@ class SinkTaskTest implements ClientFactory, TaskListener {
 
     static Admin adminWithAllTopics() {
         return (Admin) Proxy.newProxyInstance(
-                Admin.class.getClassLoader(),
-                new Class<?>[] {Admin.class},
-                (admin, method, arguments) -> new DescribeTopicsResult(null, Map.of()) {});
+                Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, (admin, method, arguments) -> {
+                    if (method.getName().equals("describeConfigs")) {
+                        throw new TopicAuthorizationException("no right to read settings");
+                    }
+                    return new DescribeTopicsResult(null, Map.of()) {};
+                });
     }
 
     @Override
@@ -294,12 +308,15 @@ class SinkTaskTest implements ClientFactory, TaskListener {
 
     public static final class DemoTask extends SinkTask {
         private int refusals;
+        private int preCommits;
 
         @Override
         public void put(Collection<SinkRecord> records) {
             for (SinkRecord record : records) {
                 if (record.value().equals("fail")) {
                     throw new ConnectException("put failed");
+                } else if (record.value().equals("hold")) {
+                    context.requestCommit();
                 } else if (record.value().equals("report")) {
                     context.errantRecordReporter().report(record, new ConnectException("refused"));
                 } else if (record.value().equals("retry") && refusals++ < REFUSALS) {
@@ -308,6 +325,11 @@ class SinkTaskTest implements ClientFactory, TaskListener {
                 }
             }
             records.forEach(record -> ACCEPTED.get().add(record.value()));
+        }
+
+        @Override
+        public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+            return ACCEPTED.get().contains("hold") && preCommits++ > 0 ? Map.of() : super.preCommit(offsets);
         }
 
         @Override

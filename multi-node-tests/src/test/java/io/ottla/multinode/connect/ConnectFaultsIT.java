@@ -159,6 +159,19 @@ class ConnectFaultsIT {
         assertThat(api.task("large").path("restarts").asInt()).isZero();
     }
 
+    /** The record is smaller than a producer's batch, and has tiny ones on both sides. */
+    @Test
+    void aSourceSkipsARecordAboveALowLimitOfItsTopic() throws IOException {
+        JavaClients.createTopic(NODE.bootstrap(), "low", 2, Map.of("max.message.bytes", "2000"));
+        ScriptedConnector source = new ScriptedConnector(NODE.bootstrap(), dir, "low", false);
+        source.feed(10);
+        api.create("low", source.config("poison=0:7", "poison.bytes=3000", "errors.tolerance=all"));
+
+        api.awaitTask("low", "last_error", "topic low, source partition {partition=0}, source offset {next=8}");
+        await().until(source::hasAcceptedAll);
+        assertThat(source.output()).hasSize(19).doesNotHaveDuplicates();
+    }
+
     @Test
     void aRestartOfTheConnectorGivesItsTasksARotatedSecret() throws IOException {
         Path secret = Files.writeString(dir.resolve("secret"), "key=old");

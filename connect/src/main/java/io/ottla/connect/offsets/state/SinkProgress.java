@@ -9,10 +9,9 @@ public final class SinkProgress<P> {
     private final Map<P, Long> flushed = new HashMap<>();
     private final Map<P, Long> accepted = new HashMap<>();
     private final Map<P, Long> committed = new HashMap<>();
-    /** Starts a partition at an offset, after an assignment or a seek. */
+    /** Starts a partition at an offset, after an assignment or a seek. What the task has accepted stays uncommitted. */
     public void startAt(P partition, long offset) {
         committed.putIfAbsent(partition, offset);
-        accepted.remove(partition);
         delivered.put(partition, offset);
         flushed.put(partition, offset);
     }
