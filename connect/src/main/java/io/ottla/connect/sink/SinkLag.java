@@ -13,6 +13,9 @@ import org.apache.kafka.common.errors.TimeoutException;
 record SinkLag(Consumer<byte[], byte[]> consumer, Duration timeout) {
     static final long UNKNOWN = -1;
 
+    /** Unknown, because a partition has no leader. */
+    static final long LEADERLESS = -2;
+
     /** A request for end offsets waits behind the fetch that is pending on its connection. */
     static SinkLag of(Consumer<byte[], byte[]> consumer, Map<String, String> settings) {
         long fetchWaitMs =
@@ -30,7 +33,7 @@ record SinkLag(Consumer<byte[], byte[]> consumer, Duration timeout) {
                     .map(TopicPartition::topic)
                     .distinct()
                     .anyMatch(topic -> lacksLeader(topic, partitions))) {
-                return UNKNOWN;
+                return LEADERLESS;
             }
             Map<TopicPartition, Long> ends = consumer.endOffsets(arriving ? consumer.paused() : partitions, timeout);
             long total = 0;

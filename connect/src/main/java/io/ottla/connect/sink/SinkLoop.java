@@ -48,6 +48,7 @@ public final class SinkLoop {
     private long delayMs = POLL_MS;
     private boolean arriving;
     private boolean caughtUp;
+    private boolean leaderless;
     /** Creates the task, its plugins and its consumer. */
     public SinkLoop(TaskScope scope) {
         this.scope = scope;
@@ -153,7 +154,10 @@ public final class SinkLoop {
         putMs = PluginTimer.nowMs();
         delayMs = accepted && partitions.batch().size() > 0 ? 0 : context.takeDelayMs();
         if (accepted && hasRecords) {
-            scope.pulse().step();
+            // The partitions that flow must not hide one that cannot.
+            if (!leaderless) {
+                scope.pulse().step();
+            }
             commitEarly();
         }
     }
@@ -205,9 +209,9 @@ public final class SinkLoop {
         Set<TopicPartition> assigned = context.assignment();
         scope.meter().set(TaskMeter.Measure.PARTITIONS, assigned.size());
         long unfetched = partitions.hasShare() ? lags.measure(assigned, arriving) : SinkLag.UNKNOWN;
-        long lag = unfetched == SinkLag.UNKNOWN
-                ? unfetched
-                : unfetched + partitions.batch().size();
+        leaderless = unfetched == SinkLag.LEADERLESS;
+        long lag =
+                unfetched < 0 ? SinkLag.UNKNOWN : unfetched + partitions.batch().size();
         scope.meter().lag(lag);
         arriving = false;
         caughtUp = lag == 0;

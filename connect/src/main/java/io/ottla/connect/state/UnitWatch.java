@@ -24,6 +24,10 @@ final class UnitWatch {
             records.idle();
         } else if (status.state() == Status.State.FAILED) {
             records.failed("it has failed: " + status.error(), nowMs);
+            if (activity != null && activity.commitIntervalMs() >= 0) {
+                // The records that each restart writes again look like progress.
+                commits.failed("it has failed: " + status.error(), nowMs);
+            }
         }
     }
 

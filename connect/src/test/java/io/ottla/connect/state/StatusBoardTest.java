@@ -36,6 +36,13 @@ class StatusBoardTest {
     }
 
     @Test
+    void aRestartLoopThatWritesAgainHasItsFailureAsTheReason() {
+        own("a");
+        report(Status.of(Status.State.FAILED, "refused"), 1, 0, 0);
+        assertThat(report(RUNNING, 2, 0, 70_000)).contains(new Stall(0, "it has failed: refused"));
+    }
+
+    @Test
     void aSilentWorkerStallsItsTasksAndMakesTheirLagUnknown() {
         own("a");
         var report = new StatusBoard.Local(running(Map.of("lag", "0")), activity(1, 1, 0));

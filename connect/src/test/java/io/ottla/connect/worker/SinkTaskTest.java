@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeTopicsResult;
@@ -29,6 +30,8 @@ import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -73,6 +76,7 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     private int leaseRefusals;
     private int pausedPolls;
     private Runnable withoutLease = () -> {};
+    private BooleanSupplier arrived = () -> true;
     private TaskRun task;
 
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("earliest") {
@@ -157,6 +161,15 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     }
 
     @Test
+    void recordsOfOtherPartitionsHideNoMissingLeader() {
+        consumer.updatePartitions("t", List.of(new PartitionInfo("t", 0, null, new Node[0], new Node[0])));
+        arrived = () -> task.report().activity().waitsFor().contains("leaders");
+        run("'a'");
+        assertThat(ACCEPTED.get()).containsExactly("a");
+        assertThat(task.report().activity().steps()).isZero();
+    }
+
+    @Test
     void unreadableAndReportedRecordsBecomeDeadLetters() {
         run("{", "'report'", "'a'");
         assertThat(letters.history())
@@ -202,17 +215,21 @@ class SinkTaskTest implements ClientFactory, TaskListener {
             consumer.updateEndOffsets(Map.of(PARTITION, (long) values.length));
             consumer.schedulePollTask(() -> {
                 consumer.rebalance(List.of(PARTITION));
-                for (int offset = 0; offset < values.length; offset++) {
-                    consumer.addRecord(new ConsumerRecord<>(
-                            "t",
-                            0,
-                            offset,
-                            null,
-                            values[offset].replace('\'', '"').getBytes(UTF_8)));
-                }
+                feed(values);
             });
             stopAfterAPut(task);
             task.run();
+        }
+    }
+
+    private void feed(String... values) {
+        if (!arrived.getAsBoolean()) {
+            consumer.schedulePollTask(() -> feed(values));
+            return;
+        }
+        for (int offset = 0; offset < values.length; offset++) {
+            consumer.addRecord(new ConsumerRecord<>(
+                    "t", 0, offset, null, values[offset].replace('\'', '"').getBytes(UTF_8)));
         }
     }
 
