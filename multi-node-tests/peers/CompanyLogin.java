@@ -12,6 +12,10 @@ import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 public final class CompanyLogin implements AuthenticateCallbackHandler {
     @Override
     public void configure(Map<String, ?> settings, String mechanism, List<AppConfigurationEntry> entries) {
+        // Handlers for managed clusters derive their audience from the address.
+        if (((List<?>) settings.get("bootstrap.servers")).isEmpty()) {
+            throw new IllegalArgumentException("no address");
+        }
         System.err.println("CompanyLogin runs in process " + ProcessHandle.current().pid() + ".");
     }
 

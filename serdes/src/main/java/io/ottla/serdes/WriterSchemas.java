@@ -75,6 +75,11 @@ public final class WriterSchemas {
         return useLatest || !useMetadata.isEmpty();
     }
 
+    /** Whether only schemas with certain metadata count as the latest. */
+    public boolean selectsByMetadata() {
+        return !useMetadata.isEmpty();
+    }
+
     /** The subject's latest schema that has the metadata of the settings. */
     public RegisteredSchema latest(String subject) {
         return useMetadata.isEmpty() ? registry.latest(subject) : registry.latestWithMetadata(subject, useMetadata);

@@ -8,4 +8,9 @@ import java.util.Map;
 public record Beans(List<Value> values) implements PipeMessage {
     /** One attribute, with the name and the labels that it has in {@code /metrics}. */
     public record Value(String name, Map<String, String> labels, double value) {}
+
+    @Override
+    public boolean showsLife() {
+        return false;
+    }
 }

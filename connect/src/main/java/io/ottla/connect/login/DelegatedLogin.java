@@ -1,8 +1,10 @@
 package io.ottla.connect.login;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.clients.Backoff;
 import io.ottla.parts.worker.ChildJvm;
 import io.ottla.parts.worker.PipeMessage;
+import io.ottla.parts.worker.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,17 +38,19 @@ public final class DelegatedLogin implements AutoCloseable {
     private final String id = UUID.randomUUID().toString();
     private final LoginMessage.Start start;
     private final ChildJvm.Command command;
+    private final Backoff restarts = new Backoff(1_000, 60_000);
     private @Nullable ChildJvm child;
+    private long nextStartMs = Long.MIN_VALUE;
 
     /**
      * A login for any number of clients.
      *
-     * @param security the {@code security.*}, {@code sasl.*} and {@code ssl.*} settings of a client
+     * @param worker the worker's properties, of which a handler may read any
      * @param jvmOptions those of the workers; the process takes their system properties
      */
-    public DelegatedLogin(Map<String, String> security, List<Path> sharedPath, List<String> jvmOptions) {
+    public DelegatedLogin(Map<String, String> worker, List<Path> sharedPath, List<String> jvmOptions) {
         start = new LoginMessage.Start(
-                Map.copyOf(security), sharedPath.stream().map(Path::toString).toList());
+                Map.copyOf(worker), sharedPath.stream().map(Path::toString).toList());
         List<String> options = Stream.concat(
                         OPTIONS.stream(), jvmOptions.stream().filter(option -> option.startsWith("-D")))
                 .toList();
@@ -73,7 +77,7 @@ public final class DelegatedLogin implements AutoCloseable {
     /** The settings of a client in this JVM. They name no class of the user's. */
     public Map<String, String> clientSettings() {
         Map<String, String> settings = new HashMap<>(start.settings());
-        settings.keySet().removeIf(name -> name.startsWith("sasl.") && !name.equals("sasl.mechanism"));
+        settings.keySet().removeIf(name -> !name.matches("(security|ssl)\\..*|sasl\\.mechanism"));
         DelegatingClient.register(settings.getOrDefault("sasl.mechanism", ""));
         settings.put(JAAS, PlainLoginModule.class.getName() + " required " + OPTION + "=\"" + id + "\";");
         settings.put("sasl.login.class", DefaultLogin.class.getName());
@@ -104,7 +108,10 @@ public final class DelegatedLogin implements AutoCloseable {
         if (!OPEN.containsKey(id)) {
             throw new SaslException("the node is stopping");
         }
-        if (child == null || child.hasExited()) {
+        // Until the next start is due, the process that has exited gives its reason.
+        if (child == null || (child.hasExited() && Threads.nowMs() >= nextStartMs)) {
+            nextStartMs = Threads.nowMs()
+                    + restarts.afterFailure(child == null || child.failedToStart() ? 0 : child.uptimeMs());
             try {
                 child = ChildJvm.start(command, (message, pipe) -> {});
             } catch (IOException e) {

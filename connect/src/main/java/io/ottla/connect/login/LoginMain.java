@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -54,6 +55,12 @@ public final class LoginMain {
         settings = new HashMap<>(start.settings());
         settings.putAll(
                 new ConfigDef().withClientSaslSupport().withClientSslSupport().parse(start.settings()));
+        settings.put(
+                "bootstrap.servers",
+                List.of(start.settings()
+                        .getOrDefault("bootstrap.servers", "")
+                        .strip()
+                        .split("\\s*,\\s*")));
         mechanism = String.valueOf(settings.get("sasl.mechanism"));
     }
 
@@ -87,11 +94,10 @@ public final class LoginMain {
                     SecurityManagerCompatibility.get()
                             .callAs(known.login().subject(), () -> respond(challenge, known)));
         } catch (Throwable failure) {
-            // Users' code throws anything. The parser of a JAAS entry may quote a password.
+            // Users' code throws anything.
             Throwable cause =
                     failure instanceof CompletionException ? requireNonNullElse(failure.getCause(), failure) : failure;
-            String reason = cause instanceof IllegalArgumentException ? "check sasl.jaas.config" : cause.toString();
-            return new PipeMessage.Reply(challenge.id(), 401, TextNode.valueOf(reason));
+            return new PipeMessage.Reply(challenge.id(), 401, TextNode.valueOf(cause.toString()));
         }
     }
 
@@ -120,7 +126,7 @@ public final class LoginMain {
     private synchronized Credentials credentials() throws LoginException {
         if (credentials == null) {
             boolean oauth = mechanism.equals("OAUTHBEARER");
-            JaasContext jaas = JaasContext.loadClientContext(settings);
+            JaasContext jaas = jaas();
             AuthenticateCallbackHandler callbacks;
             if (settings.get(DelegatedLogin.HANDLER) instanceof Class<?> given) {
                 callbacks = (AuthenticateCallbackHandler) Utils.newInstance(given);
@@ -134,6 +140,14 @@ public final class LoginMain {
                     callbacks);
         }
         return credentials;
+    }
+
+    private JaasContext jaas() throws LoginException {
+        try {
+            return JaasContext.loadClientContext(settings);
+        } catch (IllegalArgumentException mayQuoteAPassword) {
+            throw new LoginException("sasl.jaas.config is missing or malformed");
+        }
     }
 
     private @Nullable SaslClient take(long login) {

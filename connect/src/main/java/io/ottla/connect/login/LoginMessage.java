@@ -6,7 +6,7 @@ import java.util.Map;
 
 /** A message from a node to its login process. */
 public sealed interface LoginMessage extends PipeMessage {
-    /** The first message: the clients' security settings, and the folders of the shared jars. */
+    /** The first message: the worker's properties, and the folders of the shared jars. */
     record Start(Map<String, String> settings, List<String> sharedPath) implements LoginMessage {}
 
     /** A challenge in Base64; the first of a login is empty. The reply has {@code response}, which may be null, and {@code complete}. */

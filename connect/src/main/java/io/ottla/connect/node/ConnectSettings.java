@@ -196,7 +196,7 @@ public final class ConnectSettings {
     /** The login of the node's own clients, if it needs classes that must not run in the node. */
     Optional<DelegatedLogin> delegatedLogin() {
         return storeConnection.isEmpty() && DelegatedLogin.isNeeded(security())
-                ? Optional.of(new DelegatedLogin(security(), folders("shared.path"), isolatedJvmOptions()))
+                ? Optional.of(new DelegatedLogin(worker, folders("shared.path"), isolatedJvmOptions()))
                 : Optional.empty();
     }
 

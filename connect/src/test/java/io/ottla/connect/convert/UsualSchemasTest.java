@@ -43,6 +43,11 @@ class UsualSchemasTest {
             {'properties':{'text':{},'object':{},'list':{'type':'array'}}} | {'text':'x','object':{'a':1},'list':[1,'y']} | Struct{text=x,object={'a':1},list=[1, y]}
             {'properties':{'labels':{'type':'object','additionalProperties':{'type':'integer'}},'free':{'type':'object'}}} | {'labels':{'a':1},'free':{'b':'c'}} | Struct{labels={a=1},free={b=c}}
             {'properties':{'day':{'type':'string','anyOf':[{'format':'date'},{'format':'time'}]},'n':{'type':'integer','default':'none'}}} | {'day':'2020-01-01','n':1} | Struct{day=2020-01-01,n=1}
+            {'properties':{'a':{'type':['object','array'],'items':{'type':'string'}}}} | {'a':['x','y']} | Struct{a=Struct{io.confluent.connect.json.OneOf.field.1=[x, y]}}
+            {'properties':{'data':{'properties':{'id':{'type':'integer'}}}},'oneOf':[{'properties':{'data':{'properties':{'amount':{'type':'number'}}}}}]} | {'data':{'id':1,'amount':2.5}} | Struct{data=Struct{id=1,amount=2.5}}
+            {'properties':{'kind':{'type':'string'}},'if':{'required':['kind']},'then':{'properties':{'iban':{'type':'string'}}}} | {'kind':'bank','iban':'DE'} | Struct{kind=bank,iban=DE}
+            {'oneOf':[{'properties':{'kind':{'const':'created'},'id':{'type':'integer'}}},{'properties':{'kind':{'const':'deleted'},'id':{'type':'integer'}}}]} | {'kind':'deleted','id':1} | Struct{io.confluent.connect.json.OneOf.field.1=Struct{kind=deleted,id=1}}
+            {'properties':{'tree':{'$ref':'#/$defs/Tree'}},'$defs':{'Tree':{'type':'object','additionalProperties':{'$ref':'#/$defs/Tree'}}}} | {'tree':{'a':{'b':{}}}} | Struct{tree={a={'b':{}}}}
             {} | {'a':[1,true]} | {a=[1, true]}
             """)
     void jsonSchema(String schema, String record, String expected) {
@@ -75,6 +80,17 @@ class UsualSchemasTest {
         assertThat(read(new AvroConverter(), old)).hasToString("Struct{a=1}");
         settings.put("use.latest.version", "true");
         assertThat(read(new AvroConverter(), old)).hasToString("Struct{a=1,b=new}");
+    }
+
+    @Test
+    void aRecordThatIsNewerThanTheCachedLatestSchemaKeepsItsFields() {
+        settings.put("use.latest.version", "true");
+        Converter sink = new AvroConverter();
+        String first = "{'name':'a','type':'int'}";
+        read(sink, framed(SchemaKind.AVRO, avroRecord(first), new byte[] {2}));
+        byte[] newer = framed(
+                SchemaKind.AVRO, avroRecord(first + ",{'name':'b','type':'int','default':0}"), new byte[] {2, 4});
+        assertThat(sink.toConnectData("t", newer).value()).hasToString("Struct{a=1,b=2}");
     }
 
     @Test

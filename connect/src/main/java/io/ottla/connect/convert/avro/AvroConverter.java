@@ -48,6 +48,7 @@ public final class AvroConverter extends RegistryConverter<org.apache.avro.Schem
         private record Plan(Schema schema, GenericDatumReader<Object> reader) {}
 
         private final LruCache<List<Object>, Plan> plans = new LruCache<>(1000);
+        private final ReaderSchemas readerSchemas = new ReaderSchemas();
 
         Reader() {
             super(new AvroLanguage());
@@ -60,7 +61,7 @@ public final class AvroConverter extends RegistryConverter<org.apache.avro.Schem
         @Override
         protected Object read(String topic, WireFormat.Framed framed) throws IOException {
             SchemaText written = context().writerSchema(topic, framed.schema());
-            SchemaText text = ReaderSchemas.of(
+            SchemaText text = readerSchemas.of(
                     context(), topic, written, () -> parse(written).getFullName());
             Plan plan = plans.get(List.of(topic, written, text), unused -> {
                 var avro = parse(text);

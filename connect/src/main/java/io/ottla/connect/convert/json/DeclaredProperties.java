@@ -17,8 +17,9 @@ final class DeclaredProperties {
     private final Set<String> required = new HashSet<>();
     private final Set<JsonNode> open = new HashSet<>();
 
-    DeclaredProperties(SchemaNode object) {
-        add(object, false);
+    DeclaredProperties(List<SchemaNode> common, List<SchemaNode> variants) {
+        common.forEach(object -> add(object, false));
+        variants.forEach(object -> add(object, true));
     }
 
     private void add(SchemaNode node, boolean inBranch) {
@@ -37,6 +38,7 @@ final class DeclaredProperties {
             node.json().path("required").forEach(name -> required.add(name.asText()));
         }
         node.branches().forEach(branch -> add(branch, true));
+        node.conditionals().forEach(branch -> add(branch, true));
         open.remove(node.json());
     }
 
@@ -51,21 +53,21 @@ final class DeclaredProperties {
         return names;
     }
 
-    /** The schemas of which a property's value has one. The last common declaration with a shape holds for all branches. */
-    List<SchemaNode> of(String name) {
-        List<SchemaNode> common = always.getOrDefault(name, List.of());
-        List<SchemaNode> shaped =
-                common.stream().filter(node -> !node.allowsAnyValue()).toList();
-        if (!shaped.isEmpty()) {
-            return List.of(shaped.get(shaped.size() - 1));
-        }
-        List<SchemaNode> variants = inBranches.getOrDefault(name, List.of()).stream()
-                .filter(node -> !node.allowsAnyValue())
-                .toList();
-        return variants.isEmpty()
-                ? List.of(
-                        common.isEmpty() ? inBranches.getOrDefault(name, common).get(0) : common.get(0))
-                : variants;
+    /** The property's declarations outside the branches that say more than "any value". */
+    List<SchemaNode> common(String name) {
+        return shaped(always.getOrDefault(name, List.of()));
+    }
+
+    /** The same within the branches. A property that has neither gets its first declaration. */
+    List<SchemaNode> variants(String name) {
+        List<SchemaNode> declared = inBranches.getOrDefault(name, List.of());
+        return shaped(declared).isEmpty() && common(name).isEmpty()
+                ? always.getOrDefault(name, declared).subList(0, 1)
+                : shaped(declared);
+    }
+
+    private static List<SchemaNode> shaped(List<SchemaNode> declarations) {
+        return declarations.stream().filter(node -> !node.allowsAnyValue()).toList();
     }
 
     /** A property that Connect did not write is optional unless it is listed as required. */

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.convert.ConnectData;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,6 +23,17 @@ import org.jspecify.annotations.Nullable;
 final class FromJsonSchema {
     /** The translated structs, and for recursive fields the builders of unfinished ones. */
     private final Map<List<Object>, Schema> structs = new HashMap<>();
+
+    @SuppressWarnings("IdentityHashMapUsage") // Equal schemas of two branches have different constants.
+    private final Map<Schema, JsonNode> constants = new IdentityHashMap<>();
+
+    /** The arrays and maps that were begun since the last struct. Connect can only repeat a struct. */
+    private Set<JsonNode> containers = new HashSet<>();
+
+    /** The one value that a translated schema allows, by that schema's identity. It tells the branches of a union apart. */
+    Map<Schema, JsonNode> constants() {
+        return constants;
+    }
 
     Schema schema(SchemaNode node, boolean optional) {
         JsonNode json = node.json();
@@ -39,9 +53,9 @@ final class FromJsonSchema {
         if (json.has("$ref") && onlyParts && parts.size() <= 1 && !json.has("required")) {
             return schema(node.parts().get(0), optional);
         }
-        if (mayBeObject(json) && new DeclaredProperties(node).hasCommon()) {
+        if (isStruct(node)) {
             boolean nullable = node.branches().stream().anyMatch(FromJsonSchema::isNull);
-            return struct(node, optional || nullable);
+            return struct(List.of(node), List.of(), optional || nullable);
         }
         if (!node.branches().isEmpty()) {
             List<SchemaNode> branches = node.branches().stream()
@@ -57,6 +71,10 @@ final class FromJsonSchema {
         return !parts.isEmpty() && (json.has("$ref") || !json.has("type") || mayBeObject(json))
                 ? schema(parts.get(0), optional)
                 : plain(node, optional);
+    }
+
+    private static boolean isStruct(SchemaNode node) {
+        return mayBeObject(node.json()) && new DeclaredProperties(List.of(node), List.of()).hasCommon();
     }
 
     private static boolean mayBeObject(JsonNode json) {
@@ -78,7 +96,7 @@ final class FromJsonSchema {
             return schema(choices.isEmpty() ? given.get(0) : choices.get(0), nullable);
         }
         return recursive(
-                node,
+                List.of(node),
                 nullable,
                 JsonSchemaConverter.UNION,
                 builder -> choices.forEach(choice -> addBranch(builder, schema(choice, true))));
@@ -88,17 +106,33 @@ final class FromJsonSchema {
         union.field(JsonSchemaConverter.UNION + ".field." + union.fields().size(), branch);
     }
 
-    private Schema struct(SchemaNode node, boolean optional) {
-        return recursive(node, optional, node.json().path("title").textValue(), builder -> {
-            DeclaredProperties properties = new DeclaredProperties(node);
-            properties
-                    .names()
-                    .forEach(name -> builder.field(name, field(properties.of(name), properties.isOptional(name))));
+    /** One struct with the properties of all these objects. Those of the variants are optional. */
+    private Schema struct(List<SchemaNode> common, List<SchemaNode> variants, boolean optional) {
+        List<SchemaNode> all = Stream.concat(common.stream(), variants.stream()).toList();
+        return recursive(all, optional, common.get(0).json().path("title").textValue(), builder -> {
+            DeclaredProperties properties = new DeclaredProperties(common, variants);
+            properties.names().forEach(name -> builder.field(name, field(properties, name)));
         });
     }
 
+    /** The last common declaration holds for all branches. If it is an object, the other declarations add their properties. */
+    private Schema field(DeclaredProperties properties, String name) {
+        List<SchemaNode> common = properties.common(name);
+        boolean optional = properties.isOptional(name);
+        if (common.isEmpty()) {
+            return variants(properties.variants(name), optional);
+        }
+        SchemaNode last = common.get(common.size() - 1);
+        List<SchemaNode> variants = properties.variants(name).stream()
+                .filter(FromJsonSchema::isStruct)
+                .toList();
+        return common.size() + variants.size() > 1 && isStruct(last)
+                ? struct(common.stream().filter(FromJsonSchema::isStruct).toList(), variants, optional)
+                : schema(last, optional);
+    }
+
     /** A property that several branches declare is a union only if their types differ. */
-    private Schema field(List<SchemaNode> declarations, boolean optional) {
+    private Schema variants(List<SchemaNode> declarations, boolean optional) {
         if (declarations.stream().map(SchemaNode::json).distinct().count() == 1) {
             return schema(declarations.get(0), optional);
         }
@@ -119,8 +153,11 @@ final class FromJsonSchema {
         return union.build();
     }
 
-    private Schema recursive(SchemaNode node, boolean optional, @Nullable String name, Consumer<SchemaBuilder> fields) {
-        List<Object> identity = List.of(node.document(), node.json(), optional);
+    private Schema recursive(
+            List<SchemaNode> nodes, boolean optional, @Nullable String name, Consumer<SchemaBuilder> fields) {
+        SchemaNode node = nodes.get(0);
+        List<Object> identity =
+                List.of(node.document(), nodes.stream().map(SchemaNode::json).toList(), optional);
         Schema known = structs.get(identity);
         if (known != null) {
             return known;
@@ -130,7 +167,10 @@ final class FromJsonSchema {
             builder.optional();
         }
         structs.put(identity, builder);
+        Set<JsonNode> outer = containers;
+        containers = new HashSet<>();
         fields.accept(builder);
+        containers = outer;
         Schema built = described(builder, node.json());
         structs.put(identity, built);
         return built;
@@ -142,12 +182,13 @@ final class FromJsonSchema {
         if (type.equals("object")
                 && json.has("properties")
                 && !json.path("additionalProperties").isObject()) {
-            return struct(node, optional);
+            return struct(List.of(node), List.of(), optional);
         }
-        if (type.isEmpty()) {
+        if (type.isEmpty() || !containers.add(json)) {
             return schema(node.at(JsonSchemaConverter.JSON.createObjectNode()), true);
         }
         SchemaBuilder builder = builder(node, type);
+        containers.remove(json);
         String title = json.path("title").textValue();
         builder.name(ConnectData.mayName(builder.type(), title) ? title : null);
         if (optional || json.path("enum").valueStream().anyMatch(JsonNode::isNull)) {
@@ -158,7 +199,11 @@ final class FromJsonSchema {
                 .filter(JsonNode::isTextual)
                 .forEach(symbol -> builder.parameter(JsonSchemaConverter.ENUM, "")
                         .parameter(JsonSchemaConverter.ENUM + "." + symbol.asText(), symbol.asText()));
-        return described(builder, json);
+        Schema built = described(builder, json);
+        if (json.has("const")) {
+            constants.put(built, json.path("const"));
+        }
+        return built;
     }
 
     /** The declared type, or else the one that the keywords imply; empty if values of several types are allowed. */
@@ -196,7 +241,7 @@ final class FromJsonSchema {
                 SchemaBuilder.array(schema(node.get(node.json().has("prefixItems") ? "prefixItems" : "items"), false));
             // An object that declares no properties is a dictionary.
             case "map", "object" ->
-                node.json().has("items")
+                type.equals("map") && node.json().has("items")
                         ? SchemaBuilder.map(
                                 schema(node.at(node.json().at("/items/properties/key")), false),
                                 schema(node.at(node.json().at("/items/properties/value")), false))
@@ -217,7 +262,7 @@ final class FromJsonSchema {
         JsonNode fallback = json.path("default");
         if (builder.type() != Schema.Type.STRUCT && !fallback.isMissingNode() && !fallback.isNull()) {
             try {
-                builder.defaultValue(new JsonValues(name -> {}).value(builder, fallback));
+                builder.defaultValue(new JsonValues(Map.of(), name -> {}).value(builder, fallback));
             } catch (DataException | IllegalArgumentException invalid) {
                 // JSON Schema does not demand a valid default.
                 return builder.build();

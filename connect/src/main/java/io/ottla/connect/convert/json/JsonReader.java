@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.connect.data.Schema;
@@ -28,8 +27,12 @@ final class JsonReader extends RegistryDeserializer<SchemaAndValue> {
     private static final Logger log = LoggerFactory.getLogger(JsonReader.class);
     private static final int MAX_WARNINGS = 100;
 
-    private final LruCache<List<Object>, Optional<Schema>> schemas = new LruCache<>(1000);
+    private final LruCache<List<Object>, Plan> plans = new LruCache<>(1000);
+    private final ReaderSchemas readerSchemas = new ReaderSchemas();
     private final Set<List<String>> warned = ConcurrentHashMap.newKeySet();
+
+    /** A schema that allows any value gives records without a schema. */
+    private record Plan(@Nullable Schema schema, JsonValues values) {}
 
     JsonReader() {
         super(new JsonSchemaLanguage());
@@ -38,22 +41,26 @@ final class JsonReader extends RegistryDeserializer<SchemaAndValue> {
     @Override
     protected Object read(String topic, WireFormat.Framed framed) throws IOException {
         SchemaText written = context().writerSchema(topic, framed.schema());
-        SchemaText text = ReaderSchemas.of(
+        SchemaText text = readerSchemas.of(
                 context(),
                 topic,
                 written,
                 () -> root(written).json().path("title").textValue());
         JsonNode json = JsonSchemaConverter.JSON.readTree(framed.bytes(), framed.begin(), framed.length());
-        Schema schema = schemas.get(
-                        List.of(topic, text),
-                        unused -> Optional.of(root(text))
-                                .filter(root -> !root.allowsAnyValue())
-                                .map(root -> SchemaVersions.add(
-                                        new FromJsonSchema().schema(root, false), context(), topic, text)))
-                .orElse(null);
+        Plan plan = plans.get(List.of(topic, text), unused -> plan(topic, text));
+        Schema schema = plan.schema();
         return new SchemaAndValue(
-                schema,
-                schema == null ? schemaless(json) : new JsonValues(name -> warn(topic, name)).value(schema, json));
+                schema, schema == null ? schemaless(json) : plan.values().value(schema, json));
+    }
+
+    private Plan plan(String topic, SchemaText text) {
+        SchemaNode root = root(text);
+        FromJsonSchema translation = new FromJsonSchema();
+        return new Plan(
+                root.allowsAnyValue()
+                        ? null
+                        : SchemaVersions.add(translation.schema(root, false), context(), topic, text),
+                new JsonValues(translation.constants(), name -> warn(topic, name)));
     }
 
     private SchemaNode root(SchemaText text) {

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Field;
@@ -18,9 +19,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates JSON values to Connect.
  *
+ * @param constants the one value that a schema allows, by the schema's identity
  * @param undeclared is told the name of each property for which the struct has no field
  */
-record JsonValues(Consumer<String> undeclared) {
+record JsonValues(Map<Schema, JsonNode> constants, Consumer<String> undeclared) {
+    /** More than any struct has fields. */
+    private static final long EXACT = 1L << 32;
+
     @Nullable
     Object value(Schema schema, JsonNode node) {
         if (node.isNull() || node.isMissingNode()) {
@@ -28,7 +33,7 @@ record JsonValues(Consumer<String> undeclared) {
         }
         if (JsonSchemaConverter.UNION.equals(schema.name())) {
             Field best = Collections.max(
-                    schema.fields(), Comparator.comparingLong((Field field) -> fit(field.schema(), node)));
+                    schema.fields(), Comparator.comparingLong((Field field) -> rank(field.schema(), node)));
             return new Struct(schema).put(best, value(best.schema(), node));
         }
         if (JsonSchemaConverter.ANY.equals(schema.name())) {
@@ -72,6 +77,28 @@ record JsonValues(Consumer<String> undeclared) {
             default -> ConnectData.logical(schema, node.numberValue());
         };
     }
+    /** A branch whose constants and types all hold comes before the others. */
+    private long rank(Schema branch, JsonNode node) {
+        boolean exact = !JsonSchemaConverter.ANY.equals(branch.name()) && holds(branch, node);
+        return fit(branch, node) + (exact ? EXACT : 0);
+    }
+
+    private boolean holds(Schema schema, JsonNode node) {
+        if (node.isNull() || node.isMissingNode()) {
+            return schema.isOptional() || schema.defaultValue() != null;
+        }
+        if (JsonSchemaConverter.UNION.equals(schema.name())) {
+            return schema.fields().stream().anyMatch(branch -> holds(branch.schema(), node));
+        }
+        Set<String> symbols =
+                ConnectData.symbols(schema, JsonSchemaConverter.ENUM).keySet();
+        return fit(schema, node) > 0
+                && constants.getOrDefault(schema, node).equals(node)
+                && (symbols.isEmpty() || symbols.contains(node.asText()))
+                && (schema.type() != Schema.Type.STRUCT
+                        || schema.fields().stream().allMatch(field -> holds(field.schema(), node.path(field.name()))));
+    }
+
     /** 0 if the value cannot have this schema. A type fits better than any value, and a struct the better the more of its fields the value has. */
     private static long fit(Schema schema, JsonNode node) {
         if (JsonSchemaConverter.ANY.equals(schema.name())) {
@@ -94,7 +121,7 @@ record JsonValues(Consumer<String> undeclared) {
                     case INT16 -> node.isInt() && node.intValue() == (short) node.intValue();
                     case INT8 -> node.isInt() && node.intValue() == (byte) node.intValue();
                     case ARRAY -> node.isArray();
-                    case MAP -> node.isContainerNode();
+                    case MAP -> node.isObject() || (node.isArray() && !ConnectData.hasStringKeys(schema));
                     case STRUCT -> node.isObject();
                 };
         if (!fits) {

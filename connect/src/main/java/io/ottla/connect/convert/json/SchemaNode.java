@@ -68,6 +68,17 @@ record SchemaNode(JsonNode json, JsonNode document, Map<String, String> others, 
         return Stream.concat(list("oneOf").stream(), list("anyOf").stream()).toList();
     }
 
+    /** The schemas that apply only if a condition holds or a property is present. */
+    List<SchemaNode> conditionals() {
+        return Stream.of(
+                        Stream.of(get("then"), get("else")),
+                        list("dependentSchemas").stream(),
+                        list("dependencies").stream())
+                .flatMap(nodes -> nodes)
+                .filter(node -> node.json().isObject())
+                .toList();
+    }
+
     /** The schemas that apply together with this one: its reference and its {@code allOf}. */
     List<SchemaNode> parts() {
         return Stream.concat(json.has("$ref") ? Stream.of(target()) : Stream.empty(), list("allOf").stream())

@@ -42,6 +42,7 @@ import org.apache.kafka.connect.errors.DataException;
 /** Reads Protobuf records as Connect data. A oneof becomes a struct with one field set. */
 final class ProtoReader extends RegistryDeserializer<SchemaAndValue> {
     private final LruCache<List<Object>, Schema> schemas = new LruCache<>(1000);
+    private final ReaderSchemas readerSchemas = new ReaderSchemas();
 
     ProtoReader() {
         super(new ProtobufLanguage());
@@ -54,7 +55,7 @@ final class ProtoReader extends RegistryDeserializer<SchemaAndValue> {
         Message parsed = DynamicMessages.parse(
                 file(written), MessageIndexes.read(in), in, () -> context().isFromLevel1(topic, framed.schema()));
         String name = parsed.getDescriptorForType().getFullName();
-        SchemaText text = ReaderSchemas.of(context(), topic, written, () -> name);
+        SchemaText text = readerSchemas.of(context(), topic, written, () -> name);
         if (!text.equals(written)) {
             parsed = DynamicMessage.parseFrom(
                     find(file(text).getMessageTypes(), name)

@@ -156,7 +156,9 @@ public final class ChildJvm {
     private void read(BiConsumer<PipeMessage, Pipe> receiver) {
         try {
             pipe.read(message -> {
-                silentChecks.set(0);
+                if (message.showsLife()) {
+                    silentChecks.set(0);
+                }
                 spoke = true;
                 if (message instanceof PipeMessage.StartFailed failed) {
                     startFailure = failed.reason();

@@ -6,6 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 /** A message between a node and its child JVM. Both run the same build. A part adds its own messages as records. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS)
 public interface PipeMessage {
+    /** Whether the message ends the child's silence. One that a side thread sends would hide a hang. */
+    default boolean showsLife() {
+        return true;
+    }
+
     /** The response to {@link Pipe#ask}, with an HTTP status. The body of a failure is its message. */
     record Reply(long id, int status, JsonNode body) implements PipeMessage {}
 

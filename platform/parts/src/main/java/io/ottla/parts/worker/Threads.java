@@ -13,7 +13,7 @@ public final class Threads {
 
     private Threads() {}
 
-    /** A thread that is not yet started. It inherits no thread-local values. */
+    /** A thread that is not yet started. It inherits the context class loader, and no thread-local values. */
     public static Thread daemon(String name, Runnable work) {
         return daemon(SHARED, name, work);
     }
@@ -21,6 +21,8 @@ public final class Threads {
     /** The same in a given group. */
     public static Thread daemon(ThreadGroup group, String name, Runnable work) {
         Thread thread = new Thread(group, work, name, 0, false);
+        // Newer JDKs would give it the system's loader.
+        thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
         thread.setDaemon(true);
         return thread;
     }
