@@ -61,6 +61,7 @@ final class ServiceGuard implements Authorizer {
                 prefix + "-offsets",
                 SCHEMAS.name(),
                 "_ottla_rest_members",
+                "_ottla_link_offsets",
                 Topic.GROUP_METADATA_TOPIC_NAME,
                 Topic.TRANSACTION_STATE_TOPIC_NAME));
         this.unifiedTopics = ownTopics.stream().map(Topic::unifyCollisionChars).collect(Collectors.toSet());

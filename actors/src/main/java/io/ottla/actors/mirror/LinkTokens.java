@@ -46,12 +46,15 @@ public final class LinkTokens {
                 : Optional.empty();
     }
 
-    /** Why the node would not fetch a token from the link's URL. A reference is checked when it has been resolved. */
-    public static Optional<String> urlFault(Map<String, String> given, BrokerSettings node) {
-        return Optional.ofNullable(given.get(URL))
-                .map(String::strip)
-                .filter(url ->
-                        !url.contains("${") && !node.getList(ALLOWED_URLS).contains(url))
+    /** The same check for settings whose references are not resolved yet. Those are checked before each use. */
+    public static Optional<String> givenUrlFault(Map<String, String> given, BrokerSettings node) {
+        return given.getOrDefault(URL, "").contains("${") ? Optional.empty() : urlFault(given, node);
+    }
+
+    /** Why the node would not fetch a token from the link's URL. */
+    static Optional<String> urlFault(Map<String, String> resolved, BrokerSettings node) {
+        return Optional.ofNullable(resolved.get(URL))
+                .filter(url -> !node.getList(ALLOWED_URLS).contains(url.strip()))
                 .map(url ->
                         "The nodes do not allow the link's " + URL + ". Add it to " + ALLOWED_URLS + " on every node.");
     }

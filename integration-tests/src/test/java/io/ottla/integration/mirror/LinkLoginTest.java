@@ -81,6 +81,7 @@ class LinkLoginTest {
     @Test
     void anotherUrlAForeignHandlerAndAWrongSecretAreRefusedWithTheirCauses() {
         assertThat(refusal(TOKEN_URL, url("/other"))).contains("ottla.sasl.oauthbearer.allowed.token.urls");
+        assertThat(refusal(TOKEN_URL, url("/token#${"))).contains("ottla.sasl.oauthbearer.allowed.token.urls");
         assertThat(refusal("sasl.login.callback.handler.class", "com.example.Handler"))
                 .contains("only Kafka's", "flow");
         assertThat(refusal("sasl.oauthbearer.client.credentials.client.secret", "mistyped"))

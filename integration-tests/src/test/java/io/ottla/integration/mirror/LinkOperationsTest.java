@@ -4,6 +4,7 @@ import static io.ottla.clients.KafkaResults.result;
 import static io.ottla.integration.mirror.Side.LINKS;
 import static io.ottla.integration.mirror.Side.json;
 import static io.ottla.integration.mirror.Side.soon;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,11 +22,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a link copies and tells while topics are paused, moved one by one, or changed at the source. */
 class LinkOperationsTest {
-    private static final Side EAST = new Side();
+    private static final Side EAST = new Side(
+            SmallClusters.builder().set("log.cleaner.backoff.ms", "100").start(), Map.of(), Optional.empty());
     private static final Side WEST = new Side(
             SmallClusters.builder()
                     .set("log.retention.check.interval.ms", "200")
@@ -50,15 +53,19 @@ class LinkOperationsTest {
     void offsetsWaitForAPausedMirrorUntilTheirOwnTopicFailsOver() {
         EAST.create("held-out");
         mirror("held", Map.of());
+        EAST.commit("rewound", "held", new OffsetAndMetadata(1));
+        WEST.awaitRounds("held", EAST);
         WEST.actOn("held", "held-out", "pause");
         EAST.write("held-out", "result");
         EAST.commit("held", 1);
+        EAST.commit("rewound", "held", new OffsetAndMetadata(0));
 
         WEST.awaitLink("held", "/problems/group offsets", "held-out-0");
         WEST.awaitLink("held", "/stalled/reason", "held back");
         assertThat(WEST.committed("held")).isEmpty();
         assertThat(WEST.act("held", "failover")).contains("offsets were copied although");
         assertThat(WEST.committed("held")).containsEntry(new TopicPartition("held", 0), 1L);
+        assertThat(WEST.committed("rewound")).containsValue(0L);
     }
 
     @Test
@@ -166,6 +173,33 @@ class LinkOperationsTest {
         assertThat(WEST.act("grown", "failover?validate_only=true")).contains("would lose 500 offsets", "1 of 2");
         WEST.awaitLink("grown", "/problems/topic grown", "1 of 2");
         assertThat(WEST.act("grown", "failover")).contains("fewer partitions");
+    }
+
+    @Test
+    @Tag("long")
+    void aTombstoneThatTheSourceRemovedByANewSettingMakesTheMirrorStale() {
+        EAST.create("stale");
+        Map.of("cleanup.policy", "compact", "segment.ms", "100", "min.cleanable.dirty.ratio", "0.01")
+                .forEach((name, value) -> EAST.configure("stale", name, value));
+        try (var producer = EAST.clients.producer("test", Map.of())) {
+            byte[] key = "deleted".getBytes(UTF_8);
+            result(producer.send(new ProducerRecord<>("stale", key, key)));
+            // The keeper's next round is far away, so it cannot copy the setting first.
+            json(WEST.tryLink("stale", EAST, "", Map.of("sync.interval.ms", "3600000")));
+            WEST.awaitRecords("stale", "0:deleted");
+            WEST.act("stale", "pause");
+            EAST.configure("stale", "delete.retention.ms", "1");
+            result(producer.send(new ProducerRecord<>("stale", key, null)));
+            soon(() -> {
+                result(producer.send(new ProducerRecord<>("stale", new byte[1], new byte[1])));
+                assertThat(WEST.metrics()).containsPattern("lag_seconds.link=\"stale\".* (1[1-9]|[2-9]\\d)\\.");
+            });
+        }
+        soon(() -> {
+            WEST.act("stale", "resume");
+            assertThat(WEST.get(LINKS + "/stale/mirrors/stale").path("state").asText())
+                    .isEqualTo("STALE");
+        });
     }
 
     @Test

@@ -133,6 +133,14 @@ class SecuredMirrorTest {
         assertThat(result(east.admin.describeAcls(grant.toFilter()).values())).isEmpty();
         json(west.send("DELETE", LINKS + "/westward/configs/acl.sync.enable", ""));
         soon(() -> assertThat(copiedAcls()).doesNotContain(grant));
+
+        // After a failover the west's clients depend on its copy, so the east follows that.
+        result(east.admin.createAcls(List.of(grant)).all());
+        soon(() -> assertThat(copiedAcls()).contains(grant));
+        json(west.send("POST", LINKS + "/westward/mirrors:failover", Map.of("mirror_topic_name_pattern", ".*")));
+        result(east.admin.deleteAcls(List.of(grant.toFilter())).all());
+        soon(() -> assertThat(result(east.admin.describeAcls(grant.toFilter()).values()))
+                .contains(grant));
         west.deleteLinks();
         east.deleteLinks();
     }

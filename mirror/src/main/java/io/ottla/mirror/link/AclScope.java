@@ -28,7 +28,7 @@ enum AclScope {
     }
 
     /**
-     * The copies of the source's ACLs. A narrowed ACL also applies to the patterns of the other copies, so a DENY still overrides them.
+     * The copies of the source's ACLs. A narrowed DENY also applies to the patterns of the other copies, so it still overrides them.
      *
      * @param names the link's topics and groups
      */
@@ -41,6 +41,8 @@ enum AclScope {
             if (narrows(acl.pattern())) {
                 targets.stream()
                         .filter(target -> contains(acl.pattern(), target))
+                        .filter(target -> target.patternType() == PatternType.LITERAL
+                                || acl.entry().permissionType() == AclPermissionType.DENY)
                         .forEach(target -> copies.add(new AclBinding(target, acl.entry())));
             }
         }

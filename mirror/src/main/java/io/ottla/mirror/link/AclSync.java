@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBinding;
@@ -23,12 +24,16 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Copies the source's ACLs, and deletes those that the link created and the source no longer has. */
 final class AclSync {
     private static final Logger LOG = LoggerFactory.getLogger(AclSync.class);
+
+    /** Each has a note, and a link has room for 20,000 settings and notes. */
+    private static final int MAX_NARROWED = 12_000;
 
     private boolean toldNoAuthorizer;
     private boolean sourceHasLinks = true;
@@ -46,6 +51,14 @@ final class AclSync {
                             .filter(acl -> !LinkSettings.covers(acl.pattern(), topics))
                             .toList(),
                     forget);
+        }
+
+        /** Only the grants that end. */
+        Plan revocations() {
+            List<AclBinding> grants = delete.stream()
+                    .filter(acl -> acl.entry().permissionType() == AclPermissionType.ALLOW)
+                    .toList();
+            return new Plan(List.of(), grants, grants.stream().map(AclSync::key).toList());
         }
 
         static Plan of(Set<AclBinding> wanted, Set<AclBinding> present, Set<String> created) {
@@ -74,10 +87,40 @@ final class AclSync {
                 // A copy of this cluster's own ACL would bring that ACL back after it is revoked.
                 originals.removeIf(acl -> here.equals(origins.get(key(acl))));
                 Set<AclBinding> wanted = wanted(link, source, target, mirrors, originals, present);
-                Plan plan = Plan.of(wanted, present, Notes.ACL.read(link).keySet());
-                apply(link, target, plan.sparing(failedOver(link, mirrors)), origins);
+                Plan plan =
+                        Plan.of(wanted, present, Notes.ACL.read(link).keySet()).sparing(failedOver(link, mirrors));
+                if (wanted.size() > MAX_NARROWED && wanted.size() > originals.size()) {
+                    apply(link, target, plan.revocations(), origins);
+                    throw new KafkaException("narrowing would make more than " + MAX_NARROWED
+                            + " ACLs, so none is added: set acl.scope=prefixes or all, or limit acl.principals");
+                }
+                apply(link, target, plan, origins);
+                Set<String> forgotten = Set.copyOf(plan.forget());
+                setOrigins(
+                        link,
+                        target,
+                        key -> forgotten.contains(key) ? null : origins.getOrDefault(key, link.sourceId()));
             });
         });
+    }
+
+    /** Once no mirror is left, this cluster's clients depend on the copies. A link in the other direction must copy them like originals. */
+    void adopt(Link link, LinkAdmin target) {
+        if (!Notes.ACL.read(link).isEmpty()) {
+            String here = target.clusterId();
+            setOrigins(link, target, key -> here);
+        }
+    }
+
+    /** Rewrites the notes whose origin has changed. Null leaves a note alone. */
+    private static void setOrigins(Link link, LinkAdmin target, Function<String, @Nullable String> origin) {
+        Map<String, String> changed = new HashMap<>();
+        Notes.ACL
+                .read(link)
+                .forEach((key, stored) -> Optional.ofNullable(origin.apply(key))
+                        .filter(now -> !now.equals(stored.isEmpty() ? link.sourceId() : stored))
+                        .ifPresent(now -> changed.put(key, now)));
+        Notes.ACL.put(target, link.name(), changed.keySet(), key -> changed.getOrDefault(key, ""));
     }
 
     /** For each ACL that a link of the source created there, the cluster that it comes from. */
@@ -132,19 +175,22 @@ final class AclSync {
                 .filter(acl -> acl.pattern().patternType() == PatternType.LITERAL)
                 .map(acl -> acl.pattern().name())
                 .collect(Collectors.toSet());
-        groups.retainAll(
-                GroupSync.consumerGroups(result(target.admin().listGroups().all()))
-                        .collect(Collectors.toSet()));
+        // A coordinator that does not answer must not hold up revocations. The sync of offsets reports it.
+        var here = target.admin().listGroups();
+        if (result(here.errors()).isEmpty()) {
+            groups.retainAll(GroupSync.consumerGroups(result(here.valid())).collect(Collectors.toSet()));
+        }
+        LinkSettings settings = link.settings();
         List<String> candidates = GroupSync.consumerGroups(
-                        result(source.admin().listGroups().all()))
+                        result(source.admin().listGroups().valid()))
+                .filter(settings::selectsGroup)
                 .toList();
-        GroupSync.committed(source, candidates).all().forEach((group, offsets) -> {
+        GroupSync.committed(source, candidates).values().forEach((group, offsets) -> {
             if (offsets.keySet().stream().anyMatch(partition -> topics.contains(partition.topic()))) {
                 groups.add(group);
             }
         });
-        groups.removeIf(
-                group -> !link.settings().selectsGroup(group) || group.equals(ResourcePattern.WILDCARD_RESOURCE));
+        groups.removeIf(group -> !settings.selectsGroup(group) || group.equals(ResourcePattern.WILDCARD_RESOURCE));
         return groups;
     }
 

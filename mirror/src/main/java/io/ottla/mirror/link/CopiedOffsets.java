@@ -82,6 +82,10 @@ final class CopiedOffsets {
         }
     }
 
+    boolean isLoaded() {
+        return loaded;
+    }
+
     void retain(Set<String> groups, Set<String> topics) {
         for (Key key : List.copyOf(offsets.keySet())) {
             if (!groups.contains(key.group()) || !topics.contains(key.topic())) {

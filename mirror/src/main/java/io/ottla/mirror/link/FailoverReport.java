@@ -3,9 +3,11 @@ package io.ottla.mirror.link;
 import io.ottla.clients.ClusterClients;
 import io.ottla.parts.MirrorState;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -24,6 +26,7 @@ final class FailoverReport {
     private final Link link;
     private final List<MirrorTopic> mirrors;
     private final Map<String, String> problems;
+    private final Set<String> withCopiedOffsets = new HashSet<>();
     private String aboutOffsets;
 
     FailoverReport(LinkCommands links, Link link, List<MirrorTopic> mirrors) {
@@ -31,8 +34,9 @@ final class FailoverReport {
         this.link = link;
         this.mirrors = mirrors;
         problems = Notes.PROBLEM.read(link);
-        aboutOffsets =
-                problems.containsKey(GroupSync.HELD) ? "group offsets are held back, so groups may repeat records" : "";
+        aboutOffsets = problems.containsKey(GroupSync.HELD)
+                ? "group offsets are held back, so groups may repeat records, or have no offset here and start by auto.offset.reset"
+                : "";
     }
 
     /** Copies the offsets that wait for other partitions, because their groups move now. */
@@ -42,9 +46,12 @@ final class FailoverReport {
         }
         ClusterClients clients = links.node().clients();
         try (SourceCluster cluster = links.connect(link, LinkCommands.STATUS_TIMEOUT);
-                Admin admin = clients.admin(GroupSync.CLIENT_ID, LinkCommands.STATUS_TIMEOUT)) {
-            LinkAdmin committer = new LinkAdmin(admin);
-            new GroupSync(committer, committer, clients, new CopiedOffsets(link.name()))
+                Admin reader = clients.admin("ottla-link-failover", LinkCommands.STATUS_TIMEOUT);
+                Admin committer = clients.admin(GroupSync.CLIENT_ID, LinkCommands.STATUS_TIMEOUT)) {
+            LinkAdmin target = new LinkAdmin(reader);
+            CopiedOffsets copied = new CopiedOffsets(link.name());
+            copied.load(clients, target, LinkCommands.STATUS_TIMEOUT);
+            new GroupSync(target, new LinkAdmin(committer), clients, copied)
                     .sync(
                             cluster.checked(link.sourceId()),
                             link.settings(),
@@ -52,8 +59,9 @@ final class FailoverReport {
                             mirrors,
                             GroupSync.Occasion.MOVE,
                             problems);
-            aboutOffsets =
-                    "its group offsets were copied although they are ahead of other mirrors, which may lack the groups' results";
+            mirrors.stream()
+                    .filter(mirror -> mirror.partitions().stream().allMatch(mirror::isCopying))
+                    .forEach(mirror -> withCopiedOffsets.add(mirror.name()));
         } catch (KafkaException e) {
             aboutOffsets += " (" + Answers.reason(e) + ")";
         }
@@ -116,7 +124,9 @@ final class FailoverReport {
                                 ofTopic.startsWith(MirrorTopic.FEWER_PARTITIONS) ? ofTopic : "",
                                 problems.getOrDefault(GroupSync.REFUSED + topic.name(), ""),
                                 problems.getOrDefault("groups", ""),
-                                aboutOffsets)
+                                withCopiedOffsets.contains(topic.name())
+                                        ? "its group offsets were copied although they are ahead of other mirrors, which may lack the groups' results"
+                                        : aboutOffsets)
                         .filter(text -> !text.isEmpty())
                         .collect(Collectors.joining("; ")));
     }

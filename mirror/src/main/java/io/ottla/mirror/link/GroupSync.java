@@ -207,7 +207,11 @@ final class GroupSync {
         failures.putAll(copies.failures());
         reportRefused(refused, problems);
         wanted.forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
-            if (!failures.containsKey(group)
+            // Without the saved offsets, a group that seems to read ahead may have been reset.
+            boolean judged =
+                    previous.isLoaded() || changed.getOrDefault(group, Set.of()).contains(partition);
+            if (judged
+                    && !failures.containsKey(group)
                     && !refused.getOrDefault(group, Set.of()).contains(partition)) {
                 previous.put(group, partition, offset.offset());
             }

@@ -145,7 +145,7 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
                                 .map(Boolean::valueOf),
                         Stream.of(LinkSync.TOPIC, LinkSync.PROMOTE)
                                 .flatMap(kind -> Stream.ofNullable(stalls.get(kind + mirror.name())))
-                                .filter(stall -> mirror.is(MirrorState.MIRRORING))
+                                .filter(stall -> mirror.is(MirrorState.MIRRORING) || mirror.is(MirrorState.CLOSING))
                                 .findFirst(),
                         problems,
                         written,

@@ -72,7 +72,7 @@ final class LinkStalls {
             Map<TopicPartition, Long> copied,
             long nowMs) {
         List<MirrorTopic> active = mirrors.stream()
-                .filter(mirror -> mirror.is(MirrorState.MIRRORING))
+                .filter(mirror -> mirror.is(MirrorState.MIRRORING) || mirror.is(MirrorState.CLOSING))
                 .toList();
         partitions.keySet().retainAll(Set.copyOf(MirrorTopic.partitionsOf(active)));
         for (MirrorTopic mirror : active) {
@@ -88,7 +88,10 @@ final class LinkStalls {
                 }
                 watched.end = end < 0 ? watched.end : end;
                 String reason = end < 0 ? "it has no leader here" : mirror.text(partition, "reason");
-                if (!reason.isEmpty()) {
+                if (mirror.is(MirrorState.CLOSING)) {
+                    watched.rule.failed(
+                            "its failover waits for a leader and the in-sync replicas of each partition", nowMs);
+                } else if (!reason.isEmpty()) {
                     watched.rule.failed(partition + ": " + reason, nowMs);
                 } else if (!mirror.isCopying(partition) || written.getOrDefault(partition, -1L) > end) {
                     watched.rule.waiting(nowMs);

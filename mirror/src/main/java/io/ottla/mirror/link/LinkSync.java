@@ -48,11 +48,13 @@ final class LinkSync {
         Map<String, MirrorTopic> mirrors = target.mirrors(target.topicsOf(link.name()));
         promotion.forgetFinished(link, mirrors);
         Set<String> failedOver = noteFailovers(link, mirrors.values());
-        if (!link.findsTopics()
-                && !Keeper.hasRequests(link)
-                && mirrors.values().stream().noneMatch(MirrorTopic::isLinked)) {
+        boolean nothingLinked = mirrors.values().stream().noneMatch(MirrorTopic::isLinked);
+        if (nothingLinked && !mirrors.isEmpty()) {
+            acls.adopt(link, target);
+        }
+        if (nothingLinked && !link.findsTopics() && !Keeper.hasRequests(link)) {
             // The source may be gone for good, and nothing is wanted of it.
-            stalls.observe(List.of(), Map.of(), Map.of(), System.currentTimeMillis());
+            stalls.observe(mirrors.values(), Map.of(), Map.of(), System.currentTimeMillis());
             warnings.clear();
             return Map.of();
         }

@@ -76,7 +76,7 @@ final class MirrorCommands {
     }
 
     /** Asks the keeper to promote the topics, and then to make their old source follow. */
-    List<TopicResult> swap(Swap.Then then) {
+    List<TopicResult> swap(Swap.Then then, boolean skipGroups) {
         links.checkMayAlter(link);
         try (SourceCluster cluster = links.connect(link, LinkPart.timeout(links.node()))) {
             new Swap(link, cluster.checked(link.sourceId()), target)
@@ -88,7 +88,7 @@ final class MirrorCommands {
                 refuse(mirror.name(), "it is no mirror: run truncate-and-restore in the other cluster");
             }
         }
-        return promote(false, Optional.of(then));
+        return promote(skipGroups, Optional.of(then));
     }
 
     /** Asks the keeper to promote the topics. With {@code skipGroups} it does not wait for groups that have members here. */
@@ -108,7 +108,8 @@ final class MirrorCommands {
         }
         endSearch();
         put(Notes.SKIP_GROUPS, skipGroups ? Optional.of("") : Optional.empty());
-        put(Notes.SWAP, swap.map(Swap.Then::name));
+        // A promote of a topic that is being swapped only changes what it waits for.
+        swap.ifPresent(then -> put(Notes.SWAP, Optional.of(then.name())));
         note(mirrors.keySet(), Promotion.REQUESTED);
         Map<String, String> problems = Notes.PROBLEM.read(link);
         for (String name : mirrors.keySet()) {
@@ -132,12 +133,12 @@ final class MirrorCommands {
         if (!links.dryRun()) {
             report.copyHeldOffsets();
         }
-        endSearch();
         forget(Notes.SWAP, mirrors::containsKey);
         forget(
                 Notes.SOURCE_FROZEN,
                 name -> mirrors.containsKey(name) && mirrors.get(name).isLinked());
         act(MirrorAction.FAILOVER);
+        endSearch();
         if (links.dryRun()) {
             links.status(link, mirrors.keySet())
                     .forEach(status -> results.put(status.topic().name(), report.preview(status)));
@@ -159,7 +160,7 @@ final class MirrorCommands {
 
     /** After all topics have left, a new one at the old source must not become a read-only mirror here. */
     private void endSearch() {
-        if (all && !links.dryRun()) {
+        if (all && !links.dryRun() && results.values().stream().noneMatch(TopicResult::refused)) {
             Notes.SEARCH_ENDED.put(target, link.name(), List.of("topics"), entry -> "");
         }
     }

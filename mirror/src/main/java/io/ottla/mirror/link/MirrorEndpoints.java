@@ -52,13 +52,15 @@ final class MirrorEndpoints {
                 action(api, "failover", request -> commands(request).failover()),
                 action(api, "truncate-and-restore", MirrorEndpoints::reverse).asking("validate_only", "confirm"),
                 action(
-                        api,
-                        "reverse-and-start-mirror",
-                        request -> commands(request).swap(Swap.Then.START)),
+                                api,
+                                "reverse-and-start-mirror",
+                                request -> commands(request).swap(Swap.Then.START, request.isSet("skip_groups")))
+                        .asking("validate_only", "skip_groups"),
                 action(
-                        api,
-                        "reverse-and-pause-mirror",
-                        request -> commands(request).swap(Swap.Then.PAUSE)));
+                                api,
+                                "reverse-and-pause-mirror",
+                                request -> commands(request).swap(Swap.Then.PAUSE, request.isSet("skip_groups")))
+                        .asking("validate_only", "skip_groups"));
     }
 
     private static Endpoint action(LinkApi api, String name, Function<LinkRequest, List<TopicResult>> command) {

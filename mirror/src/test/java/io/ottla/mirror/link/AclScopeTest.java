@@ -38,6 +38,12 @@ class AclScopeTest {
     }
 
     @Test
+    void aWildcardGrantDoesNotSpreadOverTheCopiedPrefixes() {
+        assertThat(AclScope.PREFIXES.copies(acls("+topic:*", "-topic:o*"), NAMES))
+                .isEqualTo(acls("+topic:orders", "+topic:pay", "-topic:o*"));
+    }
+
+    @Test
     void everythingIsCopiedOnRequest() {
         Set<AclBinding> wide = acls("+topic:*", "+group:app*", "+transactional_id:app*");
         assertThat(AclScope.ALL.copies(wide, NAMES)).isEqualTo(wide);

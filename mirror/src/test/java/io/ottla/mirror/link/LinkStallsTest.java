@@ -32,6 +32,13 @@ class LinkStallsTest {
     }
 
     @Test
+    void aFailoverThatDoesNotEndIsStalled() {
+        round(0, "CLOSING", -1, -1);
+        assertThat(round(LIMIT_MS, "CLOSING", -1, -1).get("topic orders").reason())
+                .contains("failover");
+    }
+
+    @Test
     void aMirrorWithoutALeaderIsStalled() {
         round(0, "MIRRORING", -1, -1);
         assertThat(round(LIMIT_MS, "MIRRORING", -1, -1).get("topic orders").reason())

@@ -45,7 +45,11 @@ record Operator(OttlaProcess node, String name) {
     }
 
     void awaitCaughtUp() {
-        awaitStatus("MIRRORING", "would lose 0 offsets");
+        Awaitility.await("the end of all lag and stalls of " + name)
+                .atMost(ClusterOfProcesses.WITHIN)
+                .untilAsserted(() -> assertThat(command("status").output())
+                        .contains("MIRRORING", "would lose 0 offsets")
+                        .doesNotContain("stalled"));
     }
 
     void promote() {

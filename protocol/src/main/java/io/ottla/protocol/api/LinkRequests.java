@@ -104,7 +104,8 @@ final class LinkRequests {
                 .filter(reason -> isRemoteAnonymous(cluster)
                         && !LinkPolicy.isNode(cluster.access().caller().address(), cluster.image()))
                 .or(() -> LinkPolicy.fault(given))
-                .or(() -> LinkTokens.urlFault(given, cluster.broker().settings().get()))
+                .or(() -> LinkTokens.givenUrlFault(
+                        given, cluster.broker().settings().get()))
                 .or(() -> fault(cluster, given))
                 .map(ConfigDecision::refused)
                 .orElseGet(() -> new AlterationResult.Accepted(values));

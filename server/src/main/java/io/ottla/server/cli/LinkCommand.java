@@ -207,7 +207,13 @@ final class LinkCommand extends CommandGroup {
     }
 
     private void reportDeparture(LinkOptions.OnTopics topics, JsonNode results) {
-        boolean ended = topics.isAll() && !topics.link.dryRun;
+        boolean ended = topics.isAll()
+                && !topics.link.dryRun
+                && !topics.link
+                        .api
+                        .get(LinkOptions.path(topics.link.name))
+                        .path("finds_topics")
+                        .asBoolean(true);
         report(
                 topics.link,
                 results,
