@@ -2,18 +2,24 @@ package io.ottla.integration.mirror;
 
 import static io.ottla.clients.KafkaResults.result;
 import static io.ottla.integration.mirror.RunningFlow.awaitValues;
+import static io.ottla.integration.mirror.RunningFlow.records;
 import static io.ottla.integration.mirror.RunningFlow.setting;
+import static io.ottla.integration.mirror.RunningFlow.values;
 import static io.ottla.integration.mirror.Side.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.integration.SmallClusters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What flows copy and what their status says when something is wrong. */
@@ -159,6 +165,73 @@ class FlowFaultsTest {
             });
             soon(() -> assertThat(setting(WEST, "auto.auto", "retention.ms")).isEqualTo("123456789"));
             flow.awaitCaughtUp();
+        }
+    }
+
+    /** The key of a partition's progress then belongs to another partition of that topic. */
+    @Test
+    void morePartitionsInTheProgressTopicDoubleNothing() {
+        EAST.create("grow", "a");
+        try (RunningFlow flow = new RunningFlow("grow", EAST, WEST)) {
+            awaitValues(WEST, "grow.grow", "a");
+            result(WEST.admin
+                    .createPartitions(Map.of("mm2-offsets.grow.internal", NewPartitions.increaseTo(7)))
+                    .all());
+            // Each new topic starts a new stream.
+            EAST.create("grow-1", "x");
+            awaitValues(WEST, "grow.grow-1", "x");
+            EAST.write("grow", "b");
+            awaitValues(WEST, "grow.grow", "a", "b");
+            EAST.create("grow-2", "x");
+            awaitValues(WEST, "grow.grow-2", "x");
+            flow.awaitCaughtUp();
+            assertThat(values(WEST, "grow.grow", "read_committed")).containsExactly("a", "b");
+        }
+    }
+
+    @Test
+    void aLostNoteIsReported() {
+        String progress = "mm2-offsets.lost.internal";
+        EAST.create("lost", "a");
+        try (RunningFlow flow = new RunningFlow("lost", EAST, WEST, "offset.storage.partitions=1")) {
+            awaitValues(WEST, "lost.lost", "a");
+            EAST.write("lost", "b");
+            awaitValues(WEST, "lost.lost", "a", "b");
+            flow.awaitCaughtUp();
+        }
+        // After a crash the first record would be the latest.
+        var first = records(WEST, progress, "read_committed").get(0);
+        try (var producer = WEST.clients.producer("test", Map.of())) {
+            result(producer.send(new ProducerRecord<>(progress, first.key(), first.value())));
+        }
+        soon(() -> result(
+                WEST.admin.deleteConsumerGroups(List.of("lost-mm2-ottla")).all()));
+        try (RunningFlow flow = new RunningFlow("lost", EAST, WEST)) {
+            awaitValues(WEST, "lost.lost", "a", "b", "b");
+            assertThat(flow.status().get("copy of lost-0")).contains("lost-mm2-ottla", "from source offset 1 ");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aTargetThatRefusesNotesGetsEachRecordOnce() {
+        EAST.create("tight", "a");
+        try (Side tight = new Side(
+                        SmallClusters.builder()
+                                .set("offset.metadata.max.bytes", "5")
+                                .start(),
+                        Map.of(),
+                        Optional.empty());
+                RunningFlow flow = new RunningFlow("tight", EAST, tight)) {
+            awaitValues(tight, "tight.tight", "a");
+            EAST.write("tight", "b");
+            awaitValues(tight, "tight.tight", "a", "b");
+            EAST.write("tight", "c");
+            awaitValues(tight, "tight.tight", "a", "b", "c");
+            flow.awaitCaughtUp();
+            assertThat(values(tight, "tight.tight", "read_uncommitted"))
+                    .as("only the first note is tried")
+                    .hasSizeLessThanOrEqualTo(4);
         }
     }
 

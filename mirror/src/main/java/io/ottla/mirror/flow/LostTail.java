@@ -13,7 +13,8 @@ record LostTail(long copyOffset, long keptEnd) {
     /**
      * The source offset from which to copy again; empty if no sync is old enough.
      *
-     * @param transactional then records count only if their commit marker was kept
+     * @param transactional then records count only if their commit marker was kept. The last offset proves nothing: it
+     *     can be the abort marker of a transaction that was open at the loss, which also aborts records without a marker.
      */
     OptionalLong resume(List<OffsetSync> syncs, boolean transactional) {
         for (int i = syncs.size() - 1; i >= 0; i--) {
@@ -21,7 +22,7 @@ record LostTail(long copyOffset, long keptEnd) {
             long lost = Math.max(0, sync.downstream() + 1 - keptEnd);
             boolean beforeMarker = i == syncs.size() - 1
                     || syncs.get(i + 1).downstream() - syncs.get(i + 1).length() > sync.downstream();
-            if (transactional ? beforeMarker && sync.downstream() + 1 < keptEnd : lost < sync.length()) {
+            if (transactional ? beforeMarker && sync.downstream() + 2 < keptEnd : lost < sync.length()) {
                 return OptionalLong.of(sync.upstream() + 1 - lost);
             }
         }

@@ -2,18 +2,21 @@ package io.ottla.mirror.flow;
 
 import static io.ottla.clients.KafkaResults.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.ottla.clients.TopicState;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /** A task's view of the progress topic and of the notes. It outlives streams, so each record is read once. */
@@ -22,9 +25,13 @@ final class ProgressLog implements TopicState.Builder, AutoCloseable {
     private final Cluster target;
     private final String cluster;
     private final Map<String, byte[]> values = new HashMap<>();
+    private final Map<String, Origin> origins = new HashMap<>();
     private final Consumer<byte[], byte[]> consumer;
     private final List<TopicPartition> slots;
     private final TopicState topic;
+
+    /** Where and when the latest record of a key was written. A key moves when the topic gets more partitions. */
+    private record Origin(int partition, long timestampMs) {}
 
     ProgressLog(FlowSettings settings, Cluster target) {
         this.settings = settings;
@@ -40,9 +47,16 @@ final class ProgressLog implements TopicState.Builder, AutoCloseable {
     @Override
     public void apply(ConsumerRecord<byte[], byte[]> record) {
         String key = record.key() == null ? "" : new String(record.key(), UTF_8);
+        Origin latest = origins.get(key);
+        boolean outdated =
+                latest != null && latest.partition() != record.partition() && latest.timestampMs() > record.timestamp();
+        if (outdated || !key.contains(cluster)) {
+            return;
+        }
+        origins.put(key, new Origin(record.partition(), record.timestamp()));
         if (record.value() == null) {
             values.remove(key);
-        } else if (key.contains(cluster)) {
+        } else {
             values.put(key, record.value());
         }
     }
@@ -50,6 +64,21 @@ final class ProgressLog implements TopicState.Builder, AutoCloseable {
     @Override
     public void clear() {
         values.clear();
+        origins.clear();
+    }
+
+    /** Throws if the topic has partitions that this log does not read, or that the share was not computed from. */
+    void checkSlots(OptionalInt shared) {
+        String name = settings.progressTopic();
+        int count = requireNonNull(
+                        result(target.admin().describeTopics(List.of(name)).allTopicNames())
+                                .get(name))
+                .partitions()
+                .size();
+        if (count != slots.size() || count != shared.orElse(count)) {
+            throw new KafkaException(
+                    "topic " + name + " now has " + count + " partitions, so the tasks divide the work again");
+        }
     }
 
     /** Reads what is committed, without waiting for open transactions. */

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.ObjLongConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -33,6 +35,7 @@ final class RecordSender {
     private final Conversion conversion;
     private final Producer<byte[], byte[]> producer;
     private final long batchBytes;
+    private final ObjLongConsumer<TopicPartition> landed;
     private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
     private final AtomicReference<Exception> bystander = new AtomicReference<>();
 
@@ -55,7 +58,14 @@ final class RecordSender {
         }
     }
 
-    RecordSender(Flow flow, Conversion conversion, Producer<byte[], byte[]> producer, long batchBytes) {
+    /** The producer's thread tells {@code landed} the target offset of each partition's first record. */
+    RecordSender(
+            Flow flow,
+            Conversion conversion,
+            Producer<byte[], byte[]> producer,
+            long batchBytes,
+            ObjLongConsumer<TopicPartition> landed) {
+        this.landed = landed;
         this.flow = flow;
         this.conversion = conversion;
         this.producer = producer;
@@ -80,6 +90,7 @@ final class RecordSender {
         String remote = flow.rules().remote(partition.topic());
         OffsetHistory history = new OffsetHistory(SYNCS_PER_TRANSACTION);
         runs.put(partition, history);
+        AtomicBoolean hasLanded = new AtomicBoolean();
         long previousBytes = 0;
         for (ConsumerRecord<byte[], byte[]> record : records) {
             ProducerRecord<byte[], byte[]> copy = convert(partition, remote, record);
@@ -102,6 +113,10 @@ final class RecordSender {
                         && written.partition() == partition.partition()
                         && written.topic().equals(remote)) {
                     history.add(new OffsetSync(upstream, written.offset(), 1));
+                    if (!hasLanded.get()) {
+                        hasLanded.set(true);
+                        landed.accept(partition, written.offset());
+                    }
                 }
             });
         }

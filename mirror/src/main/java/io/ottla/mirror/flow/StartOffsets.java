@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -34,6 +35,7 @@ final class StartOffsets {
     private final boolean transactional;
     private final Map<TopicPartition, OffsetHistory> histories = new HashMap<>();
     private boolean syncsRead;
+    private boolean groupIsNew;
 
     /** Earlier writers must be fenced. */
     StartOffsets(CopyPlan plan, Cluster source, Cluster target, boolean transactional) {
@@ -56,6 +58,7 @@ final class StartOffsets {
                 if (progress != null) {
                     long copyEnd =
                             result(requireNonNull(copyEnds.get(flow.rules().remote(partition))));
+                    reportLostNote(partition, progress, copyEnd);
                     resume(partition, kept(partition, progress, copyEnd, start), start, end);
                 } else if (!plan.stopped().contains(partition)) {
                     begin(partition, start, end);
@@ -69,7 +72,13 @@ final class StartOffsets {
     /** The progress records of the plan's partitions, with the steps of the notes. */
     private Map<TopicPartition, Progress> stored() {
         Map<Integer, ProgressNote> notes = transactional ? plan.log().notes() : Map.of();
+        groupIsNew = transactional && notes.isEmpty();
         Map<String, byte[]> values = plan.log().read();
+        plan.log()
+                .checkSlots(
+                        plan.besideMirrorMaker()
+                                ? OptionalInt.empty()
+                                : OptionalInt.of(plan.share().total()));
         values.values().forEach(this::checkCluster);
         Map<Long, ProgressNote.Step> steps = new HashMap<>();
         notes.values().forEach(note -> steps.putAll(note.steps()));
@@ -126,6 +135,19 @@ final class StartOffsets {
     private boolean hasSameCopy(TopicPartition partition, Progress progress) {
         return progress.copyOffset() >= 0
                 && !Progress.differ(progress.ids().copy(), plan.ids(partition).copy());
+    }
+
+    /** The copy has more than the progress record and one commit marker explain, and no note says what. */
+    private void reportLostNote(TopicPartition partition, Progress progress, long copyEnd) {
+        if (groupIsNew && hasSameCopy(partition, progress) && copyEnd > progress.copyOffset() + 2) {
+            flow.problems()
+                    .report(
+                            "copy of " + partition,
+                            "the group " + flow.settings().taskGroup()
+                                    + " has no offsets, which held the latest progress:"
+                                    + " records from source offset " + (progress.offset() + 1)
+                                    + " on can be there twice");
+        }
     }
 
     /** The progress that the copy still has. */

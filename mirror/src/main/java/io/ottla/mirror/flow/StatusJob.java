@@ -12,7 +12,7 @@ final class StatusJob extends Job {
     private static final Logger LOG = LoggerFactory.getLogger(StatusJob.class);
 
     private final Flow flow;
-    private boolean stalled;
+    private String loggedReason = "";
 
     StatusJob(Flow flow) {
         this.flow = flow;
@@ -25,16 +25,20 @@ final class StatusJob extends Job {
         }
         flow.metrics().showKnownLags(System.currentTimeMillis());
         Optional<Stall> stall = flow.stall();
-        if (stall.isPresent() && !stalled) {
+        String reason = stall.map(Stall::reason).orElse("");
+        // What a task waits for changes with each retry, so only the first reason and reported problems are logged.
+        boolean explained = flow.problems().current().values().stream().anyMatch(reason::endsWith);
+        if (stall.isPresent() && (loggedReason.isEmpty() || (explained && !reason.equals(loggedReason)))) {
+            loggedReason = reason;
             LOG.warn(
                     "Flow {} is stalled since {}: {}",
                     flow.settings().name(),
                     stall.get().since(),
                     stall.get().reason());
-        } else if (stall.isEmpty() && stalled) {
+        } else if (stall.isEmpty() && !loggedReason.isEmpty()) {
+            loggedReason = "";
             LOG.info("Flow {} is no longer stalled", flow.settings().name());
         }
-        stalled = stall.isPresent();
     }
 
     @Override

@@ -177,17 +177,17 @@ final class TargetWriter {
 
     private void writeTransaction(Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> transaction) {
         long beganMs = nowMs();
-        RecordSender sender =
-                new RecordSender(flow, conversion, producer.client, defaults.batchBytes() - RECORD_FRAME_BYTES);
+        RecordSender sender = new RecordSender(
+                flow, conversion, producer.client, defaults.batchBytes() - RECORD_FRAME_BYTES, this::landed);
         producer.begin();
         try {
             sender.send(transaction);
         } catch (RecordSender.Refusal refusal) {
             producer.client.flush();
-            checkTails(sender.runs);
+            checkTails(transaction.keySet());
             throw refusal;
         }
-        checkTails(sender.runs);
+        checkTails(transaction.keySet());
         commit(transaction, sender.runs, sender.skipped);
         budget.took(
                 transaction.values().stream()
@@ -197,20 +197,19 @@ final class TargetWriter {
                 nowMs() - beganMs);
     }
 
-    /** A record that lands at an offset which was written before shows that the copy has lost its end. */
-    private void checkTails(Map<TopicPartition, OffsetHistory> runs) {
-        Map<TopicPartition, LostTail> lost = new HashMap<>();
-        runs.forEach((partition, history) -> history.syncs().stream()
-                .findFirst()
-                .ifPresent(first -> {
-                    long landed = first.downstream() - first.length() + 1;
-                    long written = copyOffsets.getOrDefault(partition, -1L);
-                    if (landed <= written) {
-                        lost.put(partition, new LostTail(written, landed));
-                    }
-                }));
-        if (!lost.isEmpty()) {
-            flow.lostTails().putAll(lost);
+    /**
+     * A record that lands at an offset which was written before shows that the copy has lost its end. That is noted at once,
+     * because the transaction may fail for another reason, and its records then hide the loss.
+     */
+    private void landed(TopicPartition partition, long offset) {
+        long written = copyOffsets.getOrDefault(partition, -1L);
+        if (offset <= written) {
+            flow.lostTails().put(partition, new LostTail(written, offset));
+        }
+    }
+
+    private void checkTails(Set<TopicPartition> partitions) {
+        if (partitions.stream().anyMatch(flow.lostTails()::containsKey)) {
             throw new CopyPlan.Outdated();
         }
     }

@@ -69,6 +69,9 @@ class ProgressLedgerTest {
         var syncs = List.of(new OffsetSync(9, 9, 10), new OffsetSync(14, 15, 5), new OffsetSync(24, 20, 5));
         assertThat(new LostTail(20, 18).resume(syncs, true)).hasValue(10);
         assertThat(new LostTail(20, 18).resume(syncs, false)).hasValue(22);
+        assertThat(new LostTail(20, 11).resume(syncs, true))
+                .as("the last offset can be a later abort marker")
+                .isEmpty();
         assertThat(new LostTail(20, 10).resume(syncs, true)).isEmpty();
     }
 }

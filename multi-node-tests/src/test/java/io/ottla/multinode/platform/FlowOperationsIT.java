@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.Clients;
+import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.PeerProcess;
 import io.ottla.multinode.harness.Peers;
 import io.ottla.multinode.workload.Workload;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -96,17 +99,31 @@ class FlowOperationsIT {
 
     @Test
     void loadsAFilterForMirrorMakerFromAJarInThePluginPath() {
-        Path plugins = peers.folder("plugins");
-        String classes = peers.folder("classes").toString();
-        String filter = Build.peerSources().resolve("OrdersFilter.java").toString();
-        String mirrorMaker = Clients.requirePeer("kafka-connect") + "/*";
-        ClientProcess.command(jdkTool("javac"), "-proc:none", "-cp", mirrorMaker, "-d", classes, filter)
-                .output();
-        ClientProcess.command(jdkTool("jar"), "cf", plugins + "/filter.jar", "-C", classes, ".")
-                .output();
-
+        Path plugins = folderWithJarOf("OrdersFilter.java");
         JavaClients.createTopic(pair.source(), TOPIC, 1, Map.of());
         pair.startFlow(peers, "plugin.path=" + plugins, "topic.filter.class=OrdersFilter", "east->here.topics=none");
+        writeAndAwaitCopy(10);
+    }
+
+    @Test
+    void logsInWithACallbackHandlerFromThePluginPath() {
+        String module = "org.apache.kafka.common.security.plain.PlainLoginModule required";
+        String secured = FreePorts.addresses(1).get(0);
+        target.restartWith(target.settings()
+                .with("listeners", "PLAINTEXT://" + pair.target() + ",SASL_PLAINTEXT://" + secured)
+                .with("sasl.enabled.mechanisms", "PLAIN")
+                .with(
+                        "listener.name.sasl_plaintext.plain.sasl.jaas.config",
+                        module + " user_connect=\"from-the-vault\";"));
+        JavaClients.createTopic(pair.source(), TOPIC, 1, Map.of());
+        new ClusterPair(pair.source(), secured)
+                .startFlow(
+                        peers,
+                        "plugin.path=" + folderWithJarOf("CompanyLogin.java"),
+                        "here.security.protocol=SASL_PLAINTEXT",
+                        "here.sasl.mechanism=PLAIN",
+                        "here.sasl.jaas.config=" + module + ";",
+                        "here.sasl.client.callback.handler.class=com.example.CompanyLogin");
         writeAndAwaitCopy(10);
     }
 
@@ -142,7 +159,30 @@ class FlowOperationsIT {
         }
     }
 
-    /** The backlog needs more than the transaction timeout at this rate. */
+    /** The marker of a transaction that was open at the power failure also aborts the records that lost their own. */
+    @Test
+    void recordsThatLostTheirCommitMarkerAreCopiedAgain() throws IOException {
+        TopicPartition copy = new TopicPartition(ClusterPair.COPY, 0);
+        JavaClients.createTopic(pair.source(), TOPIC, 1, Map.of());
+        PeerProcess flow = pair.startFlow(peers, "emit.heartbeats.enabled=false");
+        writeAndAwaitCopy(1);
+        writeAndAwaitCopy(1);
+        Path segment = target.folderOf(copy).orElseThrow().resolve("0".repeat(20) + ".log");
+        long insideMarker = Files.size(segment) - 30;
+        writeAndAwaitCopy(1);
+        flow.terminate();
+        var open = JavaClients.producer(pair.target(), Map.of("transactional.id", "east-mm2-MirrorSourceConnector-0"));
+        open.initTransactions();
+        open.beginTransaction();
+        JavaClients.get(open.send(new ProducerRecord<>(copy.topic(), "in flight")));
+        open.close(Duration.ZERO);
+        LogCut.killAndCut(target, copy, (double) insideMarker / Files.size(segment));
+        target.restart();
+        flow.restart();
+        pair.awaitExactCopy();
+    }
+
+    /** The backlog needs more than the transaction timeout at this rate. Heartbeats would stall behind it. */
     @Test
     void aSlowTargetAbortsNoTransaction() {
         JavaClients.createTopic(pair.source(), TOPIC, 1, Map.of());
@@ -157,14 +197,15 @@ class FlowOperationsIT {
                     .all());
         }
         JavaClients.createTopic(pair.target(), ClusterPair.COPY, 1, Map.of());
-        PeerProcess flow = pair.startFlow(peers, "here.producer.transaction.timeout.ms=40000");
+        PeerProcess flow = pair.startFlow(
+                peers, "here.producer.transaction.timeout.ms=40000", "here->east.emit.heartbeats.enabled=false");
         Awaitility.await()
                 .atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(5))
                 .untilAsserted(() -> assertThat(JavaClients.readAll(pair.target(), ClusterPair.COPY)
                                 .size())
                         .isEqualTo(1500));
-        assertThat(flow.log()).doesNotContain("retrying");
+        assertThat(flow.log()).doesNotContain("retrying", "stalled");
     }
 
     private void copyThroughAKillOf(OttlaProcess broker) {
@@ -182,6 +223,18 @@ class FlowOperationsIT {
     private void writeAndAwaitCopy(int records) {
         JavaClients.produce(pair.source(), TOPIC, 0, records);
         pair.awaitExactCopy();
+    }
+
+    private Path folderWithJarOf(String peerSource) {
+        Path plugins = peers.folder("plugins");
+        String classes = peers.folder("classes").toString();
+        String source = Build.peerSources().resolve(peerSource).toString();
+        String mirrorMaker = Clients.requirePeer("kafka-connect") + "/*";
+        ClientProcess.command(jdkTool("javac"), "-proc:none", "-cp", mirrorMaker, "-d", classes, source)
+                .output();
+        ClientProcess.command(jdkTool("jar"), "cf", plugins + "/plugin.jar", "-C", classes, ".")
+                .output();
+        return plugins;
     }
 
     private static String jdkTool(String name) {

@@ -11,10 +11,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A flow beside MirrorMaker 2. With {@code -Dottla.twin.minutes} it runs one round for each seed from {@code -Dottla.seed} on. */
+/**
+ * A flow beside MirrorMaker 2. With {@code -Dottla.twin.minutes} it runs one round for each seed from {@code -Dottla.seed} on.
+ * Otherwise {@code -Dottla.twin.naming} and {@code -Dottla.twin.acts} can choose its only round.
+ */
 class FlowTwinIT {
     @RegisterExtension
     final Peers peers = new Peers();
@@ -23,12 +27,12 @@ class FlowTwinIT {
     void bothCopyTheSameAndContinueEachOthersWork() {
         long minutes = Long.getLong("ottla.twin.minutes", Form.of(0L, 5L));
         if (minutes == 0) {
-            play(
-                    "the short form",
-                    new Random(1),
-                    Naming.EMPTY_ALIAS,
-                    false,
-                    List.of(Act.LOSE_TAIL, Act.KILL_FLOW, Act.SWAP));
+            Naming naming = Naming.valueOf(System.getProperty("ottla.twin.naming", "EMPTY_ALIAS"));
+            List<Act> acts = Stream.of(System.getProperty("ottla.twin.acts", "LOSE_TAIL,KILL_FLOW,SWAP")
+                            .split(","))
+                    .map(Act::valueOf)
+                    .toList();
+            play("the short form", new Random(1), naming, false, acts);
             return;
         }
         long endNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);

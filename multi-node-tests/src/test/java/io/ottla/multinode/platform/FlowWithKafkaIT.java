@@ -87,7 +87,7 @@ class FlowWithKafkaIT {
                 .startFlow(peers, "here.producer.max.block.ms=2000", "ottla.stall.ms=10000");
         Awaitility.await()
                 .untilAsserted(() -> assertThat(flow.log())
-                        .contains("is stalled since", "here.exactly.once.source.support=disabled"));
+                        .containsPattern("is stalled since .*here.exactly.once.source.support=disabled"));
     }
 
     private void copyThroughAKillOfTheFlow(ClusterPair pair) {
