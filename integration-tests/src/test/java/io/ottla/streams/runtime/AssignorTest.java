@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** An application assigns its tasks itself. */
 class AssignorTest extends OnCluster {
     private static final String REPORTS = "test.reports";
+    private static final String RUNNING = "{role=work} 1 {0_0=-2, 0_1=-2}";
 
     private final Queue<String> reports = new ConcurrentLinkedQueue<>();
 
@@ -53,7 +54,7 @@ class AssignorTest extends OnCluster {
                                         task, works ? AssignedTask.Type.ACTIVE : AssignedTask.Type.STANDBY))
                                 .collect(Collectors.toSet()));
                 result.add(
-                        reports.contains("NONE")
+                        reports.contains(RUNNING)
                                 ? given
                                 : given.withFollowupRebalance(Instant.now().plusSeconds(2)));
             }
@@ -82,8 +83,8 @@ class AssignorTest extends OnCluster {
         write("a");
         KafkaStreams worker = startAs("work", "first");
         awaitValue(worker, "a", 1L);
-        // Only the rebalance that the assignor asked for can show it running tasks.
-        await(() -> reports.contains("{role=work} 1 {0_0=-2, 0_1=-2}"));
+        // Only a rebalance that the assignor asked for can show it running tasks.
+        await(() -> reports.contains(RUNNING));
         KafkaStreams spare = startAs("spare", "second");
         awaitValue(spare, "a", 1L);
         assertThat(activeTasks(worker)).hasSize(2);
