@@ -20,8 +20,8 @@ final class ApiLoader extends ClassLoader {
             + "|com[./]github[./]luben[./]zstd|net[./]jpountz|org[./]xerial[./]snappy|org[./]jose4j"
             + "|jakarta[./]ws[./]rs|org[./]apache[./]maven[./]artifact)[./].*"
             + "|kafka/kafka-version\\.properties"
-            // The node names this class in the settings of a task's clients.
-            + "|io\\.ottla\\.keys\\.ReloadingEngines");
+            // The node names these classes in the settings of a task's clients.
+            + "|io\\.ottla\\.(keys\\.ReloadingEngines|protocol\\.outbound\\.ClusterEngines)");
 
     static {
         registerAsParallelCapable();
