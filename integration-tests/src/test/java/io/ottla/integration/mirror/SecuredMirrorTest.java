@@ -143,6 +143,9 @@ class SecuredMirrorTest {
                 .contains(grant));
         west.deleteLinks();
         east.deleteLinks();
+        for (Side side : List.of(east, west)) {
+            result(side.admin.deleteAcls(List.of(grant.toFilter())).all());
+        }
     }
 
     @Test

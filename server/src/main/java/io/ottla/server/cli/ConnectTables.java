@@ -18,14 +18,15 @@ final class ConnectTables {
         Table table = new Table("NAME", "TYPE", "STATE", "TASKS RUNNING", "STALLED");
         for (JsonNode status : statuses) {
             List<String> tasks = status.path("tasks").findValuesAsText("state");
+            int stalled = status.findValues("stalled").size();
             table.row(
                     text(status, "name"),
                     text(status, "type"),
                     text(status.path("connector"), "state"),
                     Collections.frequency(tasks, "RUNNING") + "/" + tasks.size(),
-                    Integer.toString(status.findValues("stalled").size()));
+                    stalled == 0 ? "-" : Integer.toString(stalled));
         }
-        return table;
+        return table.withoutEmptyLastColumn();
     }
 
     static Table status(List<JsonNode> statuses) {
@@ -44,7 +45,7 @@ final class ConnectTables {
             addUnit(table, text(status, "name"), status.path("connector"));
             status.path("tasks").forEach(task -> addUnit(table, text(status, "name"), task));
         }
-        return table;
+        return table.withoutEmptyLastColumn();
     }
 
     private static void addUnit(Table table, String name, JsonNode unit) {

@@ -28,6 +28,15 @@ final class Table {
         return this;
     }
 
+    /** Leaves the last column out if all its cells are dashes. */
+    Table withoutEmptyLastColumn() {
+        int last = rows.get(0).size() - 1;
+        if (rows.stream().skip(1).allMatch(row -> row.get(last).equals("-"))) {
+            rows.replaceAll(row -> row.subList(0, last));
+        }
+        return this;
+    }
+
     /** Prints headings and rows. */
     void print(PrintStream out) {
         int columns = rows.get(0).size();
