@@ -16,7 +16,8 @@ public final class CompanyLogin implements AuthenticateCallbackHandler {
         if (((List<?>) settings.get("bootstrap.servers")).isEmpty()) {
             throw new IllegalArgumentException("no address");
         }
-        System.err.println("CompanyLogin runs in process " + ProcessHandle.current().pid() + ".");
+        System.err.println(
+                "CompanyLogin runs in process " + ProcessHandle.current().pid() + ".");
     }
 
     @Override

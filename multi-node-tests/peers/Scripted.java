@@ -287,7 +287,7 @@ public final class Scripted {
 
         @Override
         public void put(Collection<SinkRecord> records) {
-            // Kafka's worker would otherwise wait for records until its next periodic commit, and miss requests for one.
+            // Kafka's worker would otherwise wait for records until its periodic commit, and miss commit requests.
             context.timeout(200);
             if (!records.isEmpty() && script.enter("put", buffer::clear)) {
                 // The batch is dropped, and comes again after some earlier records of one partition.
