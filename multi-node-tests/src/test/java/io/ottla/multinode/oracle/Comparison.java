@@ -3,6 +3,8 @@ package io.ottla.multinode.oracle;
 import io.ottla.multinode.oracle.Output.Kind;
 import io.ottla.multinode.oracle.Topic.Row;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -89,20 +91,28 @@ record Comparison(List<Output> outputs, Map<String, Topic> expected, Map<String,
         return all;
     }
 
-    /** {@link KafkaFaults#DEAD_LETTER_BEFORE_ITS_OFFSET}. A letter that Ottla's library wrote first must not be repeated. */
+    /** {@link KafkaFaults#DEAD_LETTER_BEFORE_ITS_OFFSET}. Each letter of Kafka's reader excuses one equal letter behind it. */
     private static List<Row> withoutRepeatsOfKafka(List<Row> rows) {
-        Set<List<String>> ofKafka = new HashSet<>();
+        List<Row> inOrder = new ArrayList<>(rows);
+        // Letters without a key go to any partition, so their order is unknown. Kafka's count as the first.
+        inOrder.sort(Comparator.comparing(row -> row.key() != null || !isOfKafkasReader(row)));
+        Set<List<Object>> excused = new HashSet<>();
         List<Row> kept = new ArrayList<>();
-        for (Row row : rows) {
-            if (!ofKafka.contains(headers(row))) {
+        for (Row row : inOrder) {
+            List<Object> letter = Arrays.asList(place(row), row.value(), row.timestamp(), headers(row));
+            if (!excused.remove(letter)) {
                 kept.add(row);
             }
-            if (row.headers().stream()
-                    .anyMatch(header -> header.startsWith(STACK_TRACE) && header.contains(KAFKAS_READER))) {
-                ofKafka.add(headers(row));
+            if (isOfKafkasReader(row)) {
+                excused.add(letter);
             }
         }
         return kept;
+    }
+
+    private static boolean isOfKafkasReader(Row letter) {
+        return letter.headers().stream()
+                .anyMatch(header -> header.startsWith(STACK_TRACE) && header.contains(KAFKAS_READER));
     }
 
     private static Map<String, ?> state(String name, List<Row> rows) {

@@ -59,6 +59,44 @@ class ComparisonTest {
         assertThat(!comparison.differences().isEmpty()).isEqualTo(differs);
     }
 
+    /** The header stands for the writer's stack trace. The reference has one letter, and the key "-" is null. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0/k/a/1/ottla                               | false",
+                "0/k/a/1/reader 0/k/a/1/ottla                | false",
+                "0/k/a/1/reader 0/k/a/1/reader 0/k/a/1/ottla | false",
+                "0/-/a/1/ottla 1/-/a/1/reader                | false",
+                "0/k/a/1/ottla 0/k/a/1/ottla                 | true",
+                "0/k/a/1/ottla 0/k/a/1/reader                | true",
+                "0/k/a/1/processor 0/k/a/1/ottla             | true",
+                "0/k/a/1/reader 0/k/a/1/ottla 0/k/a/1/ottla  | true",
+                "0/k/a/1/reader 0/k/a/1/ottla 0/k/a/1/reader | true",
+                "0/-/a/1/reader 1/-/a/1/ottla 0/-/a/1/ottla  | true",
+                "0/k/a/1/reader 1/k/a/1/ottla                | true",
+                "0/k/a/1/reader 0/l/a/1/ottla                | true",
+                "0/k/a/1/reader 0/k/b/1/ottla                | true",
+                "0/k/a/1/reader 0/k/a/2/ottla                | true"
+            })
+    void onlyADeadLetterOfKafkasReaderMayBeWrittenAgain(String actual, boolean differs) {
+        Comparison comparison = new Comparison(
+                List.of(new Output("dead", 2, Kind.DEAD_LETTERS, CERTAIN)),
+                letters(actual.contains("-") ? "0/-/a/1/reader" : "0/k/a/1/reader"),
+                letters(actual));
+
+        assertThat(!comparison.differences().isEmpty()).isEqualTo(differs);
+    }
+
+    private static Map<String, Topic> letters(String records) {
+        String trace = "__streams.errors.stacktrace=";
+        return topic(
+                "dead",
+                records.replace("processor", trace + "org.apache.kafka.streams.processor.internals.ProcessorNode")
+                        .replace("reader", trace + "org.apache.kafka.streams.processor.internals.RecordDeserializer")
+                        .replace("ottla", trace + "io.ottla.streams.task.InputQueue"));
+    }
+
     @Test
     void comparesNamesPartitionCountsAndSettingsAlsoAfterAReplay() {
         Topic topic = new Topic(2, Map.of(), List.of());
@@ -76,7 +114,11 @@ class ComparisonTest {
         List<Row> rows = Stream.of(records.split(" "))
                 .map(record -> record.split("/"))
                 .map(parts -> new Row(
-                        Integer.parseInt(parts[0]), parts[1], parts[2], Long.parseLong(parts[3]), List.of(parts[4])))
+                        Integer.parseInt(parts[0]),
+                        parts[1].equals("-") ? null : parts[1],
+                        parts[2],
+                        Long.parseLong(parts[3]),
+                        List.of(parts[4])))
                 .toList();
         return Map.of(name, new Topic(2, Map.of(), rows));
     }
