@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
@@ -213,5 +214,16 @@ class DeploymentTest extends OnCluster {
         settings.put("state.dir", folder.resolve("other").toString());
         write("a");
         awaitValue(start(optimized()), "a", 2L);
+    }
+
+    @Test
+    void unmarkedCommitsOfAStreamsGroupNeedTheSettingToo() throws Exception {
+        runFirstRelease();
+        intercept("describeConsumerGroups", (client, arguments) -> {
+            throw new GroupIdNotFoundException("It is a streams group");
+        });
+        settings.put("state.dir", folder.resolve("empty").toString());
+        start(optimized());
+        assertThat(failure.get()).hasMessageContaining("Set topology.layout on all instances");
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.streams.errors.StreamsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,19 +78,26 @@ public final class EarlierRuns {
                         + " Set topology.layout on all instances: kafka after Kafka Streams, 0.1.0 after that release of Ottla");
     }
 
-    /** Whether instances of this engine are in the group, as in a rolling upgrade. The group names no assignor while it rebalances. */
+    /** Whether instances of this engine are in a classic group, as in a rolling upgrade. It names no assignor while it rebalances. */
     private boolean runsInGroup() {
+        try {
+            ConsumerGroupDescription group = TopicLookup.untilFound(
+                    app.time(),
+                    REBALANCE_MS,
+                    this::describeGroup,
+                    found -> found.members().isEmpty()
+                            || !found.partitionAssignor().isEmpty());
+            return !group.members().isEmpty() && group.partitionAssignor().equals(Instance.ASSIGNOR);
+        } catch (GroupIdNotFoundException streamsGroup) {
+            return false;
+        }
+    }
+
+    private ConsumerGroupDescription describeGroup() {
         String id = app.settings().applicationId();
-        ConsumerGroupDescription group = TopicLookup.untilFound(
-                app.time(),
-                REBALANCE_MS,
-                () -> Objects.requireNonNull(Brokers.await(app.brokers()
-                                .admin()
-                                .describeConsumerGroups(List.of(id))
-                                .all())
-                        .get(id)),
-                found -> found.members().isEmpty() || !found.partitionAssignor().isEmpty());
-        return !group.members().isEmpty() && group.partitionAssignor().equals(Instance.ASSIGNOR);
+        var groups = Brokers.await(
+                app.brokers().admin().describeConsumerGroups(List.of(id)).all());
+        return Objects.requireNonNull(groups.get(id));
     }
 
     private Layout withoutCommits() {
