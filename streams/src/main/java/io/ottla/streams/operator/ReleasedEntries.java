@@ -9,7 +9,7 @@ import org.apache.kafka.streams.state.KeyValueStore;
 
 /**
  * Deletes the entries that have left the buffer of a join. Under at least once that waits for the next commit: their
- * inputs are committed already, so a kill would lose those whose results are still in a cache.
+ * inputs are committed already, so a kill would lose those whose results are still in a cache or in the producer.
  */
 final class ReleasedEntries {
     /** With so many entries, a commit is requested. */
@@ -24,13 +24,15 @@ final class ReleasedEntries {
     ReleasedEntries(OperatorContext context, KeyValueStore<Bytes, byte[]> store) {
         this.context = context;
         this.store = store;
-        context.beforeCommit(this::deleteAll);
     }
 
     void add(Bytes key) {
         if (!context.task().keepsUncommittedWrites()) {
             store.put(key, null);
             return;
+        }
+        if (left.isEmpty()) {
+            context.task().afterResults(this::deleteAll);
         }
         RecordContext cause = context.task().recordContext();
         left.put(key, cause == null ? 0 : cause.timestamp());
@@ -51,9 +53,8 @@ final class ReleasedEntries {
         }
     }
 
-    private boolean deleteAll() {
+    private void deleteAll() {
         left.forEach((key, time) -> context.task().runWith(Origin.at(time), () -> store.put(key, null)));
         left.clear();
-        return false;
     }
 }

@@ -63,21 +63,30 @@ final class SuppressBuffer implements StateStore, CachedStore<Object, Object> {
 
     @Override
     public void flushCache() {
-        String topic = Objects.requireNonNull(task).changelogTopic(name);
+        TaskContext owner = Objects.requireNonNull(task);
+        String topic = owner.changelogTopic(name);
         if (topic != null) {
+            int partition = owner.taskId().partition();
             for (Bytes key : dirty) {
                 BufferedUpdate update = held.get(key);
-                task.send(
-                        new ProducerRecord<byte[], byte[]>(
-                                topic,
-                                task.taskId().partition(),
-                                key.get(),
-                                update == null ? null : update.encode(),
-                                update == null ? null : BufferedUpdate.versionHeaders()),
-                        name);
+                if (update == null) {
+                    owner.afterResults(() -> logDeletion(owner, topic, key));
+                } else {
+                    owner.send(
+                            new ProducerRecord<>(
+                                    topic, partition, key.get(), update.encode(), BufferedUpdate.versionHeaders()),
+                            name);
+                }
             }
         }
         dirty.clear();
+    }
+
+    /** The flush of another cache may have brought the key back. */
+    private void logDeletion(TaskContext owner, String topic, Bytes key) {
+        if (!held.containsKey(key)) {
+            owner.send(new ProducerRecord<>(topic, owner.taskId().partition(), key.get(), null), name);
+        }
     }
 
     @Override

@@ -260,6 +260,17 @@ public final class Task {
         } while (context.prepareCommit());
     }
 
+    /** Whether writes wait for {@link #resultsDelivered}. */
+    public boolean holdsWrites() {
+        return !context.heldWrites.isEmpty();
+    }
+
+    /** Runs the writes that wait. Call when the caches are flushed and the brokers have all that was sent. */
+    public void resultsDelivered() {
+        context.heldWrites.forEach(Runnable::run);
+        context.heldWrites.clear();
+    }
+
     /** Repeats until a pass has begun with clean caches, because a flush can write to a store that came earlier. */
     public void emptyCaches() {
         boolean again;

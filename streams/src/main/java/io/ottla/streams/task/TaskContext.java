@@ -36,6 +36,7 @@ public class TaskContext extends BaseContext implements StoreContext {
     final Map<String, Long> progress = new HashMap<>();
     final Schedule byStreamTime = new Schedule();
     final Schedule byWallClock = new Schedule();
+    final List<Runnable> heldWrites = new ArrayList<>();
 
     @Nullable
     RecordContext current;
@@ -72,6 +73,7 @@ public class TaskContext extends BaseContext implements StoreContext {
         progress.clear();
         shared.clear();
         afterCommit.clear();
+        heldWrites.clear();
     }
 
     /** Actions that run before each commit, when the caches are clean. Each returns whether it forwarded records. */
@@ -82,6 +84,18 @@ public class TaskContext extends BaseContext implements StoreContext {
     /** Whether a restore can find changelog records whose inputs and results were never committed. */
     public boolean keepsUncommittedWrites() {
         return host.keepsUncommittedWrites();
+    }
+
+    /**
+     * Runs a write that must not outlast the results so far, such as a deletion from a buffer whose inputs are committed.
+     * Without a transaction it waits until the next commit has delivered those results. It must not forward records.
+     */
+    public void afterResults(Runnable write) {
+        if (keepsUncommittedWrites()) {
+            heldWrites.add(write);
+        } else {
+            write.run();
+        }
     }
 
     /** Actions that run after each commit, until the processors are closed. */

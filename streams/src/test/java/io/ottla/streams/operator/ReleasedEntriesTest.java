@@ -6,12 +6,16 @@ import io.ottla.streams.task.RunningTask;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.JoinWindows;
 import org.apache.kafka.streams.kstream.Joined;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.Suppressed;
+import org.apache.kafka.streams.kstream.Suppressed.BufferConfig;
 import org.apache.kafka.streams.state.Stores;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +84,24 @@ class ReleasedEntriesTest {
             next.pipe("in", "d", "v", 400);
             next.commit();
             assertThat(next.output()).containsExactly("c=1");
+        }
+    }
+
+    @Test
+    void aSuppressedKeyThatReturnsDuringACommitStaysInTheChangelog() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("in").suppress(Suppressed.untilTimeLimit(Duration.ofMillis(10), BufferConfig.unbounded()));
+        try (RunningTask task = RunningTask.start(builder, folder, Map.of("statestore.cache.max.bytes", 0))) {
+            task.host.killable = true;
+            task.pipe("in", "a", "v", 100);
+            task.pipe("in", "b", "v", 200);
+            task.task.flushCaches();
+            task.pipe("in", "a", "v", 300);
+            task.commit();
+            assertThat(task.sent)
+                    .filteredOn(record -> record.topic().contains("SUPPRESS"))
+                    .extracting(record -> Utils.utf8(record.key()) + (record.value() == null ? " left" : " waits"))
+                    .containsExactly("b waits", "a waits", "b left");
         }
     }
 }

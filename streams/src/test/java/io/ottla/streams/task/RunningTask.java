@@ -135,6 +135,7 @@ public final class RunningTask implements AutoCloseable {
     /** Flushes the caches and the stores. */
     public void commit() {
         task.flushCaches();
+        task.resultsDelivered();
         task.committed(Map.of());
         collect();
     }

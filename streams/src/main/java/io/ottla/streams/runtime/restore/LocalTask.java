@@ -249,7 +249,7 @@ public final class LocalTask implements TaskHost {
 
     /** Whether a logged store has changed since {@link #committed}. */
     public boolean hasUncommittedChanges() {
-        return loggedSinceCommit || core().cachesDirty();
+        return loggedSinceCommit || core().cachesDirty() || core().holdsWrites();
     }
 
     /** Notes that everything in the stores is committed. */

@@ -37,6 +37,10 @@ final class Committer {
     /** Returns false if a rebalance postponed the commit. */
     boolean commit(List<ActiveTask> tasks) {
         tasks.forEach(task -> task.local().core().flushCaches());
+        if (tasks.stream().anyMatch(task -> task.local().core().holdsWrites())) {
+            output.flush();
+            tasks.forEach(task -> task.local().core().resultsDelivered());
+        }
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         tasks.forEach(task -> offsets.putAll(task.uncommitted(marks())));
         if (output.pending() || !offsets.isEmpty()) {
