@@ -1,7 +1,6 @@
 package io.ottla.mirror.link;
 
 import static io.ottla.clients.KafkaResults.result;
-import static java.util.Objects.requireNonNull;
 
 import io.ottla.clients.ClusterClients;
 import java.time.Duration;
@@ -12,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
@@ -26,7 +25,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
-import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /** Copies the committed offsets of groups to the mirrors of one link. */
 final class GroupSync {
@@ -101,7 +99,7 @@ final class GroupSync {
         var ends = committer.ends(partitions, IsolationLevel.READ_UNCOMMITTED);
         var wanted = only(due, ends.values().keySet());
         new EpochEnds(source, clients).lower(wanted.values(), ends.values());
-        Map<String, KafkaException> failures = commit(wanted, ends.values(), problems);
+        Map<String, KafkaException> failures = new TreeMap<>(commit(wanted, ends.values(), problems));
         failures.putAll(originals.failures());
         if (!failures.isEmpty()) {
             var first = failures.entrySet().iterator().next();
@@ -184,62 +182,27 @@ final class GroupSync {
             Map<String, Map<TopicPartition, OffsetAndMetadata>> wanted,
             Map<TopicPartition, Long> ends,
             Map<String, String> problems) {
-        var copies = committed(target, wanted.keySet());
-        Map<String, Set<TopicPartition>> changed = new HashMap<>();
-        Map<String, KafkaFuture<Void>> commits = new HashMap<>();
-        copies.values().forEach((group, current) -> {
-            var offsets = requireNonNull(wanted.get(group));
-            var changes = GroupOffsets.changes(offsets, previous.of(group, offsets.keySet()), current, ends);
-            if (!changes.isEmpty()) {
-                changed.put(group, changes.keySet());
-                commits.put(
-                        group,
-                        committer
-                                .admin()
-                                .alterConsumerGroupOffsets(group, changes)
-                                .all());
-            }
-        });
-        Map<String, KafkaException> failures = new TreeMap<>(Answers.of(commits).failures());
-        Map<String, Set<TopicPartition>> refused = new TreeMap<>(changed);
-        refused.keySet().removeIf(group -> !(failures.get(group) instanceof UnknownMemberIdException));
-        failures.keySet().removeAll(refused.keySet());
-        failures.putAll(copies.failures());
-        reportRefused(refused, problems);
-        wanted.forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
-            // Without the saved offsets, a group that seems to read ahead may have been reset.
-            boolean judged =
-                    previous.isLoaded() || changed.getOrDefault(group, Set.of()).contains(partition);
-            if (judged
-                    && !failures.containsKey(group)
-                    && !refused.getOrDefault(group, Set.of()).contains(partition)) {
-                previous.put(group, partition, offset.offset());
-            }
-        }));
-        return failures;
-    }
-
-    /** A group with members here owns its offsets in the topics that they read. Removes those, and reports the others. */
-    private void reportRefused(Map<String, Set<TopicPartition>> refused, Map<String, String> problems) {
-        if (refused.isEmpty()) {
-            return;
+        GroupCommits commits = new GroupCommits(wanted, previous, committed(target, wanted.keySet()), ends);
+        Map<String, KafkaFuture<Void>> sent = new HashMap<>();
+        commits.changes().forEach((group, changes) -> sent.put(group, committer.admin().alterConsumerGroupOffsets(group, changes).all()));
+        Answers.of(sent).failures().forEach(commits::failed);
+        if (!commits.withMembers().isEmpty()) {
+            Answers.of(target.admin().describeConsumerGroups(commits.withMembers()).describedGroups())
+                    .values()
+                    .forEach((group, description) -> commits.membersRead(group, topicsOf(description)));
         }
-        var described = Answers.of(
-                target.admin().describeConsumerGroups(refused.keySet()).describedGroups());
-        described.values().forEach((group, description) -> {
-            Set<String> read = description.members().stream()
-                    .flatMap(member -> member.assignment().topicPartitions().stream())
-                    .map(TopicPartition::topic)
-                    .collect(Collectors.toSet());
-            requireNonNull(refused.get(group)).removeIf(partition -> read.contains(partition.topic()));
-        });
-        Map<String, Set<String>> byTopic = new TreeMap<>();
-        refused.forEach((group, partitions) ->
-                partitions.forEach(partition -> byTopic.computeIfAbsent(partition.topic(), topic -> new TreeSet<>())
-                        .add(group)));
-        byTopic.forEach((topic, groups) -> problems.put(
+        commits.refusedByTopic().forEach((topic, groups) -> problems.put(
                 REFUSED + topic,
                 "the offsets of " + named(groups) + " are not copied, because a group with members here takes none"));
+        commits.remember();
+        return commits.failures();
+    }
+
+    private static Set<String> topicsOf(ConsumerGroupDescription group) {
+        return group.members().stream()
+                .flatMap(member -> member.assignment().topicPartitions().stream())
+                .map(TopicPartition::topic)
+                .collect(Collectors.toSet());
     }
 
     private static String named(Collection<?> things) {

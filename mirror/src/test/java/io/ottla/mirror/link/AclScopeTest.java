@@ -47,17 +47,17 @@ class AclScopeTest {
     void everythingIsCopiedOnRequest() {
         Set<AclBinding> wide = acls("+topic:*", "+group:app*", "+transactional_id:app*");
         assertThat(AclScope.ALL.copies(wide, NAMES)).isEqualTo(wide);
-        assertThat(AclSync.warning(Optional.of(AclScope.ALL), wide)).isEmpty();
+        assertThat(AclChoice.warning(Optional.of(AclScope.ALL), wide)).isEmpty();
     }
 
     @Test
     void warnsOfGrantsThatAreLeftOutAndOfALinkWithoutAScope() {
-        assertThat(AclSync.warning(Optional.of(AclScope.MIRRORS), acls("+transactional_id:app*"))
+        assertThat(AclChoice.warning(Optional.of(AclScope.MIRRORS), acls("+transactional_id:app*"))
                         .orElseThrow())
                 .contains("User:etl on app*", "acl.scope");
-        assertThat(AclSync.warning(Optional.empty(), acls("+topic:*")).orElseThrow())
+        assertThat(AclChoice.warning(Optional.empty(), acls("+topic:*")).orElseThrow())
                 .contains("acl.scope=mirrors");
-        assertThat(AclSync.warning(Optional.empty(), acls("+topic:orders"))).isEmpty();
+        assertThat(AclChoice.warning(Optional.empty(), acls("+topic:orders"))).isEmpty();
     }
 
     private static Set<AclBinding> acls(String... texts) {
