@@ -2,6 +2,7 @@ package io.ottla.keys;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.security.auth.Subject;
 import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class LateTokenLogin extends OAuthBearerRefreshingLogin {
     private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 
+    private final AtomicInteger failures = new AtomicInteger();
+    private @Nullable LoginException failure;
     private boolean loggedIn;
 
     /** Lets Kafka's clients in this JVM call the token URL of these settings. The caller has checked that the node allows it. */
@@ -33,21 +36,35 @@ public final class LateTokenLogin extends OAuthBearerRefreshingLogin {
         return null;
     }
 
-    /** Fetches the first token at the first call. Blocks. */
+    /**
+     * Fetches the first token at the first call. Blocks. Callers that wait together share one failure: with a silent issuer, a
+     * time-out for each would make their queue grow.
+     */
     @Override
-    public synchronized Subject subject() {
-        if (!loggedIn) {
-            try {
-                super.login();
-            } catch (LoginException e) {
+    public Subject subject() {
+        int earlier = failures.get();
+        synchronized (this) {
+            if (!loggedIn && failures.get() == earlier) {
+                tryLogin();
+            }
+            if (!loggedIn) {
                 // Kafka has logged the issuer's answer.
                 throw new SaslAuthenticationException(
                         "cannot get a token: check the token URL and the client's credentials, and see the node's log",
-                        e);
+                        failure);
             }
-            loggedIn = true;
+            return super.subject();
         }
-        return super.subject();
+    }
+
+    private void tryLogin() {
+        try {
+            super.login();
+            loggedIn = true;
+        } catch (LoginException e) {
+            failure = e;
+            failures.incrementAndGet();
+        }
     }
 
     /** Does not wait for the refreshing thread, which may be waiting for the issuer. */

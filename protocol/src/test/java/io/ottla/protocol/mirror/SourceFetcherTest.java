@@ -131,6 +131,21 @@ class SourceFetcherTest {
     }
 
     @Test
+    void triesAFailingConnectionOrLoginEveryTwoSecondsInTheEnd() {
+        source.reachable = false;
+        SourcePartition partition = ask(0, 50);
+        run(10_000);
+        source.connected.clear();
+
+        for (int tenth = 0; tenth < 200; tenth++) {
+            fetcher.fetch(partition, partition.position);
+            run(100);
+        }
+
+        assertThat(source.connected).hasSize(10);
+    }
+
+    @Test
     void aSilentOrMisnamedPartitionStopsNoOther() {
         source.silentPartition = 1;
         source.lie = data -> data.partitionIndex() == 0 ? data.setPartitionIndex(99) : data;
