@@ -69,6 +69,22 @@ class LinkOperationsTest {
     }
 
     @Test
+    void aFailoverOfAPausedMirrorNamesTheOffsetsThatWereHeldBack() {
+        EAST.create("frozen-out");
+        mirror("frozen", Map.of());
+        WEST.actOn("frozen", "frozen-out", "pause");
+        EAST.write("frozen-out", "result");
+        EAST.commit("frozen", 1);
+        WEST.awaitLink("frozen", "/problems/group offsets", "frozen-out-0");
+
+        WEST.act("frozen", "pause");
+        soon(() -> assertThat(WEST.get(LINKS + "/frozen").path("problems")).isEmpty());
+        assertThat(WEST.act("frozen", "failover")).contains("held back");
+        assertThat(WEST.actOn("frozen", "frozen-out", "failover")).isEqualTo("writable");
+        soon(() -> assertThat(WEST.get(LINKS + "/frozen").path("warnings")).isEmpty());
+    }
+
+    @Test
     void aPromoteAndASettingCopyOffsetsThatAreAhead() {
         EAST.create("ahead-out");
         mirror("ahead", Map.of("consumer.offset.hold.back", "false"));
@@ -272,6 +288,7 @@ class LinkOperationsTest {
         String address = LINKS + "/stall/configs/bootstrap.servers";
         json(WEST.send("PUT", address, Map.of("value", WEST.cluster.bootstrapServers())));
         WEST.awaitStatus("stall", "/stalled/reason", "belongs to cluster");
+        assertThat(WEST.act("stall", "failover?validate_only=true")).isEqualTo("what it would lose is unknown");
         JsonNode since = WEST.get(LINKS + "/stall/mirrors/stall").at("/stalled/since");
         assertThat(WEST.metrics())
                 .containsPattern("ottla_mirror_stalled_seconds.link=\"stall\". [1-9]")

@@ -34,6 +34,7 @@ import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
@@ -146,6 +147,70 @@ class SecuredMirrorTest {
         for (Side side : List.of(east, west)) {
             result(side.admin.deleteAcls(List.of(grant.toFilter())).all());
         }
+    }
+
+    @Test
+    void aNarrowedCopyDoesNotOutliveItsWildcardAtTheOldSource() {
+        var fay = new AccessControlEntry("User:fay", "*", AclOperation.READ, AclPermissionType.ALLOW);
+        AclBinding wide = acl(ResourceType.TOPIC, "*", fay);
+        east.create("drill", "a");
+        result(east.admin.createAcls(List.of(wide)).all());
+        json(west.tryLink("drill", east, "", asAdmin("secret")));
+        soon(() -> assertThat(copiedAcls()).contains(acl(ResourceType.TOPIC, "drill", fay)));
+        Map<String, String> back = new HashMap<>(asAdmin("secret"));
+        back.put("topics", "drilled.*");
+        json(east.tryLink("drilled", west, "", back));
+
+        west.act("drill", "reverse-and-start-mirror");
+        east.awaitLink("drilled", "/topic_names/0", "drill");
+        east.awaitRounds("drilled", west);
+        var ofFay = new AclBindingFilter(ResourcePatternFilter.ANY, fay.toFilter());
+        assertThat(result(east.admin.describeAcls(ofFay).values())).containsExactly(wide);
+
+        west.deleteLinks();
+        east.deleteLinks();
+        for (Side side : List.of(east, west)) {
+            result(side.admin.deleteAcls(List.of(ofFay)).all());
+        }
+    }
+
+    @Test
+    void aLinkThatMaySeeNoGroupSaysSo() {
+        var read = new AccessControlEntry("User:carol", "*", AclOperation.READ, AclPermissionType.ALLOW);
+        var settings =
+                new AccessControlEntry("User:carol", "*", AclOperation.DESCRIBE_CONFIGS, AclPermissionType.ALLOW);
+        AclBinding group = acl(ResourceType.GROUP, "blind", read);
+        east.create("blind", "a");
+        east.commit("blind", 1);
+        result(east.admin
+                .createAcls(List.of(acl(ResourceType.TOPIC, "blind", read), acl(ResourceType.TOPIC, "blind", settings)))
+                .all());
+        Map<String, String> link = new HashMap<>(login("PLAIN", PlainLoginModule.class, "carol", "secret"));
+        link.put("acl.sync.enable", "false");
+        soon(() -> assertThat(
+                        west.tryLink("blind", east, "&validate_only=true", link).body())
+                .contains("mirroring"));
+        json(west.tryLink("blind", east, "", link));
+
+        west.awaitLink("blind", "/warnings/groups", "allow DESCRIBE");
+        assertThat(west.act("blind", "failover?validate_only=true")).contains("no offsets are copied");
+        assertThat(west.attempt("blind", "promote?validate_only=true")
+                        .path("warning")
+                        .asText())
+                .contains("no offsets are copied");
+
+        assertThat(west.send(
+                                "POST",
+                                LINKS + "/blind/mirrors:reverse-and-start-mirror",
+                                Map.of("mirror_topic_name_pattern", ".*"))
+                        .body())
+                .contains("the source does not show its links");
+
+        result(east.admin.createAcls(List.of(group)).all());
+        west.awaitCommitted("blind", 1);
+        soon(() -> assertThat(west.get(LINKS + "/blind").path("warnings")).isEmpty());
+        west.deleteLinks();
+        result(east.admin.deleteAcls(List.of(group.toFilter())).all());
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
@@ -38,6 +39,30 @@ final class AclChoice {
         originals = new HashSet<>(atSource);
         originals.removeIf(acl -> !settings.selectsAcl(acl, mirrored));
         this.present = present;
+    }
+
+    /**
+     * The source's ACLs without its copies of this cluster's own. Copied back, those would outlive the revocation of their originals.
+     *
+     * @param origins by key, for each ACL that a link of the source created there, the cluster that it belongs to
+     * @param here the id of this cluster
+     */
+    static Set<AclBinding> withoutReturns(
+            Link link, Set<AclBinding> atSource, Map<String, String> origins, String here, Set<AclBinding> present) {
+        Set<String> created = Notes.ACL.read(link).keySet();
+        Map<AccessControlEntry, List<AclBinding>> ownWide = present.stream()
+                .filter(acl -> AclScope.MIRRORS.narrows(acl.pattern()) && !created.contains(AclPlan.key(acl)))
+                .collect(Collectors.groupingBy(AclBinding::entry));
+        Set<AclBinding> rest = new HashSet<>(atSource);
+        rest.removeIf(acl -> {
+            String origin = origins.get(AclPlan.key(acl));
+            // A failover gives a narrowed copy to the source, while its wildcard or prefix is still here.
+            return origin != null
+                    && (origin.equals(here)
+                            || ownWide.getOrDefault(acl.entry(), List.of()).stream()
+                                    .anyMatch(own -> AclScope.includes(own.pattern(), acl.pattern())));
+        });
+        return rest;
     }
 
     /** Whether an ACL is narrowed to the link's groups. */

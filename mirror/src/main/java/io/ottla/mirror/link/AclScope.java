@@ -62,6 +62,11 @@ enum AclScope {
                 .toList();
     }
 
+    /** Whether the pattern has a wildcard or a prefix, and includes the other. */
+    static boolean includes(ResourcePattern wide, ResourcePattern narrow) {
+        return MIRRORS.narrows(wide) && contains(wide, narrow);
+    }
+
     private static boolean contains(ResourcePattern wide, ResourcePattern target) {
         return wide.resourceType() == target.resourceType()
                 && !LinkSettings.isSubject(target)

@@ -39,11 +39,10 @@ final class AclSync {
         acls(link, target, "this cluster").ifPresent(present -> {
             // A note exists before its ACL and after it, so one of the two readings has it.
             Map<String, String> origins = origins(source);
-            acls(link, source, "the source").ifPresent(originals -> {
+            acls(link, source, "the source").ifPresent(atSource -> {
                 origins.putAll(origins(source));
-                String here = target.clusterId();
-                // A copy of this cluster's own ACL would bring that ACL back after it is revoked.
-                originals.removeIf(acl -> here.equals(origins.get(AclPlan.key(acl))));
+                Set<AclBinding> originals =
+                        AclChoice.withoutReturns(link, atSource, origins, target.clusterId(), present);
                 AclChoice choice = new AclChoice(link, mirrors, originals, present);
                 AclPlan plan = choice.plan(choice.needsGroups() ? groups(link, source, target, choice) : Set.of());
                 warning = choice.warning();
@@ -119,7 +118,8 @@ final class AclSync {
         Set<String> created = Notes.ACL.read(link).keySet();
         if (!created.isEmpty()) {
             acls(link, target, "this cluster")
-                    .ifPresent(present -> Notes.ACL.remove(target, link.name(), AclChoice.covering(present, created, topics)));
+                    .ifPresent(present ->
+                            Notes.ACL.remove(target, link.name(), AclChoice.covering(present, created, topics)));
         }
     }
 

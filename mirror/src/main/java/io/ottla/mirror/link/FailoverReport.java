@@ -34,9 +34,8 @@ final class FailoverReport {
         this.link = link;
         this.mirrors = mirrors;
         problems = Notes.PROBLEM.read(link);
-        aboutOffsets = problems.containsKey(GroupSync.HELD)
-                ? "group offsets are held back, so groups may repeat records, or have no offset here and start by auto.offset.reset"
-                : "";
+        Notes.WARNING.read(link).forEach(problems::putIfAbsent);
+        aboutOffsets = problems.containsKey(GroupSync.HELD) ? GroupSync.HELD_EFFECT : "";
     }
 
     /** Copies the offsets that wait for other partitions, because their groups move now. */
@@ -51,7 +50,7 @@ final class FailoverReport {
             LinkAdmin target = new LinkAdmin(reader);
             CopiedOffsets copied = new CopiedOffsets(link.name());
             copied.load(clients, target, LinkCommands.STATUS_TIMEOUT);
-            new GroupSync(target, new LinkAdmin(committer), clients, copied)
+            new GroupSync(target, new LinkAdmin(committer), clients, copied, new OffsetWarnings(Map.of()))
                     .sync(
                             cluster.checked(link.sourceId()),
                             link.settings(),
@@ -100,7 +99,10 @@ final class FailoverReport {
         String name = status.topic().name();
         status.missingPartitions().ifPresent(reason -> problems.put(LinkSync.TOPIC + name, reason));
         return result(
-                status.topic(), "would lose " + (status.isExact() ? "" : "at least ") + status.totalLag() + " offsets");
+                status.topic(),
+                status.isExact() || status.totalLag() > 0
+                        ? "would lose " + (status.isExact() ? "" : "at least ") + status.totalLag() + " offsets"
+                        : "what it would lose is unknown");
     }
 
     TopicResult writable(MirrorTopic topic) {
@@ -123,11 +125,12 @@ final class FailoverReport {
                                         : "",
                                 ofTopic.startsWith(MirrorTopic.FEWER_PARTITIONS) ? ofTopic : "",
                                 problems.getOrDefault(GroupSync.REFUSED + topic.name(), ""),
-                                problems.getOrDefault("groups", ""),
+                                problems.getOrDefault(GroupSync.SUBJECT, ""),
                                 withCopiedOffsets.contains(topic.name())
                                         ? "its group offsets were copied although they are ahead of other mirrors, which may lack the groups' results"
                                         : aboutOffsets)
                         .filter(text -> !text.isEmpty())
+                        .distinct()
                         .collect(Collectors.joining("; ")));
     }
 }

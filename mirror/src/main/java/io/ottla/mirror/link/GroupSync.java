@@ -6,6 +6,7 @@ import io.ottla.clients.ClusterClients;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,11 +32,18 @@ final class GroupSync {
     /** Brokers refuse this client's commits once a failover has begun, so that a late one cannot skip records. */
     static final String CLIENT_ID = "ottla-link-offsets-keeper";
 
+    /** The subject of problems and warnings that concern all groups. */
+    static final String SUBJECT = "groups";
+
     /** The subject of the problem that offsets wait for other partitions. */
     static final String HELD = "group offsets";
 
-    /** With a topic, the subject of the problem that groups with members here lack its offsets. */
+    /** With a topic, the subject of the problem that groups with members here lack its offsets, and of its {@link OffsetWarnings}. */
     static final String REFUSED = "groups of ";
+
+    /** What held offsets mean for a failover. */
+    static final String HELD_EFFECT =
+            "group offsets are held back, so groups may repeat records, or have no offset here and start by auto.offset.reset";
 
     private static final Duration CATCH_UP_POLL = Duration.ofMillis(100);
     private static final int CATCH_UP_POLLS = 4;
@@ -46,6 +54,7 @@ final class GroupSync {
     private final LinkAdmin committer;
     private final ClusterClients clients;
     private final CopiedOffsets previous;
+    private final OffsetWarnings warnings;
     private final HeldOffsets held = new HeldOffsets();
 
     /** Why offsets are copied. */
@@ -58,11 +67,17 @@ final class GroupSync {
         LAST
     }
 
-    GroupSync(LinkAdmin target, LinkAdmin committer, ClusterClients clients, CopiedOffsets previous) {
+    GroupSync(
+            LinkAdmin target,
+            LinkAdmin committer,
+            ClusterClients clients,
+            CopiedOffsets previous,
+            OffsetWarnings warnings) {
         this.target = target;
         this.committer = committer;
         this.clients = clients;
         this.previous = previous;
+        this.warnings = warnings;
     }
 
     /**
@@ -88,6 +103,7 @@ final class GroupSync {
         List<String> groups = consumerGroups(result(listed.valid()))
                 .filter(settings::selectsGroup)
                 .toList();
+        warnings.groupsHidden(groups.isEmpty() && source.deniesDescribeOnCluster());
         var originals = occasion == Occasion.LAST ? stable(source, groups, partitions) : committed(source, groups);
         var read = only(originals.values(), Set.copyOf(partitions));
         var due = read;
@@ -101,6 +117,9 @@ final class GroupSync {
         new EpochEnds(source, clients).lower(wanted.values(), ends.values());
         Map<String, KafkaException> failures = new TreeMap<>(commit(wanted, ends.values(), problems));
         failures.putAll(originals.failures());
+        if (occasion == Occasion.ROUND) {
+            noteLacking(active, problems.containsKey(HELD) ? heldTopics(read, due) : Set.of(), problems);
+        }
         if (!failures.isEmpty()) {
             var first = failures.entrySet().iterator().next();
             throw new KafkaException(
@@ -148,7 +167,7 @@ final class GroupSync {
         long usualMs = Math.max(USUAL_WAIT_MS, 2 * settings.interval().toMillis());
         release.waiting()
                 .filter(wait -> nowMs - wait.sinceMs() >= usualMs || !copying.containsAll(wait.partitions()))
-                .filter(wait -> holdsAny(offsets, release.offsets()))
+                .filter(wait -> !heldTopics(offsets, release.offsets()).isEmpty())
                 .ifPresent(wait -> problems.put(
                         HELD,
                         "they are held back, because they are ahead of " + named(wait.partitions())
@@ -163,19 +182,31 @@ final class GroupSync {
         return ends;
     }
 
-    /** Whether one of the source's offsets is neither copied nor released. */
-    private boolean holdsAny(
+    /** The topics in which one of the source's offsets is neither copied nor released. */
+    private Set<String> heldTopics(
             Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets,
             Map<String, Map<TopicPartition, OffsetAndMetadata>> released) {
-        return offsets.entrySet().stream().anyMatch(group -> {
-            Map<TopicPartition, Long> copied =
-                    previous.of(group.getKey(), group.getValue().keySet());
-            released.getOrDefault(group.getKey(), Map.of())
-                    .forEach((each, offset) -> copied.put(each, offset.offset()));
-            return group.getValue().entrySet().stream()
-                    .anyMatch(each -> copied.getOrDefault(each.getKey(), -1L)
-                            != each.getValue().offset());
+        Set<String> topics = new HashSet<>();
+        offsets.forEach((group, atSource) -> {
+            Map<TopicPartition, Long> copied = previous.of(group, atSource.keySet());
+            released.getOrDefault(group, Map.of()).forEach((each, offset) -> copied.put(each, offset.offset()));
+            atSource.forEach((partition, offset) -> {
+                if (copied.getOrDefault(partition, -1L) != offset.offset()) {
+                    topics.add(partition.topic());
+                }
+            });
         });
+        return topics;
+    }
+
+    private void noteLacking(Collection<MirrorTopic> active, Set<String> heldTopics, Map<String, String> problems) {
+        warnings.examined(MirrorTopic.namesOf(active.stream()
+                .filter(mirror -> mirror.partitions().stream().allMatch(mirror::isCopying))
+                .toList()));
+        heldTopics.forEach(topic -> warnings.lacks(topic, HELD_EFFECT));
+        for (String topic : MirrorTopic.namesOf(active)) {
+            Optional.ofNullable(problems.get(REFUSED + topic)).ifPresent(reason -> warnings.lacks(topic, reason));
+        }
     }
 
     private Map<String, KafkaException> commit(
@@ -184,16 +215,26 @@ final class GroupSync {
             Map<String, String> problems) {
         GroupCommits commits = new GroupCommits(wanted, previous, committed(target, wanted.keySet()), ends);
         Map<String, KafkaFuture<Void>> sent = new HashMap<>();
-        commits.changes().forEach((group, changes) -> sent.put(group, committer.admin().alterConsumerGroupOffsets(group, changes).all()));
+        commits.changes()
+                .forEach((group, changes) -> sent.put(
+                        group,
+                        committer
+                                .admin()
+                                .alterConsumerGroupOffsets(group, changes)
+                                .all()));
         Answers.of(sent).failures().forEach(commits::failed);
         if (!commits.withMembers().isEmpty()) {
-            Answers.of(target.admin().describeConsumerGroups(commits.withMembers()).describedGroups())
+            Answers.of(target.admin()
+                            .describeConsumerGroups(commits.withMembers())
+                            .describedGroups())
                     .values()
                     .forEach((group, description) -> commits.membersRead(group, topicsOf(description)));
         }
-        commits.refusedByTopic().forEach((topic, groups) -> problems.put(
-                REFUSED + topic,
-                "the offsets of " + named(groups) + " are not copied, because a group with members here takes none"));
+        commits.refusedByTopic()
+                .forEach((topic, groups) -> problems.put(
+                        REFUSED + topic,
+                        "the offsets of " + named(groups)
+                                + " are not copied, because a group with members here takes none"));
         commits.remember();
         return commits.failures();
     }

@@ -94,7 +94,7 @@ final class Keeper extends Job {
         LinkSync running = sync;
         if (running == null) {
             stalls.inherit(LinkStalls.stored(link));
-            running = new LinkSync(name, clients, stalls);
+            running = new LinkSync(link, clients, stalls);
             sync = running;
         }
         Map<String, String> problems = new TreeMap<>();

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -30,6 +31,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
@@ -151,6 +153,18 @@ record LinkAdmin(Admin admin) {
 
     String clusterId() {
         return result(admin.describeCluster().clusterId());
+    }
+
+    /** Without that right, a cluster lists only the groups that the user may describe. Kafka before 2.3 does not tell. */
+    boolean deniesDescribeOnCluster() {
+        try {
+            Set<AclOperation> allowed =
+                    result(admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
+                            .authorizedOperations());
+            return allowed != null && !allowed.contains(AclOperation.DESCRIBE);
+        } catch (UnsupportedVersionException e) {
+            return false;
+        }
     }
 
     Set<String> topicNames() {

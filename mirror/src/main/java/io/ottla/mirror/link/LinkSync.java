@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -23,18 +24,20 @@ final class LinkSync {
     private final KeeperClients clients;
     private final LinkAdmin target;
     private final CopiedOffsets copied;
+    private final OffsetWarnings offsetWarnings;
     private final GroupSync groups;
     private final Promotion promotion;
     private final AclSync acls = new AclSync();
     private final LinkStalls stalls;
     private final Map<String, String> warnings = new TreeMap<>();
 
-    LinkSync(String link, KeeperClients clients, LinkStalls stalls) {
+    LinkSync(Link link, KeeperClients clients, LinkStalls stalls) {
         this.clients = clients;
         this.stalls = stalls;
         target = clients.target();
-        copied = new CopiedOffsets(link);
-        groups = new GroupSync(target, clients.committer(), clients.all(), copied);
+        copied = new CopiedOffsets(link.name());
+        offsetWarnings = new OffsetWarnings(Notes.WARNING.read(link));
+        groups = new GroupSync(target, clients.committer(), clients.all(), copied, offsetWarnings);
         promotion = new Promotion(target);
     }
 
@@ -90,6 +93,10 @@ final class LinkSync {
         topics.problems().forEach((topic, reason) -> problems.put(TOPIC + topic, reason));
         warnings.clear();
         acls.warning().filter(text -> link.settings().syncsAcls()).ifPresent(text -> warnings.put("acls", text));
+        warnings.putAll(offsetWarnings.endRound(all.stream()
+                .filter(mirror -> mirror.isLinked() && link.settings().syncsGroups())
+                .map(MirrorTopic::name)
+                .collect(Collectors.toSet())));
 
         Set<String> requested = Promotion.topics(link, Promotion.REQUESTED);
         requested.removeAll(topics.problems().keySet());
@@ -148,7 +155,7 @@ final class LinkSync {
         if (settings.syncsAcls() && !active.isEmpty()) {
             attempt("acls", problems, () -> acls.sync(link, source, target, topics));
         }
-        attempt("groups", problems, () -> groups.sync(source, settings, topics, active, occasion, problems));
+        attempt(GroupSync.SUBJECT, problems, () -> groups.sync(source, settings, topics, active, occasion, problems));
         return problems;
     }
 

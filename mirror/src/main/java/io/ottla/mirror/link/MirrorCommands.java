@@ -112,8 +112,9 @@ final class MirrorCommands {
         swap.ifPresent(then -> put(Notes.SWAP, Optional.of(then.name())));
         note(mirrors.keySet(), Promotion.REQUESTED);
         Map<String, String> problems = Notes.PROBLEM.read(link);
+        String aboutGroups = Notes.WARNING.read(link).getOrDefault(GroupSync.SUBJECT, "");
         for (String name : mirrors.keySet()) {
-            String obstacles = Stream.of("acls", "groups", skipGroups ? "" : GroupSync.REFUSED + name)
+            String obstacles = Stream.of("acls", GroupSync.SUBJECT, skipGroups ? "" : GroupSync.REFUSED + name)
                     .flatMap(subject -> Stream.ofNullable(problems.get(subject)))
                     .collect(Collectors.joining("; "));
             results.put(
@@ -121,7 +122,10 @@ final class MirrorCommands {
                     TopicResult.done(
                                     name,
                                     obstacles.isEmpty() ? "promoting" : "promoting; it may have to wait: " + obstacles)
-                            .warning(skipGroups ? problems.getOrDefault(GroupSync.REFUSED + name, "") : ""));
+                            .warning(
+                                    skipGroups
+                                            ? problems.getOrDefault(GroupSync.REFUSED + name, aboutGroups)
+                                            : aboutGroups));
         }
         return List.copyOf(results.values());
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -91,6 +92,10 @@ record Swap(Link link, LinkAdmin source, LinkAdmin target) {
         } catch (InvalidTopicException | UnknownTopicOrPartitionException e) {
             throw new InvalidRequestException(
                     "the source is not Ottla, so it cannot follow: promote, and use a flow", e);
+        } catch (AuthorizationException e) {
+            throw new InvalidRequestException(
+                    "the source does not show its links: it must be Ottla, and allow this link ALTER on the cluster",
+                    e);
         }
         String here = target.clusterId();
         links.values().removeIf(clusterId -> !clusterId.equals(here));

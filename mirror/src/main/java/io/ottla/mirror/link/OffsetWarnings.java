@@ -1,0 +1,62 @@
+package io.ottla.mirror.link;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Decides the warnings about group offsets. A round reports problems only for the mirrors that copy. What a mirror lacked when it
+ * stopped is still missing at a failover, so it stays as a warning.
+ */
+final class OffsetWarnings {
+    private static final String NO_GROUPS =
+            "no offsets are copied, because the source shows no groups: allow DESCRIBE on"
+                    + " the groups or the cluster there, or set consumer.offset.sync.enable=false";
+
+    private final Map<String, String> reasonsByTopic = new HashMap<>();
+    private final Set<String> examined = new HashSet<>();
+    private boolean groupsHidden;
+
+    /** Continues the warnings that a keeper has published. */
+    OffsetWarnings(Map<String, String> published) {
+        published.forEach((subject, reason) -> {
+            if (subject.startsWith(GroupSync.REFUSED)) {
+                reasonsByTopic.put(subject.substring(GroupSync.REFUSED.length()), reason);
+            }
+        });
+        groupsHidden = published.containsKey(GroupSync.SUBJECT);
+    }
+
+    /** Whether the source lists no group and may be hiding them. */
+    void groupsHidden(boolean hidden) {
+        groupsHidden = hidden;
+    }
+
+    /** A round has compared the offsets in all partitions of these topics. */
+    void examined(Collection<String> topics) {
+        examined.addAll(topics);
+        topics.forEach(reasonsByTopic::remove);
+    }
+
+    void lacks(String topic, String reason) {
+        reasonsByTopic.put(topic, reason);
+    }
+
+    /** Ends a round, and returns its warnings by subject. {@code linked} has the topics whose offsets are wanted. */
+    Map<String, String> endRound(Set<String> linked) {
+        reasonsByTopic.keySet().retainAll(linked);
+        Map<String, String> warnings = new HashMap<>();
+        reasonsByTopic.forEach((topic, reason) -> {
+            if (!examined.contains(topic)) {
+                warnings.put(GroupSync.REFUSED + topic, reason);
+            }
+        });
+        examined.clear();
+        if (groupsHidden && !linked.isEmpty()) {
+            warnings.put(GroupSync.SUBJECT, NO_GROUPS);
+        }
+        return warnings;
+    }
+}
