@@ -93,10 +93,10 @@ final class Cluster implements AutoCloseable {
         return clients("producer").producer(clientId, defaults);
     }
 
-    /** A consumer of committed records. */
+    /** A consumer of committed records, unless the defaults name another isolation level. */
     Consumer<byte[], byte[]> consumer(Map<String, ?> defaults) {
         Map<String, Object> all = new HashMap<>(defaults);
-        all.put("isolation.level", "read_committed");
+        all.putIfAbsent("isolation.level", "read_committed");
         all.put("allow.auto.create.topics", false);
         all.putIfAbsent("auto.offset.reset", "earliest");
         Consumer<byte[], byte[]> consumer = clients("consumer").consumer(clientId + "|" + consumers.size(), all);
@@ -156,9 +156,14 @@ final class Cluster implements AutoCloseable {
 
     /** Asks for one offset of each partition. The latest offset is the high watermark. */
     Map<TopicPartition, Future<Long>> offsets(Collection<TopicPartition> partitions, OffsetSpec spec) {
+        return offsets(partitions, spec, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    Map<TopicPartition, Future<Long>> offsets(
+            Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
         Map<TopicPartition, OffsetSpec> request = new HashMap<>();
         partitions.forEach(partition -> request.put(partition, spec));
-        var answers = admin().listOffsets(request);
+        var answers = admin().listOffsets(request, new ListOffsetsOptions(isolation));
         Map<TopicPartition, Future<Long>> offsets = new HashMap<>();
         partitions.forEach(partition ->
                 offsets.put(partition, answers.partitionResult(partition).thenApply(info -> info.offset())));

@@ -36,6 +36,7 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
     private @Nullable Share share;
     private @Nullable CopyStream stream;
     private Map<TopicPartition, TopicIds> copying = Map.of();
+    private Map<TopicPartition, CopyEnd> dueEnds = Map.of();
     private Map<String, TopicDescription> originals = Map.of();
     private boolean besideMirrorMaker;
 
@@ -110,7 +111,9 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
         Map<TopicPartition, TopicIds> wanted = partitions(owned);
         ProgressLog progress = followProgress();
         boolean restart = !owned.slots().isEmpty()
-                && (stream == null || !wanted.equals(copying) || watch.hasLostRecords(stream.copyOffsets()));
+                && (stream == null || !wanted.equals(copying) || watch.hasLostRecords(dueEnds));
+        // A marker follows its commit a little later, so the next round looks for it.
+        dueEnds = stream == null ? Map.of() : stream.copyEnds();
         // Asked before the join and after it, so that all tasks of a generation act on the same answer.
         if (restart || hasElapsed("takeover", Duration.ofSeconds(3))) {
             if (takeover.mirrorMakerRuns() != besideMirrorMaker) {
@@ -247,6 +250,7 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
             stream = null;
         }
         copying = Map.of();
+        dueEnds = Map.of();
     }
 
     @Override

@@ -102,9 +102,9 @@ final class CopyStream implements AutoCloseable {
         return writer.hasCopied();
     }
 
-    /** The last committed offset of each copy, by source partition. */
-    Map<TopicPartition, Long> copyOffsets() {
-        return writer.copyOffsets();
+    /** What each copy has committed, by source partition. */
+    Map<TopicPartition, CopyEnd> copyEnds() {
+        return writer.copyEnds();
     }
 
     /** Ends the open transaction and stores the progress records, if the target takes them in time. The next stream reads the rest again. */

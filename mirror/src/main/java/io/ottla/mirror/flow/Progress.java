@@ -29,6 +29,11 @@ record Progress(long offset, int epoch, TopicIds ids, String clusterId, long cop
         return new Progress(otherOffset, epoch, ids, clusterId, otherCopyOffset, ownAliases);
     }
 
+    /** Whether {@link #copyOffset} is known, and is an offset of the current copy. */
+    boolean isOfCopy(TopicIds current) {
+        return copyOffset >= 0 && !differ(ids.copy(), current.copy());
+    }
+
     /** Where copying continues, and a warning unless that is the next offset. With an epoch the consumer detects truncation. */
     record Resume(long offset, Optional<Integer> epoch, Optional<String> warning) {
         Resume(long offset, Optional<String> warning) {

@@ -3,10 +3,8 @@ package io.ottla.mirror.flow;
 import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
-import io.ottla.clients.TopicState;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -17,12 +15,10 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Finds where a stream starts, from the progress on the target and the logs of both clusters. */
 final class StartOffsets {
-    private static final int SYNCS_PER_PARTITION = 1024;
-
     /** Where to read. */
     final Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-    /** The last written offset of each copy that has one. */
-    final Map<TopicPartition, Long> copyOffsets = new HashMap<>();
+    /** The end of each copy that has one. */
+    final Map<TopicPartition, CopyEnd> written = new HashMap<>();
     /** Progress that must become records before the stream starts. */
     final Map<TopicPartition, Progress> unstored = new HashMap<>();
     /** The steps in the share's note that belong to other partitions. */
@@ -30,41 +26,32 @@ final class StartOffsets {
 
     private final CopyPlan plan;
     private final Flow flow;
-    private final Cluster source;
-    private final Cluster target;
     private final boolean transactional;
-    private final Map<TopicPartition, OffsetHistory> histories = new HashMap<>();
-    private boolean syncsRead;
     private boolean groupIsNew;
 
     /** Earlier writers must be fenced. */
     StartOffsets(CopyPlan plan, Cluster source, Cluster target, boolean transactional) {
         this.plan = plan;
-        this.source = source;
-        this.target = target;
         this.transactional = transactional;
         flow = plan.flow();
         Map<TopicPartition, Progress> stored = stored();
         Set<TopicPartition> partitions = plan.topicIds().keySet();
         var starts = source.offsets(partitions, OffsetSpec.earliest());
         var ends = source.offsets(partitions, OffsetSpec.latest());
-        var copyEnds = target.offsets(
-                stored.keySet().stream().map(flow.rules()::remote).toList(), OffsetSpec.latest());
-        for (TopicPartition partition : partitions) {
-            try {
-                long start = result(requireNonNull(starts.get(partition)));
-                long end = result(requireNonNull(ends.get(partition)));
-                Progress progress = stored.get(partition);
-                if (progress != null) {
-                    long copyEnd =
-                            result(requireNonNull(copyEnds.get(flow.rules().remote(partition))));
-                    reportLostNote(partition, progress, copyEnd);
-                    resume(partition, kept(partition, progress, copyEnd, start), start, end);
-                } else if (!plan.stopped().contains(partition)) {
-                    begin(partition, start, end);
+        try (CopyTails tails = new CopyTails(plan, source, target, transactional, stored)) {
+            for (TopicPartition partition : partitions) {
+                try {
+                    long start = result(requireNonNull(starts.get(partition)));
+                    long end = result(requireNonNull(ends.get(partition)));
+                    Progress progress = stored.get(partition);
+                    if (progress != null) {
+                        resume(partition, progress, tails, start, end);
+                    } else if (!plan.stopped().contains(partition)) {
+                        begin(partition, start, end);
+                    }
+                } catch (KafkaException e) {
+                    plan.stopped().stop(partition, e);
                 }
-            } catch (KafkaException e) {
-                plan.stopped().stop(partition, e);
             }
         }
     }
@@ -123,23 +110,26 @@ final class StartOffsets {
         offsets.put(partition, new OffsetAndMetadata(latest ? end : start));
     }
 
-    private void resume(TopicPartition partition, Progress progress, long start, long end) {
+    private void resume(TopicPartition partition, Progress stored, CopyTails tails, long start, long end) {
+        long copyEnd = tails.end(partition);
+        reportLostNote(partition, stored, copyEnd);
+        Progress progress = tails.kept(partition, stored, start);
+        if (!progress.equals(stored)) {
+            unstored.put(partition, progress);
+        }
         Progress.Resume resume = progress.resume(plan.ids(partition), start, end);
         resume.warning().ifPresent(warning -> flow.problems().report("offsets of " + partition, warning));
         offsets.put(partition, new OffsetAndMetadata(resume.offset(), resume.epoch(), ""));
-        if (hasSameCopy(partition, progress)) {
-            copyOffsets.put(partition, progress.copyOffset());
+        if (progress.isOfCopy(plan.ids(partition))) {
+            // An earlier run without transactions has left no marker.
+            boolean hasMarker = transactional && copyEnd > progress.copyOffset() + 1;
+            written.put(partition, new CopyEnd(progress.copyOffset(), hasMarker));
         }
-    }
-
-    private boolean hasSameCopy(TopicPartition partition, Progress progress) {
-        return progress.copyOffset() >= 0
-                && !Progress.differ(progress.ids().copy(), plan.ids(partition).copy());
     }
 
     /** The copy has more than the progress record and one commit marker explain, and no note says what. */
     private void reportLostNote(TopicPartition partition, Progress progress, long copyEnd) {
-        if (groupIsNew && hasSameCopy(partition, progress) && copyEnd > progress.copyOffset() + 2) {
+        if (groupIsNew && progress.isOfCopy(plan.ids(partition)) && copyEnd > progress.copyOffset() + 2) {
             flow.problems()
                     .report(
                             "copy of " + partition,
@@ -148,49 +138,6 @@ final class StartOffsets {
                                     + " records from source offset " + (progress.offset() + 1)
                                     + " on can be there twice");
         }
-    }
-
-    /** The progress that the copy still has. */
-    private Progress kept(TopicPartition partition, Progress progress, long copyEnd, long sourceStart) {
-        LostTail seen = flow.lostTails().get(partition);
-        long keptEnd = seen != null && seen.copyOffset() == progress.copyOffset()
-                ? Math.min(seen.keptEnd(), copyEnd)
-                : copyEnd;
-        if (!hasSameCopy(partition, progress) || keptEnd > progress.copyOffset()) {
-            return progress;
-        }
-        long next = new LostTail(progress.copyOffset(), keptEnd)
-                .resume(syncs(partition), transactional)
-                .orElse(sourceStart);
-        next = Math.min(next, progress.offset());
-        flow.problems()
-                .report(
-                        "copy of " + partition,
-                        "the target lost offsets " + keptEnd + " to " + progress.copyOffset() + " of "
-                                + flow.rules().remote(partition) + "; copying again from source offset " + next);
-        Progress earlier = new Progress(next - 1, -1, progress.ids(), progress.clusterId(), -1, progress.ownAliases());
-        unstored.put(partition, earlier);
-        return earlier;
-    }
-
-    private List<OffsetSync> syncs(TopicPartition partition) {
-        FlowSettings settings = flow.settings();
-        if (!syncsRead && settings.flag("emit.offset-syncs.enabled", true)) {
-            syncsRead = true;
-            Cluster cluster = settings.syncCluster().equals(settings.source) ? source : target;
-            try (TopicState topic = cluster.reader(flow.rules().syncTopic(), record -> {
-                var sync = MirrorRecords.readSync(record);
-                histories
-                        .computeIfAbsent(sync.getKey(), unused -> new OffsetHistory(SYNCS_PER_PARTITION))
-                        .add(sync.getValue());
-            })) {
-                topic.readToEnd(cluster.admin());
-            } catch (RuntimeException e) {
-                histories.clear(); // Without syncs the whole partition is copied again.
-            }
-        }
-        OffsetHistory history = histories.get(partition);
-        return history == null ? List.of() : history.syncs();
     }
 
     private void checkCluster(byte[] value) {

@@ -2,6 +2,7 @@ package io.ottla.mirror.flow;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.FenceProducersResult;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -93,6 +95,14 @@ final class Takeover {
                 throw new KafkaException("a task of MirrorMaker has restarted and is fenced again: stop MirrorMaker");
             }
         }
+    }
+
+    /** The latest transaction of each task of the flow or of MirrorMaker. */
+    Collection<TransactionDescription> transactions() {
+        List<String> ids = taskIds(number -> true);
+        return ids.isEmpty()
+                ? List.of()
+                : result(target.admin().describeTransactions(ids).all()).values();
     }
 
     static boolean hasRestarted(Map<String, Epoch> fenced, Map<String, Epoch> current) {

@@ -30,7 +30,7 @@ final class TargetWriter {
     private final TransactionBudget budget;
     private final ProgressLedger ledger;
     private final Map<TopicPartition, OffsetAndMetadata> startOffsets;
-    private final Map<TopicPartition, Long> copyOffsets;
+    private final Map<TopicPartition, CopyEnd> copyEnds;
     private volatile boolean stopping;
     private volatile boolean hasCopied;
 
@@ -53,7 +53,7 @@ final class TargetWriter {
                 flow.problems());
         StartOffsets start = new StartOffsets(plan, source, target, producer.transactional);
         startOffsets = start.offsets;
-        copyOffsets = new ConcurrentHashMap<>(start.copyOffsets);
+        copyEnds = new ConcurrentHashMap<>(start.written);
         // A MirrorMaker that runs beside the flow can start a task at any time, which reads only the records.
         boolean notes = producer.transactional
                 && !plan.besideMirrorMaker()
@@ -70,9 +70,9 @@ final class TargetWriter {
         return startOffsets;
     }
 
-    /** The last committed offset of each copy, by source partition. For any thread. */
-    Map<TopicPartition, Long> copyOffsets() {
-        return Map.copyOf(copyOffsets);
+    /** What each copy has committed, by source partition. For any thread. */
+    Map<TopicPartition, CopyEnd> copyEnds() {
+        return Map.copyOf(copyEnds);
     }
 
     boolean hasCopied() {
@@ -202,9 +202,9 @@ final class TargetWriter {
      * because the transaction may fail for another reason, and its records then hide the loss.
      */
     private void landed(TopicPartition partition, long offset) {
-        long written = copyOffsets.getOrDefault(partition, -1L);
-        if (offset <= written) {
-            flow.lostTails().put(partition, new LostTail(written, offset));
+        CopyEnd written = copyEnds.getOrDefault(partition, CopyEnd.UNKNOWN);
+        if (offset < written.next()) {
+            flow.lostTails().put(partition, new LostTail(written.lastRecord(), offset));
         }
     }
 
@@ -219,24 +219,24 @@ final class TargetWriter {
             Map<TopicPartition, OffsetHistory> runs,
             List<RecordSender.Refusal> skipped) {
         Map<TopicPartition, Progress> reached = new HashMap<>();
+        Map<TopicPartition, CopyEnd> ends = new HashMap<>();
         transaction.forEach((partition, records) -> {
             var last = records.get(records.size() - 1);
             OffsetHistory history = runs.get(partition);
             List<OffsetSync> written = history == null ? List.of() : history.syncs();
-            long copyOffset = written.isEmpty()
-                    ? copyOffsets.getOrDefault(partition, -1L)
-                    : written.get(written.size() - 1).downstream();
+            CopyEnd end = written.isEmpty()
+                    ? copyEnds.getOrDefault(partition, CopyEnd.UNKNOWN)
+                    : new CopyEnd(written.get(written.size() - 1).downstream(), producer.transactional);
+            ends.put(partition, end);
             reached.put(
                     partition,
-                    plan.progress(partition, last.offset(), last.leaderEpoch().orElse(-1), copyOffset));
+                    plan.progress(partition, last.offset(), last.leaderEpoch().orElse(-1), end.lastRecord()));
         });
         producer.commit(ledger.add(reached, false, nowMs()));
         hasCopied = true;
         transaction.forEach(flow.metrics()::copied);
-        reached.forEach((partition, progress) -> {
-            copyOffsets.put(partition, progress.copyOffset());
-            plan.stopped().copied(partition, progress.offset());
-        });
+        copyEnds.putAll(ends);
+        reached.forEach((partition, progress) -> plan.stopped().copied(partition, progress.offset()));
         reportSkipped(skipped);
         if (plan.syncTopicExists().get()) {
             syncs.write(runs);

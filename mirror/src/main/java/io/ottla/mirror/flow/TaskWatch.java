@@ -64,12 +64,12 @@ record TaskWatch(Flow flow, String task, Cluster source, Cluster target) {
         Backlog.subjects(partition).forEach(flow.problems()::clear);
     }
 
-    /** Whether a copy ends before an offset that was committed before this call. */
-    boolean hasLostRecords(Map<TopicPartition, Long> copyOffsets) {
+    /** Whether a copy is shorter than what was committed. */
+    boolean hasLostRecords(Map<TopicPartition, CopyEnd> committed) {
         Map<TopicPartition, Long> written = new HashMap<>();
-        copyOffsets.forEach((partition, offset) -> written.put(flow.rules().remote(partition), offset));
+        committed.forEach((partition, end) -> written.put(flow.rules().remote(partition), end.next()));
         return target.ends(written.keySet(), IsolationLevel.READ_UNCOMMITTED).entrySet().stream()
-                .anyMatch(end -> end.getValue().offset() <= written.getOrDefault(end.getKey(), -1L));
+                .anyMatch(end -> end.getValue().offset() < written.getOrDefault(end.getKey(), -1L));
     }
 
     /** Reports members that select other topics. Each copies only its share of its own selection. */
