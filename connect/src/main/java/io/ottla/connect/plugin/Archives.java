@@ -1,8 +1,8 @@
 package io.ottla.connect.plugin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.parts.plugin.ServiceFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
@@ -64,7 +64,7 @@ final class Archives implements AutoCloseable {
                     continue;
                 }
                 try (InputStream in = jar.getInputStream(entry)) {
-                    for (String name : classNames(in)) {
+                    for (String name : ServiceFile.classNames(in)) {
                         JarFile home = jarOf(name.replace('.', '/'));
                         if (home == null) {
                             problems.putIfAbsent(jar.getName(), "declares the missing class " + name + "; add its jar");
@@ -103,14 +103,6 @@ final class Archives implements AutoCloseable {
     List<String> problems() {
         return problems.entrySet().stream()
                 .map(problem -> problem.getKey() + " " + problem.getValue())
-                .toList();
-    }
-
-    static List<String> classNames(InputStream serviceFile) throws IOException {
-        return new String(serviceFile.readNBytes(MAX_ENTRY_BYTES), UTF_8)
-                .lines()
-                .map(line -> line.split("#", -1)[0].strip())
-                .filter(line -> !line.isEmpty())
                 .toList();
     }
 

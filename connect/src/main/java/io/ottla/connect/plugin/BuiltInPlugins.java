@@ -1,5 +1,6 @@
 package io.ottla.connect.plugin;
 
+import io.ottla.parts.plugin.ServiceFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -39,7 +40,7 @@ final class BuiltInPlugins {
                 for (URL file :
                         Collections.list(BuiltInPlugins.class.getClassLoader().getResources(kind.serviceFile()))) {
                     try (InputStream in = file.openStream()) {
-                        Archives.classNames(in).forEach(name -> found.add(info(name, kind)));
+                        ServiceFile.classNames(in).forEach(name -> found.add(info(name, kind)));
                     }
                 }
             }

@@ -1,5 +1,6 @@
 package io.ottla.connect.plugin;
 
+import io.ottla.parts.plugin.ApiLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;

@@ -48,7 +48,10 @@ final class CopyStream implements AutoCloseable {
         int rate = settings.number("ottla.bytes.per.second", 0);
         var chunks = Source.repeat(reader)
                 .takeWhile(unused -> !plan.topicIds().isEmpty())
-                .map(open -> open.poll(rate > 0 ? rate : Integer.MAX_VALUE))
+                .map(open -> {
+                    plan.flow().usePlugins();
+                    return open.poll(rate > 0 ? rate : Integer.MAX_VALUE);
+                })
                 .async(BLOCKING, 1)
                 .<SourceReader.Chunk>mapConcat(polled -> polled);
         if (rate > 0) {
@@ -68,6 +71,7 @@ final class CopyStream implements AutoCloseable {
                 .via(stop.flow())
                 .async(BLOCKING, 1)
                 .fold(Done.getInstance(), (unused, batch) -> {
+                    plan.flow().usePlugins();
                     writer.write(batch);
                     return Done.getInstance();
                 })

@@ -19,6 +19,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 record Flow(
         FlowSettings settings,
+        ClassLoader plugins,
         Naming naming,
         Problems problems,
         Backlog backlog,
@@ -26,12 +27,14 @@ record Flow(
         Set<String> leaders,
         Map<TopicPartition, LostTail> lostTails,
         AtomicBoolean refusesNotes) {
+    /** The context class loader of this thread must be that of the plugins. */
     static Flow of(FlowSettings settings, MeterRegistry registry) {
         Naming naming = new Naming(settings);
         Problems problems = new Problems("Flow " + settings.name());
         Backlog backlog = new Backlog(settings.stallLimitMs());
         return new Flow(
                 settings,
+                Thread.currentThread().getContextClassLoader(),
                 naming,
                 problems,
                 backlog,
@@ -39,6 +42,11 @@ record Flow(
                 ConcurrentHashMap.newKeySet(),
                 new ConcurrentHashMap<>(),
                 new AtomicBoolean());
+    }
+
+    /** Lets Kafka's clients and the plugins find the plugins' classes on this thread. Only for threads of the flows' actor system. */
+    void usePlugins() {
+        Thread.currentThread().setContextClassLoader(plugins);
     }
 
     TopicRules rules() {

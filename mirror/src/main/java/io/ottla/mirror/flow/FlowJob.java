@@ -21,6 +21,7 @@ abstract class FlowJob extends Job {
 
     @Override
     protected final void step() {
+        flow.usePlugins();
         flow.naming().choose(target, flow.problems());
         work();
     }

@@ -38,16 +38,16 @@ public final class Mirror implements AutoCloseable {
      */
     public static Mirror start(Map<String, String> file, List<String> targets, MeterRegistry registry) {
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
-        // The actor system passes this class loader on to its threads.
+        List<Flow> flows;
         Thread.currentThread().setContextClassLoader(Plugins.loader(file.getOrDefault("plugin.path", "")));
         try {
-            List<Flow> flows = MirrorFile.flows(MirrorFile.resolve(file), targets).stream()
+            flows = MirrorFile.flows(MirrorFile.resolve(file), targets).stream()
                     .map(settings -> flow(settings, registry))
                     .toList();
-            return new Mirror(flows, actors(flows));
         } finally {
             Thread.currentThread().setContextClassLoader(previous);
         }
+        return new Mirror(flows, actors(flows));
     }
 
     private static Flow flow(FlowSettings settings, MeterRegistry registry) {

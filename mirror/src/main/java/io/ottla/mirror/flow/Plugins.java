@@ -1,5 +1,6 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.parts.plugin.ApiLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -37,7 +38,7 @@ final class Plugins {
         return plugin;
     }
 
-    /** One class loader for all jars below the listed folders. */
+    /** One class loader for all jars below the listed folders. They see of the node only what MirrorMaker has too. */
     static URLClassLoader loader(String pluginPath) {
         List<URL> jars = new ArrayList<>();
         for (String folder : MirrorFile.list(pluginPath)) {
@@ -51,6 +52,6 @@ final class Plugins {
                 throw new ConfigException("plugin.path: cannot read " + folder + ": name a folder with jars");
             }
         }
-        return new URLClassLoader(jars.toArray(URL[]::new), Plugins.class.getClassLoader());
+        return new URLClassLoader(jars.toArray(URL[]::new), new ApiLoader());
     }
 }

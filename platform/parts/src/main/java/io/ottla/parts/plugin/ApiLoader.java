@@ -1,4 +1,4 @@
-package io.ottla.connect.plugin;
+package io.ottla.parts.plugin;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Shows of the node's jar only what Kafka's worker has too: the JDK, Connect's API, Kafka's clients and their libraries.
  * A plugin's library that looks for an optional class must not find one of the node's.
  */
-final class ApiLoader extends ClassLoader {
+public final class ApiLoader extends ClassLoader {
     private static final String SERVICES = "META-INF/services/";
     private static final Pattern VISIBLE = Pattern.compile("(org[./]apache[./]kafka(?![./]streams[./])|org[./]slf4j"
             + "|com[./]fasterxml[./]jackson[./](core|databind|annotation|datatype[./]jdk8|module[./]blackbird)"
@@ -29,7 +29,8 @@ final class ApiLoader extends ClassLoader {
 
     private final ClassLoader node = ApiLoader.class.getClassLoader();
 
-    ApiLoader() {
+    /** A parent for the class loaders of plugins. */
+    public ApiLoader() {
         super("connect-api", getPlatformClassLoader());
     }
 
@@ -60,7 +61,7 @@ final class ApiLoader extends ClassLoader {
             return VISIBLE.matcher(name).matches();
         }
         try (InputStream in = resource.openStream()) {
-            return Archives.classNames(in).stream().allMatch(VISIBLE.asMatchPredicate());
+            return ServiceFile.classNames(in).stream().allMatch(VISIBLE.asMatchPredicate());
         } catch (IOException unreadable) {
             return false;
         }
