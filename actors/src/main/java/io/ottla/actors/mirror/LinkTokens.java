@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The rules for a link that logs in with OAUTHBEARER. Only Kafka's own classes run, and only against URLs that the node allows. */
@@ -29,6 +30,7 @@ public final class LinkTokens {
     /** The options of the JAAS entry configure the TLS connection to the issuer, and these would load classes. */
     private static final Pattern CLASS_OPTION = Pattern.compile("ssl\\.engine\\.factory\\.class|security\\.providers");
 
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:([0-3][0-7]{2}|[0-7]{1,2})|(.))");
     private static final String TIMEOUT_MS = "10000";
 
     private LinkTokens() {}
@@ -37,13 +39,22 @@ public final class LinkTokens {
     static Optional<String> classFault(Map<String, String> given) {
         String handler = given.getOrDefault(HANDLER, KAFKAS_HANDLER).strip();
         boolean foreign = !List.of(KAFKAS_HANDLER, KAFKAS_OLD_HANDLER).contains(handler)
-                || CLASS_OPTION
-                        .matcher(given.getOrDefault("sasl.jaas.config", ""))
-                        .find();
+                || hasClassOption(given.getOrDefault("sasl.jaas.config", ""));
         return foreign
                 ? Optional.of("A link runs in the broker, so its login may use only Kafka's " + KAFKAS_HANDLER
                         + ". For another login, use a flow.")
                 : Optional.empty();
+    }
+
+    /** Kafka reads the entry with the JDK's tokenizer, which resolves escapes in a quoted name. */
+    private static boolean hasClassOption(String jaas) {
+        String unescaped = ESCAPE.matcher(jaas)
+                .replaceAll(escape -> Matcher.quoteReplacement(
+                        escape.group(1) == null
+                                ? escape.group(2)
+                                : Character.toString(Integer.parseInt(escape.group(1), 8))));
+        return CLASS_OPTION.matcher(jaas).find()
+                || CLASS_OPTION.matcher(unescaped).find();
     }
 
     /** The same check for settings whose references are not resolved yet. Those are checked before each use. */

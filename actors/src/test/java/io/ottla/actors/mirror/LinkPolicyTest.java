@@ -40,6 +40,20 @@ class LinkPolicyTest {
         assertThat(LinkPolicy.needsTrust(given.keySet(), given, Map.of())).isPresent();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "ssl.engine.factory.class, false",
+        "\"ssl.engine.factory.clas\\163\", false",
+        "\"security\\56providers\", false",
+        "\"\\security.providers\", false",
+        "clientId, true"
+    })
+    void aTokenLoginNamesNoClassInAnySpelling(String option, boolean allowed) {
+        String entry = LinkTokens.MODULE + " required " + option + "=\"com.example.Own\";";
+
+        assertThat(LinkPolicy.fault(Map.of("sasl.jaas.config", entry)).isEmpty()).isEqualTo(allowed);
+    }
+
     private static boolean allows(String name, String value, InetAddress from) {
         Map<String, String> given = Map.of(name, value);
         return LinkPolicy.fault(given).isEmpty()
