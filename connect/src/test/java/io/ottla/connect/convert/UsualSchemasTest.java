@@ -48,6 +48,10 @@ class UsualSchemasTest {
             {'properties':{'kind':{'type':'string'}},'if':{'required':['kind']},'then':{'properties':{'iban':{'type':'string'}}}} | {'kind':'bank','iban':'DE'} | Struct{kind=bank,iban=DE}
             {'oneOf':[{'properties':{'kind':{'const':'created'},'id':{'type':'integer'}}},{'properties':{'kind':{'const':'deleted'},'id':{'type':'integer'}}}]} | {'kind':'deleted','id':1} | Struct{io.confluent.connect.json.OneOf.field.1=Struct{kind=deleted,id=1}}
             {'properties':{'tree':{'$ref':'#/$defs/Tree'}},'$defs':{'Tree':{'type':'object','additionalProperties':{'$ref':'#/$defs/Tree'}}}} | {'tree':{'a':{'b':{}}}} | Struct{tree={a={'b':{}}}}
+            {'anyOf':[{'items':{'type':'integer'}},{'items':{'type':'string'}}]} | ['x'] | Struct{io.confluent.connect.json.OneOf.field.1=[x]}
+            {'anyOf':[{'additionalProperties':{'type':'integer'}},{'additionalProperties':{'type':'string'}}]} | {'a':'x'} | Struct{io.confluent.connect.json.OneOf.field.1={a=x}}
+            {'anyOf':[{'properties':{'a':{'type':'integer'}}},{'type':'object'}]} | {'z':1} | Struct{io.confluent.connect.json.OneOf.field.1={z=1}}
+            {'anyOf':[{'type':'object'},{'properties':{'a':{'type':'integer'}}}]} | {'a':1} | Struct{io.confluent.connect.json.OneOf.field.1=Struct{a=1}}
             {} | {'a':[1,true]} | {a=[1, true]}
             """)
     void jsonSchema(String schema, String record, String expected) {

@@ -77,10 +77,22 @@ record JsonValues(Map<Schema, JsonNode> constants, Consumer<String> undeclared) 
             default -> ConnectData.logical(schema, node.numberValue());
         };
     }
-    /** A branch whose constants and types all hold comes before the others. */
+
+    /** A branch whose constants and types all hold comes before the others, and among those one that leaves no property out. */
     private long rank(Schema branch, JsonNode node) {
-        boolean exact = !JsonSchemaConverter.ANY.equals(branch.name()) && holds(branch, node);
-        return fit(branch, node) + (exact ? EXACT : 0);
+        if (JsonSchemaConverter.ANY.equals(branch.name()) || !holds(branch, node)) {
+            return fit(branch, node);
+        }
+        return fit(branch, node) + (keepsProperties(branch, node) ? 2 * EXACT : EXACT);
+    }
+
+    private boolean keepsProperties(Schema schema, JsonNode node) {
+        if (JsonSchemaConverter.UNION.equals(schema.name())) {
+            return schema.fields().stream()
+                    .anyMatch(branch -> holds(branch.schema(), node) && keepsProperties(branch.schema(), node));
+        }
+        return schema.type() != Schema.Type.STRUCT
+                || node.propertyStream().allMatch(property -> schema.field(property.getKey()) != null);
     }
 
     private boolean holds(Schema schema, JsonNode node) {
@@ -95,8 +107,15 @@ record JsonValues(Map<Schema, JsonNode> constants, Consumer<String> undeclared) 
         return fit(schema, node) > 0
                 && constants.getOrDefault(schema, node).equals(node)
                 && (symbols.isEmpty() || symbols.contains(node.asText()))
-                && (schema.type() != Schema.Type.STRUCT
-                        || schema.fields().stream().allMatch(field -> holds(field.schema(), node.path(field.name()))));
+                && holdsInside(schema, node);
+    }
+
+    private boolean holdsInside(Schema schema, JsonNode node) {
+        if (schema.type() == Schema.Type.STRUCT) {
+            return schema.fields().stream().allMatch(field -> holds(field.schema(), node.path(field.name())));
+        }
+        boolean hasItems = schema.type() == Schema.Type.ARRAY || (schema.type() == Schema.Type.MAP && node.isObject());
+        return !hasItems || node.valueStream().allMatch(item -> holds(schema.valueSchema(), item));
     }
 
     /** 0 if the value cannot have this schema. A type fits better than any value, and a struct the better the more of its fields the value has. */
