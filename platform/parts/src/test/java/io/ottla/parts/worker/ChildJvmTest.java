@@ -8,6 +8,10 @@ import io.ottla.web.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,6 +20,13 @@ import org.junit.jupiter.api.Timeout;
 class ChildJvmTest {
     private record Echo(long id, JsonNode value) implements PipeMessage {}
 
+    private record Chatter() implements PipeMessage {
+        @Override
+        public boolean showsLife() {
+            return false;
+        }
+    }
+
     /** Replies to each request, after output that is no message. */
     public static void main(String[] arguments) {
         Pipe node = Pipe.toNode();
@@ -23,6 +34,9 @@ class ChildJvmTest {
             if (message instanceof Echo echo) {
                 node.write("native output\n{\"@class\":\"cut off".getBytes(UTF_8));
                 node.send(new PipeMessage.Reply(echo.id(), 200, echo.value()));
+            } else if (message instanceof Chatter) {
+                var unused = Executors.newSingleThreadScheduledExecutor(work -> Threads.daemon("chatter", work))
+                        .scheduleAtFixedRate(() -> node.send(message), 0, 50, TimeUnit.MILLISECONDS);
             }
         });
     }
@@ -53,6 +67,18 @@ class ChildJvmTest {
     }
 
     @Test
+    void messagesOfASideThreadDoNotEndTheSilence() throws Exception {
+        CountDownLatch heard = new CountDownLatch(1);
+        ChildJvm child = start(Duration.ofSeconds(1), (message, pipe) -> heard.countDown());
+        child.setIdle(true);
+        child.pipe().send(new Chatter());
+        heard.await();
+        child.setIdle(false);
+        child.awaitExit();
+        assertThat(child.wasHung()).isTrue();
+    }
+
+    @Test
     void aJvmThatRefusesToStartSaysWhy() throws Exception {
         var command = new ChildJvm.Command(
                 "echo",
@@ -67,8 +93,12 @@ class ChildJvmTest {
     }
 
     private static ChildJvm start(Duration silenceLimit) throws IOException {
+        return start(silenceLimit, (message, pipe) -> {});
+    }
+
+    private static ChildJvm start(Duration silenceLimit, BiConsumer<PipeMessage, Pipe> receiver) throws IOException {
         var command = new ChildJvm.Command(
                 "echo", ChildJvmTest.class.getName(), List.of("-Xmx48m"), Duration.ofSeconds(30), silenceLimit);
-        return ChildJvm.start(command, (message, pipe) -> {});
+        return ChildJvm.start(command, receiver);
     }
 }
