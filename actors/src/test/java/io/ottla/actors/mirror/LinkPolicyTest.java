@@ -51,7 +51,8 @@ class LinkPolicyTest {
     void aTokenLoginNamesNoClassInAnySpelling(String option, boolean allowed) {
         String entry = LinkTokens.MODULE + " required " + option + "=\"com.example.Own\";";
 
-        assertThat(LinkPolicy.fault(Map.of("sasl.jaas.config", entry)).isEmpty()).isEqualTo(allowed);
+        assertThat(LinkPolicy.fault(Map.of("sasl.jaas.config", entry)).isEmpty())
+                .isEqualTo(allowed);
     }
 
     private static boolean allows(String name, String value, InetAddress from) {

@@ -26,13 +26,13 @@ record CopyPlan(
         return requireNonNull(topicIds.get(partition));
     }
 
-    Progress progress(TopicPartition partition, long offset, int epoch, long copyOffset) {
+    Progress progress(TopicPartition partition, long offset, int epoch, CopyEnd copy) {
         return new Progress(
                 offset,
                 epoch,
                 ids(partition),
                 sourceId,
-                copyOffset,
+                copy,
                 flow.rules().settings.hasOwnAliases());
     }
 

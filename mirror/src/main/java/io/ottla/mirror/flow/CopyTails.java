@@ -56,7 +56,7 @@ final class CopyTails implements AutoCloseable {
         stored.forEach((partition, progress) -> {
             TopicPartition copy = flow.rules().remote(partition);
             try {
-                if (progress.isOfCopy(plan.ids(partition))) {
+                if (progress.isOfCopy(plan.ids(partition)) && progress.copy().hasMarker()) {
                     long last = Math.min(progress.copyOffset(), end(partition) - 1);
                     if (result(requireNonNull(stableEnds.get(copy))) <= last) {
                         hanging.abort(copy, last, last < progress.copyOffset());
@@ -100,7 +100,7 @@ final class CopyTails implements AutoCloseable {
                 .report(
                         "copy of " + partition,
                         "the target lost " + loss + " of " + copy + "; copying again from source offset " + next);
-        return new Progress(next - 1, -1, progress.ids(), progress.clusterId(), -1, progress.ownAliases());
+        return new Progress(next - 1, -1, progress.ids(), progress.clusterId(), CopyEnd.UNKNOWN, progress.ownAliases());
     }
 
     /** Aborted records may have filled the lost offsets, so the copy's end does not tell how much is lost. */

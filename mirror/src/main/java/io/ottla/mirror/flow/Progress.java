@@ -14,24 +14,30 @@ import org.apache.kafka.common.TopicPartition;
  * record or if the source has no such id.
  *
  * @param epoch the source's leader epoch of that record; -1 if unknown
- * @param copyOffset the target offset of the last record that was written; -1 if unknown
+ * @param copy where the copy ended then
  * @param ownAliases whether the flow followed aliases of the file that differ from the clusters' names
  */
-record Progress(long offset, int epoch, TopicIds ids, String clusterId, long copyOffset, boolean ownAliases) {
+record Progress(long offset, int epoch, TopicIds ids, String clusterId, CopyEnd copy, boolean ownAliases) {
     static final String CONNECTOR = "MirrorSourceConnector";
 
     Progress(long offset, int epoch, TopicIds ids, String clusterId) {
-        this(offset, epoch, ids, clusterId, -1, false);
+        this(offset, epoch, ids, clusterId, CopyEnd.UNKNOWN, false);
+    }
+
+    /** The target offset of the last record that was written; -1 if unknown. */
+    long copyOffset() {
+        return copy.lastRecord();
     }
 
     /** The same partition and epoch at other offsets. */
     Progress at(long otherOffset, long otherCopyOffset) {
-        return new Progress(otherOffset, epoch, ids, clusterId, otherCopyOffset, ownAliases);
+        return new Progress(
+                otherOffset, epoch, ids, clusterId, new CopyEnd(otherCopyOffset, copy.hasMarker()), ownAliases);
     }
 
     /** Whether {@link #copyOffset} is known, and is an offset of the current copy. */
     boolean isOfCopy(TopicIds current) {
-        return copyOffset >= 0 && !differ(ids.copy(), current.copy());
+        return copyOffset() >= 0 && !differ(ids.copy(), current.copy());
     }
 
     /** Where copying continues, and a warning unless that is the next offset. With an epoch the consumer detects truncation. */
@@ -98,7 +104,10 @@ record Progress(long offset, int epoch, TopicIds ids, String clusterId, long cop
                 .put("topicId", ids.original())
                 .put("copyId", ids.copy())
                 .put("clusterId", clusterId)
-                .put("copyOffset", copyOffset);
+                .put("copyOffset", copyOffset());
+        if (copy.hasMarker()) {
+            json.put("marker", true);
+        }
         return (ownAliases ? json.put("ownAliases", true) : json).toString().getBytes(UTF_8);
     }
 
@@ -125,7 +134,9 @@ record Progress(long offset, int epoch, TopicIds ids, String clusterId, long cop
                     new TopicIds(
                             json.path("topicId").asText(), json.path("copyId").asText()),
                     json.path("clusterId").asText(),
-                    json.path("copyOffset").asLong(-1),
+                    new CopyEnd(
+                            json.path("copyOffset").asLong(-1),
+                            json.path("marker").asBoolean()),
                     json.path("ownAliases").asBoolean());
         } catch (IOException e) {
             throw new KafkaException(advice, e);

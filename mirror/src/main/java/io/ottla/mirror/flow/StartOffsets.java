@@ -105,7 +105,7 @@ final class StartOffsets {
                 "latest".equals(settings.client(settings.source, "consumer").get("auto.offset.reset"));
         if (latest) {
             // Stored at once: a restart before the first commit must not skip to a later end.
-            unstored.put(partition, plan.progress(partition, end - 1, -1, -1));
+            unstored.put(partition, plan.progress(partition, end - 1, -1, CopyEnd.UNKNOWN));
         }
         offsets.put(partition, new OffsetAndMetadata(latest ? end : start));
     }
@@ -121,9 +121,10 @@ final class StartOffsets {
         resume.warning().ifPresent(warning -> flow.problems().report("offsets of " + partition, warning));
         offsets.put(partition, new OffsetAndMetadata(resume.offset(), resume.epoch(), ""));
         if (progress.isOfCopy(plan.ids(partition))) {
-            // An earlier run without transactions has left no marker.
-            boolean hasMarker = transactional && copyEnd > progress.copyOffset() + 1;
-            written.put(partition, new CopyEnd(progress.copyOffset(), hasMarker));
+            // A marker that is still on its way may land behind the next record.
+            written.put(
+                    partition,
+                    copyEnd < progress.copy().next() ? new CopyEnd(progress.copyOffset(), false) : progress.copy());
         }
     }
 

@@ -219,7 +219,6 @@ final class TargetWriter {
             Map<TopicPartition, OffsetHistory> runs,
             List<RecordSender.Refusal> skipped) {
         Map<TopicPartition, Progress> reached = new HashMap<>();
-        Map<TopicPartition, CopyEnd> ends = new HashMap<>();
         transaction.forEach((partition, records) -> {
             var last = records.get(records.size() - 1);
             OffsetHistory history = runs.get(partition);
@@ -227,16 +226,17 @@ final class TargetWriter {
             CopyEnd end = written.isEmpty()
                     ? copyEnds.getOrDefault(partition, CopyEnd.UNKNOWN)
                     : new CopyEnd(written.get(written.size() - 1).downstream(), producer.transactional);
-            ends.put(partition, end);
             reached.put(
                     partition,
-                    plan.progress(partition, last.offset(), last.leaderEpoch().orElse(-1), end.lastRecord()));
+                    plan.progress(partition, last.offset(), last.leaderEpoch().orElse(-1), end));
         });
         producer.commit(ledger.add(reached, false, nowMs()));
         hasCopied = true;
         transaction.forEach(flow.metrics()::copied);
-        copyEnds.putAll(ends);
-        reached.forEach((partition, progress) -> plan.stopped().copied(partition, progress.offset()));
+        reached.forEach((partition, progress) -> {
+            copyEnds.put(partition, progress.copy());
+            plan.stopped().copied(partition, progress.offset());
+        });
         reportSkipped(skipped);
         if (plan.syncTopicExists().get()) {
             syncs.write(runs);

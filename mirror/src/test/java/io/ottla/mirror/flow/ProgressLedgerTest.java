@@ -30,7 +30,12 @@ class ProgressLedgerTest {
                 reached.put(
                         partition,
                         new Progress(
-                                offset, epoch, last.ids(), "c", last.copyOffset() + random.nextInt(1 << 30), false));
+                                offset,
+                                epoch,
+                                last.ids(),
+                                "c",
+                                new CopyEnd(last.copyOffset() + random.nextInt(1 << 30), true),
+                                false));
             }
             truth.putAll(reached);
             ProgressLedger.Entry entry = ledger.add(reached, false, transaction * 100L);

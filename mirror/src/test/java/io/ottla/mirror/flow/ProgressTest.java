@@ -9,6 +9,15 @@ import org.junit.jupiter.api.Test;
 
 class ProgressTest {
     @Test
+    void expectsACommitMarkerOnlyBehindATransaction() {
+        for (boolean transactional : new boolean[] {true, false}) {
+            Progress stored = new Progress(9, 0, new TopicIds("a", "b"), "c", new CopyEnd(20, transactional), false);
+
+            assertThat(Progress.parse(stored.value()).at(12, 24).copy().next()).isEqualTo(transactional ? 26 : 25);
+        }
+    }
+
+    @Test
     void keepsTheEpochUnlessATopicWasRecreated() {
         TopicIds ids = new TopicIds("original", "copy");
         Progress progress = Progress.parse(new Progress(999, 4, ids, "c").value());
