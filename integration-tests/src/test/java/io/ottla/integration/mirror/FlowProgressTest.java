@@ -5,21 +5,20 @@ import static io.ottla.integration.mirror.RunningFlow.awaitValues;
 import static io.ottla.integration.mirror.Side.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.ConsumerInterceptor;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a flow writes to and reads from its progress topic. */
 class FlowProgressTest {
@@ -29,28 +28,11 @@ class FlowProgressTest {
     /** More than the interval of progress records. */
     private static final int SECONDS = Boolean.getBoolean("ottla.long") ? 60 : 11;
 
-    private static final List<String> READ = new CopyOnWriteArrayList<>();
-
-    /** Notes each progress record that the flow reads. */
-    public static final class Reads implements ConsumerInterceptor<byte[], byte[]> {
-        @Override
-        public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> records) {
-            records.records(PROGRESS).forEach(record -> READ.add(record.partition() + "@" + record.offset()));
-            return records;
-        }
-
-        @Override
-        public void onCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {}
-
-        @Override
-        public void configure(Map<String, ?> settings) {}
-
-        @Override
-        public void close() {}
-    }
-
     @Test
-    void progressIsOnePercentOfThePayloadAndIsReadOnceAndAnIdleTaskWritesNothing() {
+    void progressIsOnePercentOfThePayloadAndIsReadOnceAndAnIdleTaskWritesNothing(@TempDir Path plugins)
+            throws IOException {
+        Path reads = plugins.resolve("reads.txt");
+        NotedReads.pack(plugins.resolve("reads.jar"));
         try (Side east = new Side();
                 Side west = new Side();
                 var producer = east.clients.producer("test", Map.of());
@@ -59,7 +41,10 @@ class FlowProgressTest {
                         east,
                         west,
                         "offset.storage.partitions=25",
-                        "there.consumer.interceptor.classes=" + Reads.class.getName())) {
+                        "plugin.path=" + plugins,
+                        "there.consumer.interceptor.classes=" + NotedReads.class.getName(),
+                        "there.consumer.noted.topic=" + PROGRESS,
+                        "there.consumer.noted.file=" + reads)) {
             result(east.admin
                     .createTopics(List.of(new NewTopic("wide", 50, (short) 1)))
                     .all());
@@ -77,7 +62,9 @@ class FlowProgressTest {
             east.create("wide-new", "a");
             awaitValues(west, "wide.wide-new", "a");
             flow.awaitCaughtUp();
-            assertThat(READ).hasSizeGreaterThanOrEqualTo(50).doesNotHaveDuplicates();
+            assertThat(Files.readAllLines(reads))
+                    .hasSizeGreaterThanOrEqualTo(50)
+                    .doesNotHaveDuplicates();
 
             // The new stream has turned all progress into records, so nothing is left to write.
             AtomicLong last = new AtomicLong();
