@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
@@ -13,8 +14,10 @@ import org.slf4j.LoggerFactory;
 
 /** What currently hinders a flow or a link, by subject. Each reason is logged once. Thread-safe. */
 public final class Problems {
+
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
     private static final int MAX_SUBJECTS = 10_000;
+    private static final int MAX_CAUSES = 16;
     private static final Duration QUIET = Duration.ofMinutes(5);
 
     private final String owner;
@@ -60,7 +63,7 @@ public final class Problems {
         return new TreeMap<>(reasons);
     }
 
-    /** One line. Deeper causes are left out, because those of a login quote its configuration. */
+    /** One line. Of deeper causes it tells only a missing class, because those of a login quote its configuration. */
     public static String describe(Throwable failure) {
         Throwable cause = failure.getCause();
         if (cause != null && (failure instanceof CompletionException || cause instanceof ConfigException)) {
@@ -69,6 +72,15 @@ public final class Problems {
         String message = Objects.toString(
                         failure.getMessage(), failure.getClass().getSimpleName())
                 .replace('\n', ' ');
-        return cause == null ? message : message + " (" + cause.getClass().getSimpleName() + ")";
+        return cause == null ? message : message + " (" + kind(cause) + ")";
+    }
+
+    private static String kind(Throwable cause) {
+        return Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .filter(ClassNotFoundException.class::isInstance)
+                .findFirst()
+                .map(missing -> "the class " + missing.getMessage() + " is missing")
+                .orElse(cause.getClass().getSimpleName());
     }
 }
