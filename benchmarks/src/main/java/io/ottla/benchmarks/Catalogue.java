@@ -4,6 +4,7 @@ import io.ottla.benchmarks.broker.Compaction;
 import io.ottla.benchmarks.broker.Failover;
 import io.ottla.benchmarks.broker.GroupLoad;
 import io.ottla.benchmarks.broker.Idle;
+import io.ottla.benchmarks.broker.KeyedLoad;
 import io.ottla.benchmarks.broker.NewPartitions;
 import io.ottla.benchmarks.broker.OpenLoop;
 import io.ottla.benchmarks.broker.Rebalances;
@@ -29,6 +30,7 @@ final class Catalogue implements Iterable<String> {
     private static final Map<String, Benchmark> ALL = new LinkedHashMap<>();
 
     static {
+        ALL.put("keyed", KeyedLoad::measure);
         ALL.put("start", StartUp::oneNode);
         ALL.put("start-three", StartUp::threeNodes);
         ALL.put("throughput", WarmBenchmarks::oneNode);

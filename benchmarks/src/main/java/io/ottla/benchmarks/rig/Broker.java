@@ -52,6 +52,30 @@ public record Broker(String name, Clients clients, List<Long> pids) {
         }
     }
 
+    /** How often the living threads have gone to sleep, and so were woken. */
+    public long wakeUps() throws IOException {
+        long sum = 0;
+        for (long pid : pids) {
+            try (DirectoryStream<Path> threads = Files.newDirectoryStream(file(pid, "task"))) {
+                for (Path thread : threads) {
+                    sum += wakeUps(thread);
+                }
+            }
+        }
+        return sum;
+    }
+
+    private static long wakeUps(Path thread) {
+        try {
+            return Files.readAllLines(thread.resolve("status")).stream()
+                    .filter(line -> line.startsWith("voluntary_ctxt_switches"))
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                    .sum();
+        } catch (IOException threadEnded) {
+            return 0;
+        }
+    }
+
     public double residentMiB() throws IOException {
         double sum = 0;
         for (long pid : pids) {

@@ -1,0 +1,116 @@
+package io.ottla.benchmarks.broker;
+
+import io.ottla.benchmarks.results.Samples;
+import io.ottla.benchmarks.rig.Broker;
+import io.ottla.benchmarks.rig.Clients;
+import io.ottla.benchmarks.rig.Cluster;
+import io.ottla.benchmarks.rig.CpuTimes;
+import io.ottla.benchmarks.rig.Run;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * What services send: a few keyed records at a time, to many partitions, with {@code acks=all}. The products run one after the
+ * other, because three idle nodes would take CPU from the measured ones.
+ */
+public final class KeyedLoad {
+    private static final int PARTITIONS = 48;
+    private static final double P99_LIMIT_MS = 20;
+    private static final Duration EARLY = Duration.ofSeconds(60);
+
+    private final Run run;
+    private final Broker broker;
+    private final KeyedClient client;
+    private final Samples.Recorder recorder;
+    private final int rate;
+
+    private KeyedLoad(Run run, Broker broker, KeyedClient client, String workload) {
+        this.run = run;
+        this.broker = broker;
+        this.client = client;
+        recorder = run.recorder(broker.name(), workload);
+        rate = run.size(broker.pids().size() == 1 ? 6_000 : 2_000, 200);
+    }
+
+    public static void measure(Run run) throws Exception {
+        Path program = KeyedClient.compile(run);
+        for (String workload : run.workloads("one-node", "three-nodes")) {
+            int nodes = workload.equals("one-node") ? 1 : 3;
+            for (String product : run.brokers(1)) {
+                try (Cluster cluster = run.cluster(product, nodes).start()) {
+                    String topic = cluster.clients().create(Clients.topic("keyed", PARTITIONS, nodes));
+                    try (KeyedClient client =
+                            new KeyedClient(run, program, cluster.clients().bootstrap(), topic)) {
+                        new KeyedLoad(run, cluster.broker(), client, workload).measure();
+                    }
+                }
+            }
+        }
+    }
+
+    private void measure() throws IOException {
+        client.run(PARTITIONS, Duration.ofSeconds(1)); // The group forms, and the producers get their ids.
+        warmUp();
+        for (int round = 1; round <= run.rounds(3); round++) {
+            Window window = window();
+            recorder.add("broker_cpu_us_per_record", window.micros(window.used().broker()));
+            recorder.add(
+                    "without_jit_us_per_record", window.micros(window.used().withoutCompiler()));
+            recorder.add(
+                    "wake_ups_per_record",
+                    (double) window.wakeUps() / window.sample().records());
+            recorder.add("p50_ms", window.sample().medianMs());
+            recorder.add("p99_ms", window.sample().p99Ms());
+            recorder.noise(window.used().othersPercent());
+        }
+        RateSearch search = new RateSearch(rate);
+        while (!search.isDone()) {
+            search.tried(holds(search.next()) || holds(search.next()));
+        }
+        recorder.add("highest_records_per_s", search.highest());
+    }
+
+    private void warmUp() throws IOException {
+        WarmUp warmUp = new WarmUp();
+        Duration passed = Duration.ZERO;
+        while (!warmUp.isDone() && passed.compareTo(run.warmUp(120)) < 0) {
+            Window window = window();
+            double cost = window.micros(window.used().broker());
+            System.err.printf(
+                    "%s warms up: %.0f CPU us per record, %.0f %% of it compilation%n",
+                    broker.name(), cost, window.used().compilerPercent());
+            warmUp.add(cost, window.used().compilerPercent());
+            if (passed.compareTo(EARLY) < 0 && passed.plus(length()).compareTo(EARLY) >= 0) {
+                recorder.add("cpu_us_per_record_at_60s", cost);
+            }
+            passed = passed.plus(length());
+        }
+        if (!warmUp.isDone()) {
+            recorder.notWarm();
+        }
+    }
+
+    private boolean holds(long recordsPerSecond) throws IOException {
+        return client.run(recordsPerSecond, length().dividedBy(2)).p99Ms() < P99_LIMIT_MS;
+    }
+
+    private Duration length() {
+        return run.sample(5);
+    }
+
+    private Window window() throws IOException {
+        List<Broker> ours = List.of(broker.plus(client.pid()));
+        long wakeUps = broker.wakeUps();
+        CpuTimes before = CpuTimes.read(broker, ours);
+        KeyedClient.Sample sample = client.run(rate, length());
+        return new Window(sample, CpuTimes.read(broker, ours).since(before), broker.wakeUps() - wakeUps);
+    }
+
+    private record Window(KeyedClient.Sample sample, CpuTimes used, long wakeUps) {
+        double micros(double cpuSeconds) {
+            return 1e6 * cpuSeconds / sample.records();
+        }
+    }
+}
