@@ -49,6 +49,12 @@ final class BatchCursor {
         return intact;
     }
 
+    /** Makes {@link #next} return the current batch again, from the window that is already read. */
+    BatchCursor stepBack() {
+        next = position;
+        return this;
+    }
+
     /** Whether nothing but whole batches has been met so far. */
     boolean isIntact() {
         return intact;

@@ -100,7 +100,7 @@ final class SegmentView {
         long indexed = baseOffset() + entry.get().key();
         BatchCursor probe = new BatchCursor(channel, position, size, BatchCursor.LOOKUP_WINDOW);
         if (position >= 0 && probe.next() && probe.baseOffset() >= baseOffset() && probe.baseOffset() <= indexed) {
-            return new BatchCursor(channel, position, size, BatchCursor.LOOKUP_WINDOW);
+            return probe.stepBack();
         }
         LOG.warn(
                 "{}: index entry for offset {} points to position {}, which has no such batch; scanning the segment",
