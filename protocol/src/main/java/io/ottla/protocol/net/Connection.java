@@ -92,7 +92,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
         this.responses = new ResponseSender(
                 channel, port.metrics(), port.responseMemory(), heap, tasks.guarded(this::progressed));
         this.requests = new RequestIntake(port.metrics(), this, responses);
-        this.timers = new ConnectionTimers(channel.eventLoop());
+        this.timers =
+                new ConnectionTimers(channel.eventLoop(), channel.eventLoop().ticker()::nanoTime);
         this.motion = new Motion(port, channel);
         this.maxBytesInFlight = Math.max(MIN_BYTES_IN_FLIGHT, port.settings().queuedBytesLimit() / 2);
     }

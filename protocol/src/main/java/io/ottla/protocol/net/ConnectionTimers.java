@@ -1,76 +1,120 @@
 package io.ottla.protocol.net;
 
 import io.ottla.protocol.api.ClientConnection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timers of a connection's requests. Closing the connection cancels them, so that long waits of a disconnected
- * client hold no memory. Thread-safe.
+ * The timers of a connection's requests. Almost all are cancelled, so they share one alarm on the event loop, which a
+ * cancellation leaves set. Closing the connection cancels them, so that long waits of a disconnected client hold no memory.
+ * Thread-safe.
  */
 final class ConnectionTimers {
-    private final ScheduledExecutorService eventLoop;
-    private final Set<Timer> pending = ConcurrentHashMap.newKeySet(1);
-    private volatile boolean closed;
+    /** Longer delays would overflow in nanoseconds. */
+    private static final long MAX_DELAY_MS = TimeUnit.DAYS.toMillis(36_500);
 
-    ConnectionTimers(ScheduledExecutorService eventLoop) {
+    private final ScheduledExecutorService eventLoop;
+    private final LongSupplier nanoTime;
+    private final long originNanos;
+    private final Set<Timer> pending = new LinkedHashSet<>(2);
+    private @Nullable ScheduledFuture<?> alarm;
+    private long alarmNanos = Long.MAX_VALUE;
+    private boolean closed;
+
+    /** {@code nanoTime} is the event loop's clock. */
+    ConnectionTimers(ScheduledExecutorService eventLoop, LongSupplier nanoTime) {
         this.eventLoop = eventLoop;
+        this.nanoTime = nanoTime;
+        this.originNanos = nanoTime.getAsLong();
     }
 
-    ClientConnection.Cancellable schedule(Runnable task, long delayMs) {
-        Timer timer = new Timer(task);
-        pending.add(timer);
-        if (closed) {
-            timer.cancel();
-        } else {
-            timer.start(delayMs);
+    synchronized ClientConnection.Cancellable schedule(Runnable task, long delayMs) {
+        Timer timer = new Timer(task, now() + TimeUnit.MILLISECONDS.toNanos(Math.min(delayMs, MAX_DELAY_MS)));
+        if (!closed) {
+            pending.add(timer);
+            ringBy(timer.dueNanos);
         }
         return timer;
     }
 
-    void close() {
+    synchronized void close() {
         closed = true;
-        pending.forEach(Timer::cancel);
+        pending.clear();
+        clearAlarm();
     }
 
-    /** One task. */
-    private final class Timer implements Runnable, ClientConnection.Cancellable {
-        private final Runnable task;
-        private volatile boolean over;
-        private volatile @Nullable ScheduledFuture<?> future;
-
-        Timer(Runnable task) {
-            this.task = task;
+    private void ringBy(long dueNanos) {
+        if (dueNanos < alarmNanos) {
+            clearAlarm();
+            alarmNanos = dueNanos;
+            alarm = eventLoop.schedule(this::ring, dueNanos - now(), TimeUnit.NANOSECONDS);
         }
+    }
 
-        void start(long delayMs) {
-            future = eventLoop.schedule(this, delayMs, TimeUnit.MILLISECONDS);
+    private void clearAlarm() {
+        if (alarm != null) {
+            alarm.cancel(false);
         }
+        alarm = null;
+        alarmNanos = Long.MAX_VALUE;
+    }
 
-        @Override
-        public void run() {
-            pending.remove(this);
-            if (!over) {
-                over = true;
-                task.run();
+    private void ring() {
+        for (Timer timer : due()) {
+            // An earlier task may have cancelled it.
+            if (remove(timer)) {
+                timer.task.run();
             }
+        }
+    }
+
+    /** The timers that are due, earliest first. Sets the alarm for the others. */
+    private synchronized List<Timer> due() {
+        clearAlarm();
+        long now = now();
+        long next = Long.MAX_VALUE;
+        List<Timer> due = new ArrayList<>();
+        for (Timer timer : pending) {
+            if (timer.dueNanos <= now) {
+                due.add(timer);
+            } else {
+                next = Math.min(next, timer.dueNanos);
+            }
+        }
+        ringBy(next);
+        due.sort(Comparator.comparingLong(timer -> timer.dueNanos));
+        return due;
+    }
+
+    private synchronized boolean remove(Timer timer) {
+        return pending.remove(timer);
+    }
+
+    private long now() {
+        return nanoTime.getAsLong() - originNanos;
+    }
+
+    /** One task, which must not throw. */
+    private final class Timer implements ClientConnection.Cancellable {
+        private final Runnable task;
+        private final long dueNanos;
+
+        Timer(Runnable task, long dueNanos) {
+            this.task = task;
+            this.dueNanos = dueNanos;
         }
 
         @Override
         public void cancel() {
-            if (over) {
-                return;
-            }
-            over = true;
-            pending.remove(this);
-            ScheduledFuture<?> scheduled = future;
-            if (scheduled != null) {
-                scheduled.cancel(false);
-            }
+            remove(this);
         }
     }
 }
