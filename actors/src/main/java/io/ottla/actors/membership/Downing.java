@@ -258,6 +258,7 @@ final class Downing {
                             Option.apply(subject.uid()),
                             "it is no member any more");
         }
+        core.outcome().downed().add(subject, core.nowMs());
         onQuarantine.accept(subject);
     }
 

@@ -14,10 +14,12 @@ import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import io.ottla.actors.membership.MembershipProtocol.Command;
+import io.ottla.actors.membership.state.DownedNodes;
 import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeAddress;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -33,6 +35,8 @@ public final class Membership {
     private static final Duration TICK_EVERY = Duration.ofMillis(200);
 
     private final ActorRef<Command> actor;
+    private final Cluster cluster;
+    private final DownedNodes downed;
     private final NodeAddress address;
     private final int firstNodes;
     private final PeerProbe probe;
@@ -41,36 +45,29 @@ public final class Membership {
     private final CompletionStage<@Nullable Void> entered;
 
     private Membership(
-            ActorRef<Command> actor,
-            NodeAddress address,
-            int firstNodes,
-            PeerProbe probe,
-            MembershipCore.Outcome outcome) {
+            ActorRef<Command> actor, Cluster cluster, int firstNodes, PeerProbe probe, MembershipCore.Outcome outcome) {
         this.actor = actor;
         this.firstNodes = firstNodes;
         this.probe = probe;
         this.gate = outcome.gate();
-        this.address = address;
+        this.cluster = cluster;
+        this.downed = outcome.downed();
+        this.address = Wire.member(cluster.selfMember().uniqueAddress()).address();
         this.admitted = outcome.admitted();
         this.entered = outcome.entered();
     }
 
     /** Begins, after reading a few small files of the folder; {@link #admitted} tells how to format the node's folders. */
     public static Membership start(ActorSystem<?> system, MembershipSettings settings) {
-        MembershipCore.Outcome outcome =
-                new MembershipCore.Outcome(new CompletableFuture<>(), new CompletableFuture<>(), new ClusterGate());
+        MembershipCore.Outcome outcome = new MembershipCore.Outcome(
+                new CompletableFuture<>(), new CompletableFuture<>(), new ClusterGate(), new DownedNodes());
         MembershipFiles files = new MembershipFiles(settings.folder());
         MembershipFiles.Stored stored = files.read(System.currentTimeMillis());
         SocketProbe probe = new SocketProbe();
         system.classicSystem().registerOnTermination(probe::close);
         ActorRef<Command> actor =
                 system.systemActorOf(create(settings, files, stored, probe, outcome), Wire.ACTOR, Props.empty());
-        return new Membership(
-                actor,
-                Wire.member(Cluster.get(system).selfMember().uniqueAddress()).address(),
-                settings.expected(),
-                probe,
-                outcome);
+        return new Membership(actor, Cluster.get(system), settings.expected(), probe, outcome);
     }
 
     /** How many nodes begin the cluster together, if this node begins one; 0 if it only joins one. */
@@ -114,6 +111,11 @@ public final class Membership {
     /** Tells a process that is gone from one that does not answer. */
     public PeerProbe probe() {
         return probe;
+    }
+
+    /** The addresses of the nodes that were just downed and have not joined again. */
+    public Set<NodeAddress> downed() {
+        return downed.addresses(Wire.members(cluster), Wire.CLOCK.getAsLong());
     }
 
     /** Where the node's parts report broken connections. */

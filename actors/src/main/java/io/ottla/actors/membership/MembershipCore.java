@@ -3,12 +3,12 @@ package io.ottla.actors.membership;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
-import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.MembershipProtocol.Command;
 import io.ottla.actors.membership.state.Candidate;
+import io.ottla.actors.membership.state.DownedNodes;
 import io.ottla.actors.membership.state.DowningPatience;
 import io.ottla.actors.membership.state.Grants;
 import io.ottla.actors.membership.state.MemberAt;
@@ -25,7 +25,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Data shared by the states of the membership actor. Confined to that actor. */
@@ -53,7 +52,11 @@ final class MembershipCore {
     private CompletableFuture<@Nullable Void> disk = CompletableFuture.completedFuture(null);
 
     /** What the rest of the node waits for. */
-    record Outcome(CompletableFuture<Admission> admitted, CompletableFuture<@Nullable Void> entered, ClusterGate gate) {
+    record Outcome(
+            CompletableFuture<Admission> admitted,
+            CompletableFuture<@Nullable Void> entered,
+            ClusterGate gate,
+            DownedNodes downed) {
         void refuse(String why) {
             MembershipRefusedException refusal = new MembershipRefusedException(why);
             admitted.completeExceptionally(refusal);
@@ -281,10 +284,7 @@ final class MembershipCore {
 
     /** The members of the cluster as Akka knows them now. */
     List<MemberAt> members() {
-        return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
-                .map(Member::uniqueAddress)
-                .map(Wire::member)
-                .toList();
+        return Wire.members(cluster);
     }
 
     /**

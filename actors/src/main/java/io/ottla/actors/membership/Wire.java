@@ -3,10 +3,13 @@ package io.ottla.actors.membership;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.Address;
+import akka.cluster.typed.Cluster;
 import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.remote.NodeAddress;
+import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.StreamSupport;
 
 /** Sends to the membership actor at any address. Delivery is at most once; callers retry. */
 final class Wire {
@@ -39,6 +42,13 @@ final class Wire {
     /** A member as ours. */
     static MemberAt member(akka.cluster.UniqueAddress address) {
         return new MemberAt(nodeAddress(address.address()), address.longUid());
+    }
+
+    /** The members of the cluster as Akka knows them now. */
+    static List<MemberAt> members(Cluster cluster) {
+        return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                .map(member -> member(member.uniqueAddress()))
+                .toList();
     }
 
     /** Milliseconds of a clock that never goes back. */

@@ -35,7 +35,11 @@ final class ControllerOfNode {
             Consumer<NewerJournalException> endNode) {
         BrokerSettings started = settings.get();
         ControllerHost host = new ControllerHost(
-                nodeId, membership.gate(), membership.probe(), () -> LivenessTiming.ofSilence(settings.silenceMs()));
+                nodeId,
+                membership.gate(),
+                membership.probe(),
+                () -> LivenessTiming.ofSilence(settings.silenceMs()),
+                membership::downed);
         Behavior<Controller.Command> guardian = Behaviors.setup(context -> {
             vitals.over(VitalActor.CONTROLLER, context.getSelf());
             return ControllerGuardian.create(host, decisions(started, membership), endNode);

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -137,7 +138,8 @@ class QuorumJournalPluginTest {
             CompletableFuture<NewerJournalException> refusal = new CompletableFuture<>();
 
             kit.spawn(ControllerGuardian.create(
-                    new ControllerHost(1, new ClusterGate(), new ScriptedProbe(), () -> LivenessTiming.DEFAULT),
+                    new ControllerHost(
+                            1, new ClusterGate(), new ScriptedProbe(), () -> LivenessTiming.DEFAULT, Set::of),
                     new ControllerDecisions(DEFAULTS, new Random(1)),
                     refusal::complete));
 

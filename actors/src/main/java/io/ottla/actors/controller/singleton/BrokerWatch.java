@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -134,8 +135,17 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         if (first) {
             image.brokers().values().forEach(this::beat);
             gone.lookAtAll(image);
+            fenceDowned();
         }
         return this;
+    }
+
+    /** A majority of the voters has already missed these brokers, so they get no new interval (safety rule M2). */
+    private void fenceDowned() {
+        Set<NodeAddress> downed = host.downed().get();
+        image.brokers().values().stream()
+                .filter(broker -> downed.contains(broker.control()))
+                .forEach(broker -> fence(broker, "its node was downed"));
     }
 
     private Behavior<Command> onTick(Tick tick) {

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -88,7 +89,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
      */
     public static Behavior<Controller.Command> create(int nodeId, ControllerDecisions decisions, PeerProbe probe) {
         return create(
-                new ControllerHost(nodeId, new ClusterGate(), probe, () -> LivenessTiming.DEFAULT),
+                new ControllerHost(nodeId, new ClusterGate(), probe, () -> LivenessTiming.DEFAULT, Set::of),
                 decisions,
                 newer -> {});
     }

@@ -3,6 +3,8 @@ package io.ottla.actors.controller.singleton;
 import io.ottla.actors.controller.state.LivenessTiming;
 import io.ottla.actors.membership.PeerProbe;
 import io.ottla.actors.remote.ClusterGate;
+import io.ottla.actors.remote.NodeAddress;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -11,5 +13,11 @@ import java.util.function.Supplier;
  * @param cluster names the cluster in messages, and tells those of other clusters
  * @param probe looks whether a process is gone
  * @param timing when silence means that a broker is gone; it may change while the controller runs
+ * @param downed the addresses of the nodes that were just downed
  */
-public record ControllerHost(int nodeId, ClusterGate cluster, PeerProbe probe, Supplier<LivenessTiming> timing) {}
+public record ControllerHost(
+        int nodeId,
+        ClusterGate cluster,
+        PeerProbe probe,
+        Supplier<LivenessTiming> timing,
+        Supplier<Set<NodeAddress>> downed) {}

@@ -14,7 +14,7 @@ import java.util.UUID;
 /**
  * Which brokers answer the controller's heartbeats, and from when on one that was fenced may serve again (safety rules M2,
  * M5). Only time in which the controller itself ran counts: after a takeover, or a late tick of its own, every broker gets a
- * fresh full interval.
+ * fresh full interval. The broker of a node that was just downed is fenced without this book.
  */
 public final class LivenessBook {
     private static final long NEVER = Long.MIN_VALUE;

@@ -21,12 +21,14 @@ import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.node.NodeConfig;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeActors;
+import io.ottla.actors.remote.NodeAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -47,6 +49,7 @@ class ControllerOverNodesTest {
 
     private final ScriptedProbe probe = new ScriptedProbe();
     private final AtomicReference<LivenessTiming> timing = new AtomicReference<>(LivenessTiming.DEFAULT);
+    private final AtomicReference<Set<NodeAddress>> downed = new AtomicReference<>(Set.of());
     private ActorTestKit first;
     private ActorTestKit second;
     private ActorRef<Controller.Command> guardian;
@@ -72,7 +75,7 @@ class ControllerOverNodesTest {
         gate.belongTo("cluster");
         return first.spawn(
                 ControllerGuardian.create(
-                        new ControllerHost(1, gate, probe, timing::get),
+                        new ControllerHost(1, gate, probe, timing::get, downed::get),
                         new ControllerDecisions(new ControllerDefaults(1, 1, 20_000), new Random(1)),
                         newer -> {}),
                 name);
@@ -190,6 +193,19 @@ class ControllerOverNodesTest {
 
         // It answers heartbeats, so nothing but its closed ports speaks against it.
         broker1.awaitImage(image -> wasFenced(broker1, 2));
+    }
+
+    @Test
+    void aControllerThatTakesOverGivesADownedNodeNoInterval() {
+        timing.set(LivenessTiming.ofSilence(600_000));
+        downed.set(Set.of(NodeActors.own(second.system())));
+        first.stop(guardian);
+        broker2.silent(true);
+
+        guardian = spawnController("next");
+
+        broker1.awaitImage(image -> image.liveBroker(2).isEmpty());
+        assertThat(wasFenced(broker1, 1)).isFalse();
     }
 
     @Test
