@@ -170,7 +170,7 @@ final class NodeStartup {
                 settings.broker(),
                 node.disks().disks(),
                 node.membership(),
-                TcpOutbound::create,
+                context -> TcpOutbound.create(context, node.port().sockets()),
                 Clock.systemUTC());
         resources.add(() -> stop(broker, node));
         return broker;

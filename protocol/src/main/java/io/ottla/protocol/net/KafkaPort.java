@@ -14,6 +14,7 @@ import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.metrics.RequestMetrics;
+import io.ottla.protocol.outbound.Sockets;
 import io.ottla.protocol.quota.ConnectionRates;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -52,6 +53,7 @@ public final class KafkaPort implements AutoCloseable {
     private final RateLimitedLog warnings = new RateLimitedLog(LOG::warn);
     private final Transport transport;
     private final EventLoopGroup eventLoops;
+    private final EventLoopSockets sockets;
     private final List<Channel> servers = new ArrayList<>();
     private final AtomicReference<@Nullable Acceptor> serving = new AtomicReference<>();
     private volatile ConnectionRates rates = ConnectionRates.NONE;
@@ -62,6 +64,7 @@ public final class KafkaPort implements AutoCloseable {
         this.connections = new Connections(settings);
         this.transport = Transport.best();
         this.eventLoops = transport.eventLoops(settings.eventLoops());
+        this.sockets = new EventLoopSockets(transport, eventLoops);
     }
 
     /** Takes every address of the settings and serves there at once. */
@@ -128,6 +131,11 @@ public final class KafkaPort implements AutoCloseable {
                 .toList();
     }
 
+    /** Outgoing connections on the port's event loops. They work before {@link #serve}, and end with {@link #close}. */
+    public Sockets sockets() {
+        return sockets;
+    }
+
     /** Stops accepting, gives requests under way a moment to be answered, and closes every connection. */
     @Override
     public void close() {
@@ -138,6 +146,7 @@ public final class KafkaPort implements AutoCloseable {
         draining.forEach(
                 closed -> closed.awaitUninterruptibly(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS));
         connections.open().stream().map(Connection::closeNow).toList().forEach(ChannelFuture::awaitUninterruptibly);
+        sockets.close();
         eventLoops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
         Optional.ofNullable(serving.get()).ifPresent(Acceptor::close);
     }

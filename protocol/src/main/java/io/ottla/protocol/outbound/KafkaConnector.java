@@ -3,19 +3,13 @@ package io.ottla.protocol.outbound;
 import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
-import akka.io.Inet;
-import akka.io.TcpSO;
-import akka.stream.TLSClosing;
+import akka.stream.ActorAttributes;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
 import io.ottla.keys.UsedCertificates;
-import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import javax.net.ssl.SSLEngine;
@@ -70,16 +64,23 @@ public final class KafkaConnector implements AutoCloseable {
      * refused, and with an {@code SSLException} if the broker's certificate or host name is not trusted.
      */
     public Flow<ByteString, ByteString, NotUsed> connection(ActorSystem<?> system, String host, int port) {
-        Flow<ByteString, ByteString, NotUsed> transport = transport(system, host, port);
+        Flow<ByteString, ByteString, NotUsed> transport =
+                Sockets.AKKA.to(system, target(host, port)).flow();
         return tls == null && sasl == null
                 ? transport
                 : login(system, null, host).join(transport);
     }
 
-    /** The same to a node of this cluster. It fails with a {@link MisdirectedException} if another broker answers. */
-    Flow<ByteString, ByteString, NotUsed> connection(ActorSystem<?> system, Destination node) {
-        return login(system, node, node.address().host())
-                .join(transport(system, node.address().host(), node.address().port()));
+    /** Runs a conversation with a node of this cluster. It fails with a {@link MisdirectedException} if another broker answers. */
+    void converse(
+            ActorSystem<?> system, Sockets sockets, Destination node, Flow<ByteString, ByteString, ?> conversation) {
+        Sockets.Socket socket =
+                sockets.to(system, target(node.address().host(), node.address().port()));
+        login(system, node, node.address().host())
+                .join(socket.flow())
+                .join(conversation)
+                .addAttributes(ActorAttributes.dispatcher(socket.dispatcher()))
+                .run(system);
     }
 
     private BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> login(
@@ -91,27 +92,9 @@ public final class KafkaConnector implements AutoCloseable {
         return BidiFlow.fromGraph(new LoginStage(sasl, node, host, loginTimeout, blocking, System::nanoTime));
     }
 
-    private Flow<ByteString, ByteString, NotUsed> transport(ActorSystem<?> system, String host, int port) {
-        InetSocketAddress address = InetSocketAddress.createUnresolved(host, port);
-        List<Inet.SocketOption> options = List.of(TcpSO.tcpNoDelay(true));
-        Optional<Duration> timeout = Optional.of(connectTimeout);
+    private Sockets.Target target(String host, int port) {
         BiFunction<String, Integer, SSLEngine> engines = tls;
-        if (engines == null) {
-            return Tcp.get(system)
-                    .outgoingConnection(address, Optional.empty(), options, true, timeout, Optional.empty())
-                    .mapMaterializedValue(connected -> NotUsed.getInstance());
-        }
-        return Tcp.get(system)
-                .outgoingConnectionWithTls(
-                        address,
-                        () -> engines.apply(host, port),
-                        Optional.empty(),
-                        options,
-                        timeout,
-                        Optional.empty(),
-                        verifiedByEngine -> Optional.empty(),
-                        TLSClosing.eagerClose())
-                .mapMaterializedValue(connected -> NotUsed.getInstance());
+        return new Sockets.Target(host, port, engines == null ? null : () -> engines.apply(host, port), connectTimeout);
     }
 
     /** Stops refreshing tokens; it may wait for a token request. Open connections stay open. */

@@ -29,6 +29,7 @@ final class LeaderStream extends NodeStream {
     private static final long MEMORY_WARNING_MS = 30_000;
     private static final Backoff BACKOFF = new Backoff(50, 1_000);
 
+    private final Sockets sockets;
     private final FetchPlan plan;
     private final FrameBuffers buffers;
     private final Queue<FollowedPartition> wishes = new ConcurrentLinkedQueue<>();
@@ -37,8 +38,9 @@ final class LeaderStream extends NodeStream {
     private long pauseMs;
     private long warnOfMemoryAtMs = Long.MAX_VALUE;
 
-    LeaderStream(OutboundContext context, int leader, Throttle throttle, FrameBuffers buffers) {
+    LeaderStream(OutboundContext context, Sockets sockets, int leader, Throttle throttle, FrameBuffers buffers) {
         super(context, leader);
+        this.sockets = sockets;
         this.plan = new FetchPlan(throttle);
         this.buffers = buffers;
     }
@@ -78,7 +80,7 @@ final class LeaderStream extends NodeStream {
             // The actor system ends, and what was set for later with it.
             return;
         }
-        if (!NodeConnections.open(context, node, new FetchLoop(this))) {
+        if (!NodeConnections.open(context, sockets, node, new FetchLoop(this))) {
             // Its registration is on the way, or it is gone for good: what followers leave must not wait for it.
             noteTrouble(nowMs(), "the leader's node is not registered");
             takeWishes(limits().pauseMs());

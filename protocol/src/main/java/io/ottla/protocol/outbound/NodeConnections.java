@@ -1,6 +1,5 @@
 package io.ottla.protocol.outbound;
 
-import akka.stream.ActorAttributes;
 import akka.stream.FlowShape;
 import akka.stream.Graph;
 import akka.stream.SubscriptionWithCancelException;
@@ -23,7 +22,6 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeConnections {
     private static final Logger LOG = LoggerFactory.getLogger(NodeConnections.class);
-    private static final String DISPATCHER = "ottla.node-streams-dispatcher";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
 
@@ -41,7 +39,11 @@ final class NodeConnections {
      *
      * @return false when the metadata does not yet tell how to reach the node, or this node is stopping
      */
-    static boolean open(OutboundContext context, int node, Graph<FlowShape<ByteString, ByteString>, ?> conversation) {
+    static boolean open(
+            OutboundContext context,
+            Sockets sockets,
+            int node,
+            Graph<FlowShape<ByteString, ByteString>, ?> conversation) {
         MetadataImage image = context.metadata().image();
         BrokerImage broker = image.brokers().get(node);
         if (broker == null) {
@@ -63,10 +65,11 @@ final class NodeConnections {
                             login.orElse(null),
                             CONNECT_TIMEOUT,
                             LOGIN_TIMEOUT)
-                    .connection(context.system(), new Destination(context.clusterId(), node, address))
-                    .join(Flow.fromGraph(conversation))
-                    .addAttributes(ActorAttributes.dispatcher(DISPATCHER))
-                    .run(context.system());
+                    .converse(
+                            context.system(),
+                            sockets,
+                            new Destination(context.clusterId(), node, address),
+                            Flow.fromGraph(conversation));
             return true;
         } catch (IllegalStateException stopping) {
             // Akka refuses new streams before it reports that the actor system has terminated.

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentMap;
 /** The streams of fetches to other nodes over TCP; each ends with the actor system. Any thread. */
 final class TcpLeaderFeeds implements LeaderFeeds {
     private final OutboundContext context;
+    private final Sockets sockets;
     private final Throttle throttle;
     private final FrameBuffers buffers =
             new FrameBuffers(DirectMemory.ofThisProcess().leadersAnswers());
@@ -19,14 +20,15 @@ final class TcpLeaderFeeds implements LeaderFeeds {
     private final ConcurrentMap<Integer, LeaderStream> streams = new ConcurrentHashMap<>();
 
     /** The feeds of a node; they connect when something is to be followed. */
-    TcpLeaderFeeds(OutboundContext context) {
+    TcpLeaderFeeds(OutboundContext context, Sockets sockets) {
+        this.sockets = sockets;
         this.context = context;
         this.throttle = new FollowerThrottle(context);
     }
 
     @Override
     public LeaderFeed open(int leader, int leaderEpoch, PartitionHandle follower) {
-        return streams.computeIfAbsent(leader, node -> new LeaderStream(context, node, throttle, buffers))
+        return streams.computeIfAbsent(leader, node -> new LeaderStream(context, sockets, node, throttle, buffers))
                 .open(leaderEpoch, follower);
     }
 }

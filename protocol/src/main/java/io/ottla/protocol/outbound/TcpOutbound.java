@@ -8,10 +8,10 @@ import io.ottla.protocol.mirror.SourceLinks;
 public final class TcpOutbound {
     private TcpOutbound() {}
 
-    /** The streams of a node; they connect when they are needed. */
-    public static OutboundStreams create(OutboundContext context) {
+    /** The streams of a node; they connect when they are needed. Followers fetch over {@code replication}. */
+    public static OutboundStreams create(OutboundContext context, Sockets replication) {
         return new OutboundStreams(
-                new TcpLeaderFeeds(context),
+                new TcpLeaderFeeds(context, replication),
                 new TcpTransactions(new NodeRequests(context)),
                 new SourceLinks(context, link -> new TcpSourceNetwork(context, link)));
     }

@@ -85,7 +85,7 @@ final class ConnectedNodes implements AutoCloseable {
     private static final class Node {
         private final PartitionRegistry partitions = new PartitionRegistry();
         private LogDirectory directory;
-        private KafkaPort port;
+        private volatile KafkaPort port;
     }
 
     ConnectedNodes(Path folder, LogConfig config, List<Integer> isr) {
@@ -156,7 +156,14 @@ final class ConnectedNodes implements AutoCloseable {
                         new PartitionActor.Settings(config, new ReplicationRules(1, 30_000)),
                         CompletableFuture.completedFuture(true),
                         new PartitionActor.DiskThreads(ForkJoinPool.commonPool(), ForkJoinPool.commonPool()),
-                        new Replication(TcpOutbound.create(context).leaders(), this::grant, new Everybody()),
+                        new Replication(
+                                TcpOutbound.create(
+                                                context,
+                                                (actors, target) ->
+                                                        node.port.sockets().to(actors, target))
+                                        .leaders(),
+                                this::grant,
+                                new Everybody()),
                         new Unheard(),
                         Clock.systemUTC()),
                 "replica-" + id,

@@ -71,6 +71,7 @@ class FetchLoopTest {
     private final LeaderStream stream = new LeaderStream(
             new OutboundContext(
                     kit.system(), "cluster-id", 2, new MetadataCache(), () -> SETTINGS, lost -> {}, clockMs::get),
+            Sockets.AKKA,
             LEADER,
             Throttle.NONE,
             buffers);
