@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What services send: a few keyed records at a time, to many partitions, with {@code acks=all}. The products run one after the
@@ -102,10 +103,10 @@ public final class KeyedLoad {
 
     private Window window() throws IOException {
         List<Broker> ours = List.of(broker.plus(client.pid()));
-        long wakeUps = broker.wakeUps();
+        Map<Path, Long> wakeUps = broker.wakeUps();
         CpuTimes before = CpuTimes.read(broker, ours);
         KeyedClient.Sample sample = client.run(rate, length());
-        return new Window(sample, CpuTimes.read(broker, ours).since(before), broker.wakeUps() - wakeUps);
+        return new Window(sample, CpuTimes.read(broker, ours).since(before), broker.wakeUpsSince(wakeUps));
     }
 
     private record Window(KeyedClient.Sample sample, CpuTimes used, long wakeUps) {

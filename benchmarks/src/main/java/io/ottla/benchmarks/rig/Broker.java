@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** A running product under test, and what Linux reports about its processes. */
@@ -52,17 +54,24 @@ public record Broker(String name, Clients clients, List<Long> pids) {
         }
     }
 
-    /** How often the living threads have gone to sleep, and so were woken. */
-    public long wakeUps() throws IOException {
-        long sum = 0;
+    /** How often each living thread has gone to sleep, and so was woken. */
+    public Map<Path, Long> wakeUps() throws IOException {
+        Map<Path, Long> counts = new HashMap<>();
         for (long pid : pids) {
             try (DirectoryStream<Path> threads = Files.newDirectoryStream(file(pid, "task"))) {
                 for (Path thread : threads) {
-                    sum += wakeUps(thread);
+                    counts.put(thread, wakeUps(thread));
                 }
             }
         }
-        return sum;
+        return counts;
+    }
+
+    /** The wake-ups since an earlier {@link #wakeUps()}, without those of threads that have ended. */
+    public long wakeUpsSince(Map<Path, Long> before) throws IOException {
+        return wakeUps().entrySet().stream()
+                .mapToLong(thread -> Math.max(0, thread.getValue() - before.getOrDefault(thread.getKey(), 0L)))
+                .sum();
     }
 
     private static long wakeUps(Path thread) {
