@@ -10,10 +10,12 @@ import akka.stream.stage.AbstractOutHandler;
 import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
+import akka.stream.stage.TimerGraphStageLogic;
 import akka.util.ByteString;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.group.ChannelGroup;
 import io.ottla.protocol.outbound.Sockets;
+import java.net.ConnectException;
 import java.util.concurrent.Executor;
 
 /**
@@ -23,6 +25,8 @@ import java.util.concurrent.Executor;
 final class ChannelStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     /** The channel is not read while this much waits for demand. */
     private static final int MAX_UNREAD_BYTES = 1024 * 1024;
+
+    private static final String CONNECTING = "connecting";
 
     private final Inlet<ByteString> in = Inlet.create("ChannelStage.toWrite");
     private final Outlet<ByteString> out = Outlet.create("ChannelStage.read");
@@ -50,7 +54,7 @@ final class ChannelStage extends GraphStage<FlowShape<ByteString, ByteString>> {
         return new Logic();
     }
 
-    private final class Logic extends GraphStageLogic {
+    private final class Logic extends TimerGraphStageLogic {
         private final AsyncCallback<OutgoingChannel.Event> events = createAsyncCallback(this::onEvent);
         private final OutgoingChannel channel = new OutgoingChannel(target, group, events::invoke);
         private ByteString unread = ByteString.emptyByteString();
@@ -88,7 +92,15 @@ final class ChannelStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
         @Override
         public void preStart() {
+            scheduleOnce(CONNECTING, target.connectTimeout());
             resolver.execute(() -> channel.connect(bootstrap));
+        }
+
+        /** Netty's own time-out does not cover the look-up of the name. */
+        @Override
+        public void onTimer(Object timer) {
+            failStage(new ConnectException("no connection to " + target.host() + ":" + target.port() + " within "
+                    + target.connectTimeout().toMillis() + " ms"));
         }
 
         private void onEvent(OutgoingChannel.Event event) {
@@ -98,6 +110,7 @@ final class ChannelStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             } else if (event instanceof OutgoingChannel.Failed failed) {
                 failStage(failed.cause());
             } else if (event == OutgoingChannel.Signal.WRITABLE) {
+                cancelTimer(CONNECTING);
                 demand();
             } else {
                 peerHasClosed = true;

@@ -65,19 +65,30 @@ final class EventLoopDispatcher {
 
     /** The port owns the loop, so Akka cannot shut it down. */
     private final class Tasks extends AbstractExecutorService {
-        private final Executor afterClose;
+        private final Executor akkaThreads;
 
-        Tasks(Executor afterClose) {
-            this.afterClose = afterClose;
+        Tasks(Executor akkaThreads) {
+            this.akkaThreads = akkaThreads;
         }
 
         /** An actor that outlives the port must still get its last messages, or its actor system would never terminate. */
         @Override
         public void execute(Runnable task) {
             try {
-                loop.execute(task);
+                loop.execute(() -> run(task));
             } catch (RejectedExecutionException portIsClosed) {
-                afterClose.execute(task);
+                akkaThreads.execute(task);
+            }
+        }
+
+        /** Netty would only log a fatal error. On a thread of Akka it ends the actor system, and the node restarts. */
+        private void run(Runnable task) {
+            try {
+                task.run();
+            } catch (Error fatal) {
+                akkaThreads.execute(() -> {
+                    throw fatal;
+                });
             }
         }
 

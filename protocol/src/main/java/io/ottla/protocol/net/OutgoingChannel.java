@@ -17,6 +17,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import io.ottla.protocol.outbound.Sockets;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -137,7 +138,9 @@ final class OutgoingChannel {
             }
             Supplier<SSLEngine> tls = target.tls();
             if (tls != null) {
-                context.pipeline().addFirst(new SslHandler(tls.get()));
+                SslHandler handler = new SslHandler(tls.get());
+                handler.setHandshakeTimeoutMillis(0); // The login's time-out covers the handshake.
+                context.pipeline().addFirst(handler);
             }
             listener.accept(Signal.WRITABLE);
         }
@@ -164,7 +167,8 @@ final class OutgoingChannel {
 
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
-            if (event instanceof SslHandshakeCompletionEvent handshake) {
+            if (event instanceof SslHandshakeCompletionEvent handshake
+                    && !(handshake.cause() instanceof ClosedChannelException)) {
                 reportFailure(handshake.cause());
             }
         }

@@ -7,6 +7,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +27,13 @@ final class FrameBuffers {
 
     private final long maxBytes;
     private final long largestBytes;
+    private final Executor allocator;
     private final List<ByteBuffer> free = new ArrayList<>();
     private final Set<Object> waiting = new LinkedHashSet<>();
     private final Map<Object, Runnable> wakeUps = new HashMap<>();
+    /** The new buffer for the stream that has waited longest. */
+    private @Nullable CompletableFuture<ByteBuffer> allocation;
+
     private long freeBytes;
     private long usedBytes;
 
@@ -35,14 +42,24 @@ final class FrameBuffers {
         this(maxBytes, Long.MAX_VALUE);
     }
 
+    /** For streams that must not block: an allocation may wait for the garbage collector, so it runs on {@code allocator}. */
+    FrameBuffers(long maxBytes, Executor allocator) {
+        this(maxBytes, Long.MAX_VALUE, allocator);
+    }
+
     /** For a peer that is not trusted: a response above {@code largestBytes} is refused. */
     FrameBuffers(long maxBytes, long largestBytes) {
+        this(maxBytes, largestBytes, Runnable::run);
+    }
+
+    private FrameBuffers(long maxBytes, long largestBytes, Executor allocator) {
+        this.allocator = allocator;
         this.maxBytes = maxBytes;
         this.largestBytes = largestBytes;
     }
 
     /**
-     * A frame of exactly so many bytes with one user, its buffer empty. Null while others hold too much, or have waited for longer: then
+     * A frame of exactly so many bytes with one user, its buffer empty. Null while others hold too much or have waited for longer, or its buffer is being allocated: then
      * {@code who} has to ask again, or {@link #leave}.
      *
      * @throws OutOfMemoryError when the process may not have so much
@@ -58,18 +75,53 @@ final class FrameBuffers {
             waiting.add(who);
             return null;
         }
-        leave(who);
-        ByteBuffer buffer = takeFree(bytes);
+        ByteBuffer buffer = allocation == null ? takeFree(bytes) : null;
         if (buffer == null) {
-            int capacity = capacityFor(bytes);
-            while (!free.isEmpty() && usedBytes + freeBytes + capacity > maxBytes) {
-                freeBytes -= free.remove(free.size() - 1).capacity();
+            CompletableFuture<ByteBuffer> fresh = allocation == null ? allocate(capacityFor(bytes)) : allocation;
+            if (!fresh.isDone()) {
+                allocation = fresh;
+                waiting.add(who);
+                return null;
             }
-            buffer = ByteBuffer.allocateDirect(capacity);
+            allocation = null;
+            dropFreeFor(capacityFor(bytes));
+            buffer = result(fresh);
         }
+        leave(who);
         usedBytes += buffer.capacity();
         buffer.clear().limit(bytes);
         return new Frame(this, buffer);
+    }
+
+    private CompletableFuture<ByteBuffer> allocate(int capacity) {
+        dropFreeFor(capacity);
+        CompletableFuture<ByteBuffer> fresh =
+                CompletableFuture.supplyAsync(() -> ByteBuffer.allocateDirect(capacity), allocator);
+        CompletableFuture<?> unused = fresh.whenComplete((buffer, failure) -> wakeIfAllocated());
+        return fresh;
+    }
+
+    private void dropFreeFor(int capacity) {
+        while (!free.isEmpty() && usedBytes + freeBytes + capacity > maxBytes) {
+            freeBytes -= free.remove(free.size() - 1).capacity();
+        }
+    }
+
+    private static ByteBuffer result(CompletableFuture<ByteBuffer> allocated) {
+        try {
+            return allocated.join();
+        } catch (CompletionException failure) {
+            if (failure.getCause() instanceof OutOfMemoryError noMemory) {
+                throw noMemory;
+            }
+            throw failure;
+        }
+    }
+
+    private synchronized void wakeIfAllocated() {
+        if (allocation != null && allocation.isDone()) {
+            wakeFirst();
+        }
     }
 
     /** How large a response should be at most, so that several are held side by side. */
@@ -80,6 +132,9 @@ final class FrameBuffers {
     /** Waits no longer. */
     synchronized void leave(Object who) {
         wakeUps.remove(who);
+        if (!waiting.isEmpty() && waiting.iterator().next() == who) {
+            allocation = null;
+        }
         if (waiting.remove(who)) {
             wakeFirst();
         }
@@ -88,6 +143,7 @@ final class FrameBuffers {
     /** Runs {@code wakeUp}, which must not block, when asking again may succeed. A wake-up can be missed, so waiters also poll. */
     synchronized void onTurn(Object who, Runnable wakeUp) {
         wakeUps.put(who, wakeUp);
+        wakeIfAllocated();
     }
 
     private void wakeFirst() {

@@ -1,5 +1,6 @@
 package io.ottla.protocol.outbound;
 
+import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.LeaderFeeds;
@@ -13,8 +14,7 @@ final class TcpLeaderFeeds implements LeaderFeeds {
     private final OutboundContext context;
     private final Sockets sockets;
     private final Throttle throttle;
-    private final FrameBuffers buffers =
-            new FrameBuffers(DirectMemory.ofThisProcess().leadersAnswers());
+    private final FrameBuffers buffers;
 
     /** Bounded by the brokers there have been. */
     private final ConcurrentMap<Integer, LeaderStream> streams = new ConcurrentHashMap<>();
@@ -23,6 +23,9 @@ final class TcpLeaderFeeds implements LeaderFeeds {
     TcpLeaderFeeds(OutboundContext context, Sockets sockets) {
         this.sockets = sockets;
         this.context = context;
+        this.buffers = new FrameBuffers(
+                DirectMemory.ofThisProcess().leadersAnswers(),
+                context.system().dispatchers().lookup(DispatcherSelector.fromConfig(Sockets.DISPATCHER)));
         this.throttle = new FollowerThrottle(context);
     }
 

@@ -11,6 +11,7 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.SinkQueueWithCancel;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
+import com.typesafe.config.ConfigFactory;
 import io.netty.channel.EventLoopGroup;
 import io.ottla.protocol.outbound.Sockets;
 import java.io.ByteArrayOutputStream;
@@ -44,7 +45,8 @@ class EventLoopSocketsTest {
     /** More than the kernel's buffers of both sockets hold. */
     private static final int FLOOD_BYTES = 64 * MIB;
 
-    private final ActorTestKit kit = ActorTestKit.create();
+    private final ActorTestKit kit =
+            ActorTestKit.create(ConfigFactory.parseString("akka.jvm-exit-on-fatal-error = off"));
     private final ServerSocketChannel server =
             ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     private final int port = server.socket().getLocalPort();
@@ -151,6 +153,20 @@ class EventLoopSocketsTest {
             peer.write(ByteBuffer.wrap(new byte[100]));
 
             assertThatThrownBy(() -> result(ended)).hasCauseInstanceOf(SSLException.class);
+        }
+    }
+
+    @Test
+    void aFatalErrorInAStageEndsTheActorSystem() throws Exception {
+        CompletionStage<?> unused = run(Source.maybe(), null, Sink.foreach(bytes -> {
+            throw new NoClassDefFoundError("thrown by the test");
+        }));
+
+        try (SocketChannel peer = server.accept()) {
+            peer.write(ByteBuffer.allocate(1));
+
+            await().atMost(Duration.ofMinutes(1))
+                    .until(kit.system().getWhenTerminated().toCompletableFuture()::isDone);
         }
     }
 

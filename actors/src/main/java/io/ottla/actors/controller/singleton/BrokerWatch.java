@@ -140,7 +140,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         return this;
     }
 
-    /** A majority of the voters has already missed these brokers, so they get no new interval (safety rule M2). */
+    /** A downed node restarts as another incarnation, so its broker gets no new interval (safety rule M2). */
     private void fenceDowned() {
         Set<NodeAddress> downed = host.downed().get();
         image.brokers().values().stream()

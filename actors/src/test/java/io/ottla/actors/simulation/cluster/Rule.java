@@ -32,7 +32,7 @@ enum Rule {
     COUNT_LEADERS(Invariant.EPOCHS_GO_UP),
     /** R6: a move takes a replica away when all that stay are in sync. */
     ADD_BEFORE_REMOVING(Invariant.HEALING_DROPS_NOBODY_NEEDED),
-    /** M2: a controller that begins, or stood still, gives every broker a fresh interval. */
+    /** M2: a controller that begins, or stood still, gives every broker a fresh interval. Downing is not simulated. */
     FRESH_INTERVAL(Invariant.FENCED_FOR_ITS_OWN_SILENCE),
     /** M7: who knows that it is fenced stops leading. */
     STOP_WHEN_FENCED(Invariant.FENCED_LEADS_NOTHING),
