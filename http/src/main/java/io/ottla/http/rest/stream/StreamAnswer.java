@@ -21,11 +21,10 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.ottla.http.rest.format.RecordJson;
+import io.ottla.http.rest.format.RecordOutput;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.StreamGuard;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -111,38 +110,23 @@ public final class StreamAnswer {
             Optional<EventIds> positions,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
         return records.mapConcat(StreamAnswer::groups)
-                .map(some -> {
-                    ByteArrayOutputStream out = new ByteArrayOutputStream();
-                    for (ConsumerRecord<byte[], byte[]> record : some) {
-                        positions.ifPresent(ids ->
-                                out.writeBytes(("id: " + ids.after(record) + "\n").getBytes(StandardCharsets.UTF_8)));
-                        out.writeBytes("data: ".getBytes(StandardCharsets.UTF_8));
-                        format.write(out, record);
-                        out.writeBytes("\n\n".getBytes(StandardCharsets.UTF_8));
-                    }
-                    return ByteString.fromArrayUnsafe(out.toByteArray());
-                })
+                .map(some -> RecordOutput.all(format, some, record -> eventHead(positions, record), "\n\n"))
                 .keepAlive(SIGN_OF_LIFE, () -> EVENT_COMMENT)
                 .prepend(Source.single(EVENT_COMMENT));
     }
 
     private static Source<ByteString, NotUsed> lines(
             RecordJson format, Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return records.map(some -> {
-                    ByteArrayOutputStream out = new ByteArrayOutputStream();
-                    for (ConsumerRecord<byte[], byte[]> record : some) {
-                        format.write(out, record);
-                        out.write('\n');
-                    }
-                    return ByteString.fromArrayUnsafe(out.toByteArray());
-                })
+        return records.map(some -> RecordOutput.all(format, some, record -> "", "\n"))
                 .keepAlive(SIGN_OF_LIFE, () -> EMPTY_LINE);
     }
 
+    private static String eventHead(Optional<EventIds> positions, ConsumerRecord<byte[], byte[]> record) {
+        return positions.map(ids -> "id: " + ids.after(record) + "\ndata: ").orElse("data: ");
+    }
+
     private static String text(RecordJson format, ConsumerRecord<byte[], byte[]> record) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        format.write(out, record);
-        return out.toString(StandardCharsets.UTF_8);
+        return RecordOutput.one(format, record).utf8String();
     }
 
     /** Ends after as many records as the call asks for. */

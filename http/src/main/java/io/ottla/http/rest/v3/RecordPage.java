@@ -2,8 +2,8 @@ package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.http.rest.format.RecordJson;
+import io.ottla.http.rest.format.RecordOutput;
 import io.ottla.web.Json;
-import java.io.ByteArrayOutputStream;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -14,11 +14,7 @@ final class RecordPage {
     /** The document. */
     static ObjectNode of(String self, RecordJson format, List<ConsumerRecord<byte[], byte[]>> records) {
         ObjectNode list = Resources.list("KafkaRecord", self, List.of());
-        records.forEach(record -> {
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
-            format.write(out, record);
-            Json.parse(out.toByteArray()).ifPresent(list.withArray("data")::add);
-        });
+        records.forEach(record -> Json.parse(RecordOutput.one(format, record)).ifPresent(list.withArray("data")::add));
         return list;
     }
 }

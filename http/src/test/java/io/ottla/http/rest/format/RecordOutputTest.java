@@ -1,0 +1,150 @@
+package io.ottla.http.rest.format;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.http.javadsl.model.HttpRequest;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.http.rest.format.SchemaFormats.Encoded;
+import io.ottla.http.rest.format.SchemaFormats.Field;
+import io.ottla.http.rest.format.SchemaFormats.Written;
+import io.ottla.web.Json;
+import io.ottla.web.endpoint.Call;
+import io.ottla.web.endpoint.HttpError;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+
+class RecordOutputTest {
+    private static final ActorSystem<Void> SYSTEM = ActorSystem.create(Behaviors.empty(), "records");
+    private static final RecordJson DETECTED = new RecordJson(Optional.empty(), Optional.empty());
+
+    @AfterAll
+    static void stop() {
+        SYSTEM.terminate();
+    }
+
+    @Test
+    void tellsOfDataThatIsNotOfTheFormatThatWasAskedFor() {
+        assertThat(written("AVRO", HttpError.coded(408, 40801, "no id")))
+                .contains("\"value\":{\"error_code\":40801,\"message\":\"The data is not of the format AVRO\"}");
+    }
+
+    @Test
+    void doesNotTellThatOfDataWhoseSchemaCannotBeAskedForNow() {
+        assertThatThrownBy(() -> written("AVRO", HttpError.coded(50002, "The schema registry does not answer")))
+                .isInstanceOf(HttpError.class)
+                .hasMessageContaining("does not answer");
+    }
+
+    @Test
+    void writesEachFieldAndDetectsFormats() {
+        ConsumerRecord<byte[], byte[]> first = record(1_700_000_000_120L, bytes("\"é\n"), bytes("{ \"a\" : 1.50 }"));
+        first.headers().add("h", new byte[] {1, 2}).add("none", null);
+        List<ConsumerRecord<byte[], byte[]>> records = List.of(first, record(0, null, new byte[] {-1}));
+
+        assertThat(RecordOutput.all(DETECTED, records, record -> record.timestamp() + " ", "\n")
+                        .utf8String())
+                .isEqualTo("""
+                        1700000000120 {"topic_name":"t","partition_id":3,"offset":7,"timestamp":"2023-11-14T22:13:20.120Z",\
+                        "headers":[{"name":"h","value":"AQI="},{"name":"none","value":null}],\
+                        "key":{"type":"STRING","data":"\\"é\\n"},"value":{"type":"JSON","data":{"a":1.50}}}
+                        0 {"topic_name":"t","partition_id":3,"offset":7,"timestamp":"1970-01-01T00:00:00Z",\
+                        "headers":[],"key":null,"value":{"type":"BINARY","data":"/w=="}}
+                        """);
+    }
+
+    @Test
+    void writesEveryTimestampAsAnInstant() {
+        List<Long> times = LongStream.concat(
+                        LongStream.rangeClosed(-1_100, 2_100), LongStream.of(Long.MAX_VALUE, 5, Long.MIN_VALUE))
+                .boxed()
+                .toList();
+
+        List<JsonNode> written = parsed(
+                DETECTED, times.stream().map(time -> record(time, null, null)).toList());
+
+        assertThat(written)
+                .map(record -> record.path("timestamp").asText())
+                .isEqualTo(times.stream()
+                        .map(time -> Instant.ofEpochMilli(time).toString())
+                        .toList());
+    }
+
+    @Test
+    void writesBinaryValuesOfAnySizeInAnyOrder() {
+        Random random = new Random(1);
+        List<byte[]> values = new ArrayList<>();
+        for (int size : new int[] {0, 1, 2, 3, 383, 384, 385, 6_000, 5, 3 << 20, 4, 1_024}) {
+            values.add(new byte[size]);
+            random.nextBytes(values.get(values.size() - 1));
+        }
+        RecordJson binary = RecordJson.of(
+                new Call(HttpRequest.GET("/records?value_format=BINARY"), Map.of(), SYSTEM), Optional.empty());
+
+        List<JsonNode> written = parsed(
+                binary, values.stream().map(value -> record(0, null, value)).toList());
+
+        assertThat(written)
+                .map(record ->
+                        Base64.getDecoder().decode(record.at("/value/data").asText()))
+                .containsExactlyElementsOf(values);
+    }
+
+    private static List<JsonNode> parsed(RecordJson format, List<ConsumerRecord<byte[], byte[]>> records) {
+        return RecordOutput.all(format, records, record -> "", "\n")
+                .utf8String()
+                .lines()
+                .map(line -> Json.parse(bytes(line)).orElseThrow())
+                .toList();
+    }
+
+    private static ConsumerRecord<byte[], byte[]> record(long time, byte @Nullable [] key, byte @Nullable [] value) {
+        return new ConsumerRecord<>(
+                "t", 3, 7, time, TimestampType.CREATE_TIME, 0, 0, key, value, new RecordHeaders(), Optional.empty());
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** A record as it is told when the registry refuses to decode its value. */
+    private static String written(String format, HttpError refusal) {
+        Call call = new Call(HttpRequest.GET("/records?value_format=" + format), Map.of(), SYSTEM);
+        return RecordOutput.one(
+                        RecordJson.of(call, Optional.of(refusing(refusal))),
+                        new ConsumerRecord<>("t", 0, 7, null, new byte[] {1}))
+                .utf8String();
+    }
+
+    private static SchemaFormats refusing(HttpError refusal) {
+        return new SchemaFormats() {
+            @Override
+            public void requireNullable(Field field) {}
+
+            @Override
+            public Encoded encode(Field field, JsonNode data) {
+                throw refusal;
+            }
+
+            @Override
+            public JsonNode decode(String type, Written written) {
+                throw refusal;
+            }
+        };
+    }
+}
