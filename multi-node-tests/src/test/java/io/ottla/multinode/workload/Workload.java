@@ -80,6 +80,11 @@ public final class Workload implements AutoCloseable {
     /** Creates the topic with one copy, and begins. */
     public static Workload single(String bootstrap, String topic, int partitions) {
         create(bootstrap, topic, partitions, 1, 1);
+        // Apache Kafka refuses a batch until it leads, accepts the next, and then never takes the first.
+        Awaitility.await("leaders of " + topic)
+                .atMost(PROGRESS_WITHIN)
+                .ignoreExceptions()
+                .until(() -> JavaClients.ends(bootstrap, topic).size() == partitions);
         return begin(Traffic.usual(bootstrap), topic, partitions, Optional.empty());
     }
 
