@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
@@ -18,13 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 class ManyGroupsTest {
     private static final int GROUPS = 10_000;
     private static final int SOME = 1_000;
+    /** The members send no second heartbeat, however slow the machine is. */
+    private static final Map<String, String> NO_SESSION_ENDS =
+            Map.of("group.consumer.session.timeout.ms", "3600000", "group.consumer.max.session.timeout.ms", "3600000");
 
     @TempDir
     private Path folder;
 
     @Test
     void servesTenThousandGroupsAndForgetsThoseThatAreDeleted() {
-        try (GroupNode node = new GroupNode(folder)) {
+        try (GroupNode node = new GroupNode(folder, NO_SESSION_ENDS)) {
             for (int group = 0; group < GROUPS; group++) {
                 ConsumerGroupHeartbeatResponseData joined = beat(node, group, 0);
                 assertThat(joined.errorCode()).isZero();
