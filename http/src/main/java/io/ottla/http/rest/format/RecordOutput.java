@@ -8,7 +8,7 @@ import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.node.BinaryNode;
-import io.ottla.http.rest.format.RecordJson.Chosen;
+import io.ottla.http.rest.format.ChosenFormats.Chosen;
 import io.ottla.http.rest.format.SchemaFormats.Written;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
@@ -48,7 +48,7 @@ public final class RecordOutput {
     private static final SerializableString TYPE = new SerializedString("type");
     private static final SerializableString DATA = new SerializedString("data");
 
-    private final RecordJson format;
+    private final ChosenFormats format;
     private final JsonGenerator json;
     private final SerializerProvider trees = Json.mapper().getSerializerProviderInstance();
     private byte[] base64 = new byte[0];
@@ -58,7 +58,7 @@ public final class RecordOutput {
 
     private String secondText = "";
 
-    private RecordOutput(RecordJson format, JsonGenerator json) {
+    private RecordOutput(ChosenFormats format, JsonGenerator json) {
         this.format = format;
         this.json = json;
     }
@@ -68,7 +68,7 @@ public final class RecordOutput {
      *
      * @throws HttpError if the schema registry does not answer, or the caller may not read the schema
      */
-    public static ByteString one(RecordJson format, ConsumerRecord<byte[], byte[]> record) {
+    public static ByteString one(ChosenFormats format, ConsumerRecord<byte[], byte[]> record) {
         return all(format, List.of(record), any -> "", "");
     }
 
@@ -79,7 +79,7 @@ public final class RecordOutput {
      * @throws HttpError if the schema registry does not answer, or the caller may not read the schema
      */
     public static ByteString all(
-            RecordJson format,
+            ChosenFormats format,
             List<ConsumerRecord<byte[], byte[]>> records,
             Function<ConsumerRecord<byte[], byte[]>, String> before,
             String after) {

@@ -20,7 +20,7 @@ import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
-import io.ottla.http.rest.format.RecordJson;
+import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.RecordOutput;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
@@ -75,7 +75,7 @@ public final class StreamAnswer {
     public static HttpResponse of(
             Call call,
             Optional<EventIds> positions,
-            RecordJson format,
+            ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
         var limited = limited(call, records);
         call.reserveStream();
@@ -98,7 +98,7 @@ public final class StreamAnswer {
     }
 
     /** Where waiting for the schema registry holds nobody up. */
-    private static <T> Source<T, NotUsed> where(RecordJson format, Source<T, NotUsed> told) {
+    private static <T> Source<T, NotUsed> where(ChosenFormats format, Source<T, NotUsed> told) {
         return format.waits()
                 ? told.withAttributes(ActorAttributes.dispatcher("ottla.http.decode-dispatcher"))
                         .async()
@@ -106,7 +106,7 @@ public final class StreamAnswer {
     }
 
     private static Source<ByteString, NotUsed> events(
-            RecordJson format,
+            ChosenFormats format,
             Optional<EventIds> positions,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
         return records.mapConcat(StreamAnswer::groups)
@@ -116,7 +116,7 @@ public final class StreamAnswer {
     }
 
     private static Source<ByteString, NotUsed> lines(
-            RecordJson format, Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
+            ChosenFormats format, Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
         return records.map(some -> RecordOutput.all(format, some, record -> "", "\n"))
                 .keepAlive(SIGN_OF_LIFE, () -> EMPTY_LINE);
     }
@@ -125,7 +125,7 @@ public final class StreamAnswer {
         return positions.map(ids -> "id: " + ids.after(record) + "\ndata: ").orElse("data: ");
     }
 
-    private static String text(RecordJson format, ConsumerRecord<byte[], byte[]> record) {
+    private static String text(ChosenFormats format, ConsumerRecord<byte[], byte[]> record) {
         return RecordOutput.one(format, record).utf8String();
     }
 

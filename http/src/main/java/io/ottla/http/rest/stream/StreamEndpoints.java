@@ -1,7 +1,7 @@
 package io.ottla.http.rest.stream;
 
 import akka.http.javadsl.model.HttpResponse;
-import io.ottla.http.rest.format.RecordJson;
+import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.web.endpoint.Call;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public final class StreamEndpoints {
     }
 
     private CompletionStage<HttpResponse> open(Call call, Optional<Integer> partition) {
-        RecordJson format = RecordJson.of(call, schemas);
+        ChosenFormats format = ChosenFormats.of(call, schemas);
         return streams.open(call, call.parameter("topic_name"), partition)
                 .thenApply(opened -> StreamAnswer.of(call, Optional.of(opened.positions()), format, opened.records()));
     }

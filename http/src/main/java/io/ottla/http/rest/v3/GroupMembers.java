@@ -8,7 +8,7 @@ import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.format.RecordJson;
+import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.member.MemberConsumer;
 import io.ottla.http.rest.member.MemberService;
@@ -101,7 +101,7 @@ final class GroupMembers {
 
     private Handler reading() {
         return cluster.in((call, links) -> {
-            RecordJson format = RecordJson.of(call, schemas);
+            ChosenFormats format = ChosenFormats.of(call, schemas);
             return members.read(
                     call,
                     id(call),
@@ -121,7 +121,7 @@ final class GroupMembers {
     }
 
     /** Starts with the first uncommitted record. Ends with the next read of the member, or when the member moves. */
-    private HttpResponse stream(Call call, RecordJson format, MemberConsumer consumer, Receipt receipt) {
+    private HttpResponse stream(Call call, ChosenFormats format, MemberConsumer consumer, Receipt receipt) {
         Function<MemberConsumer, Optional<List<ConsumerRecord<byte[], byte[]>>>> step =
                 member -> member.readOn(receipt, STREAM_WAIT, STEP_RECORDS, CHUNK_BYTES);
         Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records = Source.unfoldAsync(
@@ -140,7 +140,7 @@ final class GroupMembers {
     }
 
     private static HttpResponse page(
-            Call call, Links links, RecordJson format, MemberConsumer consumer, Receipt receipt) {
+            Call call, Links links, ChosenFormats format, MemberConsumer consumer, Receipt receipt) {
         long wait = bounded(call, "timeout_ms", DEFAULT_WAIT_MILLIS, 0, MAX_WAIT_MILLIS);
         List<ConsumerRecord<byte[], byte[]>> records = consumer.read(
                 receipt,

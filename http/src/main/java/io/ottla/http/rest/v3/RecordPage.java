@@ -1,7 +1,7 @@
 package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.format.RecordJson;
+import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.RecordOutput;
 import io.ottla.web.Json;
 import java.util.List;
@@ -12,7 +12,7 @@ final class RecordPage {
     private RecordPage() {}
 
     /** The document. */
-    static ObjectNode of(String self, RecordJson format, List<ConsumerRecord<byte[], byte[]>> records) {
+    static ObjectNode of(String self, ChosenFormats format, List<ConsumerRecord<byte[], byte[]>> records) {
         ObjectNode list = Resources.list("KafkaRecord", self, List.of());
         records.forEach(record -> Json.parse(RecordOutput.one(format, record)).ifPresent(list.withArray("data")::add));
         return list;

@@ -8,7 +8,7 @@ import akka.stream.javadsl.Source;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.format.RecordJson;
+import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.member.MemberService;
 import io.ottla.http.rest.member.ShareMember;
@@ -117,7 +117,7 @@ final class ShareGroupMembers {
 
     private Handler reading() {
         return cluster.in((call, links) -> {
-            RecordJson format = RecordJson.of(call, schemas);
+            ChosenFormats format = ChosenFormats.of(call, schemas);
             Duration wait = Duration.ofMillis(
                     GroupMembers.bounded(call, "timeout_ms", DEFAULT_WAIT_MILLIS, 0, MAX_WAIT_MILLIS));
             int most = (int) GroupMembers.bounded(call, "max_records", MAX_RECORDS, 1, MAX_RECORDS);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class RecordOutputTest {
     private static final ActorSystem<Void> SYSTEM = ActorSystem.create(Behaviors.empty(), "records");
-    private static final RecordJson DETECTED = new RecordJson(Optional.empty(), Optional.empty());
+    private static final ChosenFormats DETECTED = new ChosenFormats(Optional.empty(), Optional.empty());
 
     @AfterAll
     static void stop() {
@@ -93,7 +93,7 @@ class RecordOutputTest {
             values.add(new byte[size]);
             random.nextBytes(values.get(values.size() - 1));
         }
-        RecordJson binary = RecordJson.of(
+        ChosenFormats binary = ChosenFormats.of(
                 new Call(HttpRequest.GET("/records?value_format=BINARY"), Map.of(), SYSTEM), Optional.empty());
 
         List<JsonNode> written = parsed(
@@ -105,7 +105,7 @@ class RecordOutputTest {
                 .containsExactlyElementsOf(values);
     }
 
-    private static List<JsonNode> parsed(RecordJson format, List<ConsumerRecord<byte[], byte[]>> records) {
+    private static List<JsonNode> parsed(ChosenFormats format, List<ConsumerRecord<byte[], byte[]>> records) {
         return RecordOutput.all(format, records, record -> "", "\n")
                 .utf8String()
                 .lines()
@@ -126,7 +126,7 @@ class RecordOutputTest {
     private static String written(String format, HttpError refusal) {
         Call call = new Call(HttpRequest.GET("/records?value_format=" + format), Map.of(), SYSTEM);
         return RecordOutput.one(
-                        RecordJson.of(call, Optional.of(refusing(refusal))),
+                        ChosenFormats.of(call, Optional.of(refusing(refusal))),
                         new ConsumerRecord<>("t", 0, 7, null, new byte[] {1}))
                 .utf8String();
     }

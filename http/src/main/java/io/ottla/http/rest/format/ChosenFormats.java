@@ -15,7 +15,7 @@ import java.util.function.Function;
  * @param key the format of keys, if the client chose one
  * @param value the format of values, likewise
  */
-public record RecordJson(Optional<Chosen> key, Optional<Chosen> value) {
+public record ChosenFormats(Optional<Chosen> key, Optional<Chosen> value) {
 
     private static final Set<String> SCHEMA_FORMATS = Set.of("AVRO", "JSONSCHEMA", "PROTOBUF");
 
@@ -33,8 +33,8 @@ public record RecordJson(Optional<Chosen> key, Optional<Chosen> value) {
      *
      * @param schemas the formats that need a schema, if a registry is at hand
      */
-    public static RecordJson of(Call call, Optional<SchemaFormats> schemas) {
-        return new RecordJson(format(call, "key_format", schemas), format(call, "value_format", schemas));
+    public static ChosenFormats of(Call call, Optional<SchemaFormats> schemas) {
+        return new ChosenFormats(format(call, "key_format", schemas), format(call, "value_format", schemas));
     }
 
     /** Whether writing may wait for the schema registry. */
