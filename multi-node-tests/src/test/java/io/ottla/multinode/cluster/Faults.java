@@ -1,5 +1,7 @@
 package io.ottla.multinode.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.workload.Workload;
@@ -78,7 +80,16 @@ abstract class Faults {
 
     @Test
     void aControllerThatStandsStillIsReplacedAndComesBack() {
-        under("halted-controller", workload -> haltAndContinue(workload, cluster.controller()));
+        under("halted-controller", workload -> {
+            int controller = cluster.controller();
+            haltAndContinue(workload, controller);
+
+            assertThat(others(controller))
+                    .as("the next controller gives a downed node no new interval")
+                    .anyMatch(node -> cluster.node(node)
+                            .log()
+                            .contains("fencing broker " + controller + ": its node was downed"));
+        });
     }
 
     @Test
