@@ -27,13 +27,17 @@ final class BatchCursor {
     private boolean intact = true;
 
     BatchCursor(FileChannel channel, int start, int end, int windowBytes) {
+        this(channel, start, end, ByteBuffer.allocate(Math.max(BatchHeader.BYTES, Math.min(windowBytes, end - start))));
+    }
+
+    /** A cursor that reads into this buffer, which holds at least a header. */
+    BatchCursor(FileChannel channel, int start, int end, ByteBuffer window) {
         this.channel = channel;
         this.end = end;
         this.next = start;
         this.position = start;
         this.windowPosition = start;
-        this.window = ByteBuffer.allocate(Math.max(BatchHeader.BYTES, Math.min(windowBytes, end - start)))
-                .limit(0);
+        this.window = window.limit(0);
     }
 
     /** Moves to the next batch. */

@@ -182,7 +182,18 @@ public final class LogView {
      * @param maxOffsetExclusive where reading ended at the latest
      */
     public Optional<List<AbortedTransaction>> abortedTransactions(long from, LogSlice slice, long maxOffsetExclusive) {
-        return abortedTransactions(from, Math.min(maxOffsetExclusive, endOf(slice)));
+        // Finding the slice's end reads the index, which most logs can do without.
+        long to = hasAbortedTransactionsFrom(from) ? Math.min(maxOffsetExclusive, endOf(slice)) : maxOffsetExclusive;
+        return abortedTransactions(from, to);
+    }
+
+    private boolean hasAbortedTransactionsFrom(long offset) {
+        for (int index = floorIndex(offset); index <= sealed.length; index++) {
+            if (segment(index).hasAbortedTransactions()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private long endOf(LogSlice slice) {

@@ -70,7 +70,7 @@ final class SegmentView {
         if (hint != PositionHints.NONE && hint <= size) {
             return hint;
         }
-        BatchCursor cursor = cursorNear(channel, offset);
+        BatchCursor cursor = cursorNear(channel, offset, LookupBuffer.get());
         while (cursor.next()) {
             if (cursor.lastOffset() >= offset) {
                 return cursor.position();
@@ -92,13 +92,17 @@ final class SegmentView {
 
     /** A cursor before a batch at or before the one that holds this offset. */
     BatchCursor cursorNear(FileChannel channel, long offset) throws IOException {
+        return cursorNear(channel, offset, ByteBuffer.allocate(BatchCursor.LOOKUP_WINDOW));
+    }
+
+    private BatchCursor cursorNear(FileChannel channel, long offset, ByteBuffer window) throws IOException {
         Optional<IndexEntry> entry = segment.offsets().floor(offsets, offset - baseOffset());
         if (entry.isEmpty() || entry.get().value() >= size) {
-            return new BatchCursor(channel, 0, size, BatchCursor.LOOKUP_WINDOW);
+            return new BatchCursor(channel, 0, size, window);
         }
         int position = entry.get().value();
         long indexed = baseOffset() + entry.get().key();
-        BatchCursor probe = new BatchCursor(channel, position, size, BatchCursor.LOOKUP_WINDOW);
+        BatchCursor probe = new BatchCursor(channel, position, size, window);
         if (position >= 0 && probe.next() && probe.baseOffset() >= baseOffset() && probe.baseOffset() <= indexed) {
             return probe.stepBack();
         }
@@ -107,7 +111,7 @@ final class SegmentView {
                 segment.offsets().path(),
                 indexed,
                 position);
-        return new BatchCursor(channel, 0, size, BatchCursor.LOOKUP_WINDOW);
+        return new BatchCursor(channel, 0, size, window);
     }
 
     void requireIntact(BatchCursor cursor) {
@@ -165,6 +169,10 @@ final class SegmentView {
                 .floor(times, timestampMs - 1)
                 .map(entry -> baseOffset() + entry.value() + 1)
                 .orElse(baseOffset());
+    }
+
+    boolean hasAbortedTransactions() {
+        return abortedCount > 0;
     }
 
     List<AbortedTransaction> abortedTransactions() throws IOException {

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 final class SparseIndex {
     private static final int GROUP = 128;
-    /** Ranges of at most so many entries are read at once. */
+    /** Ranges of at most so many entries are read at once. They fit the {@link LookupBuffer}. */
     private static final int BLOCK = 256;
 
     private final Disk disk;
@@ -265,8 +265,9 @@ final class SparseIndex {
                 : Optional.of(new IndexEntry(keyAt(block, slot), block.getInt(slot * entryBytes + keyBytes)));
     }
 
+    /** The result is valid until this thread's next look-up. */
     private ByteBuffer read(FileChannel channel, int entry, int count) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(count * entryBytes);
+        ByteBuffer bytes = LookupBuffer.get().limit(count * entryBytes);
         Io.readFully(channel, bytes, (long) entry * entryBytes);
         return bytes;
     }

@@ -16,6 +16,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -62,6 +63,26 @@ class AllocationTest {
         assertThat(log.view().maxTimestamp()).contains(new OffsetAndTimestamp(2, NOW + 1, 1));
 
         assertThat(THREADS.getCurrentThreadAllocatedBytes() - before).isLessThan(valueBytes);
+    }
+
+    /** The log has more index entries than stay in memory, so the look-up reads both files. */
+    @Test
+    void findingAnOldOffsetAllocatesNoReadBuffer() {
+        PartitionLog log = Fixture.newLog(LogConfig.DEFAULT);
+        for (int i = 0; i < 600; i++) {
+            Fixture.append(log, MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(NOW, new byte[5_000])));
+        }
+        LogView view = log.view();
+
+        long least = Long.MAX_VALUE;
+        for (int round = 0; round < WARM_UP; round++) {
+            long before = THREADS.getCurrentThreadAllocatedBytes();
+            ReadResult read = view.read(100 + round, 1 << 20, view.logEndOffset(), true);
+            least = Math.min(least, THREADS.getCurrentThreadAllocatedBytes() - before);
+            ((ReadResult.Read) read).slice().release();
+        }
+
+        assertThat(least).isLessThan(1_024);
     }
 
     /** Bytes that one more validation of this batch takes, when classes are loaded and buffers are there. */
