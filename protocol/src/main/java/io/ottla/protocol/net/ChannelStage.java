@@ -14,30 +14,38 @@ import akka.stream.stage.TimerGraphStageLogic;
 import akka.util.ByteString;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.group.ChannelGroup;
+import io.ottla.protocol.outbound.Delivery;
+import io.ottla.protocol.outbound.ResponseReader;
 import io.ottla.protocol.outbound.Sockets;
 import java.net.ConnectException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.Executor;
 
 /**
- * An outgoing connection as a stream stage: it writes what it is given, and emits what it reads. It completes when the peer has
+ * An outgoing connection as a stream stage: it writes whole requests, and emits their responses. It completes when the peer has
  * closed and everything read is emitted, and when either of its own sides ends.
  */
-final class ChannelStage extends GraphStage<FlowShape<ByteString, ByteString>> {
-    /** The channel is not read while this much waits for demand. */
-    private static final int MAX_UNREAD_BYTES = 1024 * 1024;
-
+final class ChannelStage extends GraphStage<FlowShape<ByteString, Delivery>> {
     private static final String CONNECTING = "connecting";
 
     private final Inlet<ByteString> in = Inlet.create("ChannelStage.toWrite");
-    private final Outlet<ByteString> out = Outlet.create("ChannelStage.read");
-    private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
+    private final Outlet<Delivery> out = Outlet.create("ChannelStage.read");
+    private final FlowShape<ByteString, Delivery> shape = FlowShape.of(in, out);
     private final Bootstrap bootstrap;
     private final ChannelGroup group;
     private final Sockets.Target target;
+    private final ResponseReader.Memory memory;
     private final Executor resolver;
 
     /** The channel joins {@code group}. The host name is looked up on {@code resolver}, because that blocks. */
-    ChannelStage(Bootstrap bootstrap, ChannelGroup group, Sockets.Target target, Executor resolver) {
+    ChannelStage(
+            Bootstrap bootstrap,
+            ChannelGroup group,
+            Sockets.Target target,
+            ResponseReader.Memory memory,
+            Executor resolver) {
+        this.memory = memory;
         this.bootstrap = bootstrap;
         this.group = group;
         this.target = target;
@@ -45,7 +53,7 @@ final class ChannelStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     }
 
     @Override
-    public FlowShape<ByteString, ByteString> shape() {
+    public FlowShape<ByteString, Delivery> shape() {
         return shape;
     }
 
@@ -56,8 +64,10 @@ final class ChannelStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     private final class Logic extends TimerGraphStageLogic {
         private final AsyncCallback<OutgoingChannel.Event> events = createAsyncCallback(this::onEvent);
-        private final OutgoingChannel channel = new OutgoingChannel(target, group, events::invoke);
-        private ByteString unread = ByteString.emptyByteString();
+        private final OutgoingChannel channel = new OutgoingChannel(target, group, memory, events::invoke);
+        /** Bounded by the requests that were written, and by the size of a login. */
+        private final Deque<Delivery> unread = new ArrayDeque<>();
+
         private boolean peerHasClosed;
         private boolean endsInOrder;
 
@@ -105,7 +115,7 @@ final class ChannelStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
         private void onEvent(OutgoingChannel.Event event) {
             if (event instanceof OutgoingChannel.Read read) {
-                unread = unread.concat(read.bytes());
+                unread.add(read.response());
                 emitUnread();
             } else if (event instanceof OutgoingChannel.Failed failed) {
                 failStage(failed.cause());
@@ -124,15 +134,14 @@ final class ChannelStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             }
         }
 
+        /** Completes only on demand, because {@link #postStop} releases a response that the next stage has not opened yet. */
         private void emitUnread() {
-            if (!unread.isEmpty() && isAvailable(out)) {
-                push(out, unread);
-                unread = ByteString.emptyByteString();
-            }
-            if (peerHasClosed && unread.isEmpty()) {
-                completeStage();
-            } else {
-                channel.setReading(unread.length() < MAX_UNREAD_BYTES);
+            if (isAvailable(out)) {
+                if (!unread.isEmpty()) {
+                    push(out, unread.remove());
+                } else if (peerHasClosed) {
+                    completeStage();
+                }
             }
         }
 

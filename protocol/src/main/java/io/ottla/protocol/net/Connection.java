@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslHandler;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.api.ClientConnection;
@@ -225,6 +226,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     }
 
     @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        if (context.pipeline().get(SslHandler.class) == null) {
+            ChosenReads.install(channel, () -> unread.isEmpty() ? frames.bufferToReadInto() : null);
+        }
+    }
+
+    @Override
     public void channelActive(ChannelHandlerContext context) {
         heap.open();
         port.connections().add(this).forEach(Connection::displace);
@@ -246,7 +254,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         if (phase == Phase.SERVING) {
-            unread.add(bytes);
+            unread.add(frames.takeInPlace(bytes));
             readRequests();
         } else {
             bytes.release();

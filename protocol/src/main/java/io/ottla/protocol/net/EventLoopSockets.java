@@ -2,6 +2,7 @@ package io.ottla.protocol.net;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
+import akka.stream.ActorAttributes;
 import akka.stream.javadsl.Flow;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -11,6 +12,8 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.ottla.protocol.outbound.Delivery;
+import io.ottla.protocol.outbound.ResponseReader;
 import io.ottla.protocol.outbound.Sockets;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +35,7 @@ final class EventLoopSockets implements Sockets {
     }
 
     @Override
-    public Socket to(ActorSystem<?> system, Target target) {
+    public Socket<Delivery> to(ActorSystem<?> system, Target target, ResponseReader.Memory memory) {
         EventLoopDispatcher dispatcher = dispatchers.get(Math.floorMod(opened.getAndIncrement(), dispatchers.size()));
         Bootstrap bootstrap = new Bootstrap()
                 .group(dispatcher.loop())
@@ -42,8 +45,10 @@ final class EventLoopSockets implements Sockets {
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         target.connectTimeout().toMillis());
         ChannelStage stage = new ChannelStage(
-                bootstrap, channels, target, system.dispatchers().lookup(DispatcherSelector.blocking()));
-        return new Socket(Flow.fromGraph(stage), dispatcher.registerIn(system));
+                bootstrap, channels, target, memory, system.dispatchers().lookup(DispatcherSelector.blocking()));
+        return new Socket<>(
+                Flow.fromGraph(stage),
+                ActorAttributes.dispatcher(dispatcher.registerIn(system)).and(new Timers(dispatcher.loop())));
     }
 
     /** Closes all channels, also later ones. Event loops that shut down without a quiet period may leave theirs open. */

@@ -2,6 +2,8 @@ package io.ottla.protocol.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,9 +13,11 @@ import org.jspecify.annotations.Nullable;
  *   | length (int32) | length bytes: header and body | length | ...
  * </pre>
  *
- * <p>Every frame is copied into a buffer of its own. Up to 64 KiB that buffer grows with the bytes that arrive, so a claimed length costs
- * nothing. To grow further or to complete, the frame reserves its whole length; after that it never waits for memory. Runs on the
- * connection's event loop.
+ * <p>Every frame gets a buffer of its own. Up to 64 KiB that buffer grows with the bytes that arrive, so a claimed length costs
+ * nothing. To grow further or to complete, the frame reserves its whole length; after that it never waits for memory.
+ *
+ * <p>A large frame counts for the next one as if its bytes had arrived again. That frame gets its buffer at once, and the socket reads
+ * into it ({@link #bufferToReadInto}). Runs on the connection's event loop.
  */
 final class FrameDecoder implements FrameSource {
     /** The smallest request: api key, version, correlation id and the length of an absent client id. */
@@ -24,6 +28,13 @@ final class FrameDecoder implements FrameSource {
 
     private static final int MIN_CAPACITY_BYTES = 4096;
     private static final int GROWTH = 4;
+
+    /** From this size on, a copy costs more than another system call. */
+    static final int LARGE_BYTES = 32 * 1024;
+    /** A read that is expected to begin a large frame takes no more. */
+    private static final int FIRST_READ_BYTES = 256;
+    /** Room behind a large frame. The read that ends it also finds the next one's length, or that nothing follows. */
+    private static final int SPARE_BYTES = 16;
 
     private final ByteBufAllocator allocator;
     private final RequestBudgets budgets;
@@ -36,6 +47,10 @@ final class FrameDecoder implements FrameSource {
     private int keyBytesRead;
     private short apiKey;
     private @Nullable ByteBuf partial;
+    private @Nullable ByteBuf lent;
+    /** The length of the previous frame if it was large, else 0. */
+    private int previousLarge;
+
     private int prefixBytes;
     private boolean reserved;
     private boolean exempt;
@@ -71,6 +86,38 @@ final class FrameDecoder implements FrameSource {
         }
         ByteBuf buffer = bufferFor(needed).writeBytes(in, take);
         return needed == length ? finish(buffer) : null;
+    }
+
+    /** See {@link ChosenReads.Chooser}. Call it only when all bytes that were read have been through {@link #next}. */
+    @Nullable
+    ByteBuf bufferToReadInto() {
+        ByteBuf buffer = partial;
+        if (buffer != null && length >= LARGE_BYTES && buffer.isWritable()) {
+            lent = buffer.slice(buffer.writerIndex(), buffer.writableBytes())
+                    .clear()
+                    .retain();
+            return lent;
+        }
+        lent = null;
+        return buffer == null && previousLarge > 0 ? allocator.ioBuffer(FIRST_READ_BYTES, FIRST_READ_BYTES) : null;
+    }
+
+    /**
+     * Takes over what the socket has read, and returns what is left for {@link #next}. Of a read into the frame's buffer, that is the
+     * frame's last byte and what follows it, because only {@link #next} completes a frame.
+     */
+    @SuppressWarnings("ReferenceEquality") // a buffer's equals compares contents
+    ByteBuf takeInPlace(ByteBuf read) {
+        ByteBuf buffer = partial;
+        if (read != lent || buffer == null) {
+            return read;
+        }
+        lent = null;
+        int inPlace = Math.min(read.readableBytes(), missingBytes() - 1);
+        buffer.writerIndex(buffer.writerIndex() + inPlace);
+        ByteBuf rest = Unpooled.wrappedBuffer(ByteBufUtil.getBytes(read.skipBytes(inPlace)));
+        read.release();
+        return rest;
     }
 
     /** From now on, requests up to the ordinary size take their memory even beyond the limit. */
@@ -149,12 +196,13 @@ final class FrameDecoder implements FrameSource {
 
     /** Returns whether the request can do without a reservation so far. Nothing waits for prefix memory: that could deadlock. */
     private boolean growPrefix(int needed) {
-        if (needed == length || needed > RequestBudgets.SMALL_BYTES || queued != null) {
+        int proven = Math.max(needed, Math.min(previousLarge, length));
+        if (needed == length || proven > RequestBudgets.SMALL_BYTES || queued != null) {
             return false;
         }
         if (needed > prefixBytes) {
             int most = Math.min(length, RequestBudgets.SMALL_BYTES);
-            int capacity = Math.min(most, Math.max(MIN_CAPACITY_BYTES, needed * GROWTH));
+            int capacity = Math.min(most, Math.max(MIN_CAPACITY_BYTES, proven * GROWTH));
             if (!budgets.prefixes().tryHold((long) capacity - prefixBytes)) {
                 return false;
             }
@@ -197,7 +245,9 @@ final class FrameDecoder implements FrameSource {
     private ByteBuf bufferFor(int needed) {
         ByteBuf buffer = partial;
         if (buffer == null) {
-            buffer = allocator.directBuffer(capacityFor(needed), length).writeShort(apiKey);
+            buffer = allocator
+                    .directBuffer(capacityFor(needed), length + SPARE_BYTES)
+                    .writeShort(apiKey);
             partial = buffer;
         } else if (buffer.capacity() < needed) {
             buffer.capacity(capacityFor(needed));
@@ -207,20 +257,24 @@ final class FrameDecoder implements FrameSource {
 
     /** A huge buffer is slow to allocate, so a client has to send the ordinary size first. */
     private int capacityFor(int needed) {
-        if (!reserved) {
-            return prefixBytes;
+        int capacity = prefixBytes;
+        if (reserved) {
+            capacity =
+                    needed > RequestBudgets.ORDINARY_BYTES ? length : Math.min(length, RequestBudgets.ORDINARY_BYTES);
         }
-        return needed > RequestBudgets.ORDINARY_BYTES ? length : Math.min(length, RequestBudgets.ORDINARY_BYTES);
+        return capacity == length && needed < length && length >= LARGE_BYTES ? length + SPARE_BYTES : capacity;
     }
 
     private RequestFrame finish(ByteBuf whole) {
         RequestFrame frame = new RequestFrame(whole, budget(), cost());
+        previousLarge = length >= LARGE_BYTES ? length : 0;
         reset();
         return frame;
     }
 
     private void reset() {
         partial = null;
+        lent = null;
         reserved = false;
         lengthBytesRead = 0;
         keyBytesRead = 0;

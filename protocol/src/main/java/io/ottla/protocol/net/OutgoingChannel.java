@@ -3,17 +3,19 @@ package io.ottla.protocol.net;
 import akka.util.ByteString;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.ottla.protocol.outbound.Delivery;
+import io.ottla.protocol.outbound.ResponseReader;
 import io.ottla.protocol.outbound.Sockets;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,7 +26,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** The Netty side of a {@link ChannelStage}. Thread-safe. */
+/** The Netty side of a {@link ChannelStage}. Only {@link #connect} may be called outside the event loop. */
 final class OutgoingChannel {
     /** How long the peer has to read the last bytes and close. */
     private static final int LINGER_SECONDS = 5;
@@ -32,7 +34,7 @@ final class OutgoingChannel {
     /** What the channel reports, in order. */
     sealed interface Event {}
 
-    record Read(ByteString bytes) implements Event {}
+    record Read(Delivery response) implements Event {}
 
     record Failed(Throwable cause) implements Event {}
 
@@ -43,11 +45,14 @@ final class OutgoingChannel {
 
     private final Sockets.Target target;
     private final ChannelGroup group;
+    private final ResponseReader.Memory memory;
     private final Consumer<Event> listener;
     private volatile @Nullable SocketChannel channel;
+    private @Nullable ResponseInput input;
     private volatile boolean closed;
 
-    OutgoingChannel(Sockets.Target target, ChannelGroup group, Consumer<Event> listener) {
+    OutgoingChannel(Sockets.Target target, ChannelGroup group, ResponseReader.Memory memory, Consumer<Event> listener) {
+        this.memory = memory;
         this.target = target;
         this.group = group;
         this.listener = listener;
@@ -90,28 +95,25 @@ final class OutgoingChannel {
     /** Call it only after {@link #isWritable}. */
     void write(ByteString bytes) {
         SocketChannel open = channel;
-        if (open != null) {
+        if (open != null && input != null) {
+            input.reader().sent(bytes);
             ChannelFuture unused =
                     open.writeAndFlush(Unpooled.wrappedBuffer(bytes.toArrayUnsafe()), open.voidPromise());
-        }
-    }
-
-    void setReading(boolean reading) {
-        SocketChannel open = channel;
-        if (open != null && open.config().isAutoRead() != reading) {
-            open.config().setAutoRead(reading);
         }
     }
 
     /** In order, the peer gets what was written: a socket that is closed with unread bytes would reset the connection. */
     void close(boolean inOrder) {
         closed = true;
+        if (input != null) {
+            input.close();
+        }
         SocketChannel open = channel;
         if (open == null || !open.isActive()) {
             return;
         }
         if (inOrder) {
-            setReading(true);
+            open.config().setAutoRead(true);
             open.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> open.shutdownOutput());
             Runnable close = open::close;
             ScheduledFuture<?> unused = open.eventLoop().schedule(close, LINGER_SECONDS, TimeUnit.SECONDS);
@@ -121,9 +123,7 @@ final class OutgoingChannel {
     }
 
     /** Runs on the event loop. */
-    private final class Handler extends SimpleChannelInboundHandler<ByteBuf> {
-        private ByteString read = ByteString.emptyByteString();
-
+    private final class Handler extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRegistered(ChannelHandlerContext context) {
             group.add(context.channel());
@@ -136,8 +136,15 @@ final class OutgoingChannel {
                 ChannelFuture unused = context.close();
                 return;
             }
+            input = new ResponseInput(
+                    context.channel(),
+                    memory,
+                    response -> listener.accept(new Read(response)),
+                    OutgoingChannel.this::reportFailure);
             Supplier<SSLEngine> tls = target.tls();
-            if (tls != null) {
+            if (tls == null) {
+                ChosenReads.install(context.channel(), input::bufferToReadInto);
+            } else {
                 SslHandler handler = new SslHandler(tls.get());
                 handler.setHandshakeTimeoutMillis(0); // The login's time-out covers the handshake.
                 context.pipeline().addFirst(handler);
@@ -146,17 +153,11 @@ final class OutgoingChannel {
         }
 
         @Override
-        protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
-            if (!closed) {
-                read = read.concat(ByteString.fromArrayUnsafe(ByteBufUtil.getBytes(bytes)));
-            }
-        }
-
-        @Override
-        public void channelReadComplete(ChannelHandlerContext context) {
-            if (!read.isEmpty()) {
-                listener.accept(new Read(read));
-                read = ByteString.emptyByteString();
+        public void channelRead(ChannelHandlerContext context, Object bytes) {
+            if (input == null) {
+                ReferenceCountUtil.release(bytes);
+            } else {
+                input.add((ByteBuf) bytes);
             }
         }
 
@@ -175,7 +176,6 @@ final class OutgoingChannel {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-            channelReadComplete(context);
             reportFailure(
                     failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure);
             ChannelFuture unused = context.close();
@@ -183,7 +183,6 @@ final class OutgoingChannel {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            channelReadComplete(context);
             listener.accept(Signal.CLOSED);
         }
     }

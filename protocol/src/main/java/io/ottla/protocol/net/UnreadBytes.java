@@ -17,7 +17,11 @@ final class UnreadBytes {
     }
 
     void add(ByteBuf chunk) {
-        chunks.addLast(chunk);
+        if (chunk.isReadable()) {
+            chunks.addLast(chunk);
+        } else {
+            chunk.release();
+        }
     }
 
     boolean isEmpty() {

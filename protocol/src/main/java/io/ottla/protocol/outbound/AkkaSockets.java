@@ -4,6 +4,7 @@ import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
 import akka.io.Inet;
 import akka.io.TcpSO;
+import akka.stream.ActorAttributes;
 import akka.stream.TLSClosing;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Tcp;
@@ -16,13 +17,16 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 
 /** Connections by Akka Streams' TCP. */
-final class AkkaSockets implements Sockets {
-    @Override
-    public Socket to(ActorSystem<?> system, Target target) {
-        return new Socket(flow(Tcp.get(system), target).mapMaterializedValue(any -> NotUsed.getInstance()), DISPATCHER);
+final class AkkaSockets {
+    private AkkaSockets() {}
+
+    static Sockets.Socket<ByteString> to(ActorSystem<?> system, Sockets.Target target) {
+        return new Sockets.Socket<>(
+                flow(Tcp.get(system), target).mapMaterializedValue(any -> NotUsed.getInstance()),
+                ActorAttributes.dispatcher(Sockets.DISPATCHER));
     }
 
-    private static Flow<ByteString, ByteString, ?> flow(Tcp tcp, Target target) {
+    private static Flow<ByteString, ByteString, ?> flow(Tcp tcp, Sockets.Target target) {
         InetSocketAddress address = InetSocketAddress.createUnresolved(target.host(), target.port());
         List<Inet.SocketOption> options = List.of(TcpSO.tcpNoDelay(true));
         Optional<Duration> timeout = Optional.of(target.connectTimeout());

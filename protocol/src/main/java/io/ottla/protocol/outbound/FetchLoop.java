@@ -4,15 +4,14 @@ import akka.NotUsed;
 import akka.stream.Attributes;
 import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.GraphStageLogic;
-import akka.util.ByteString;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -28,22 +27,19 @@ import org.jspecify.annotations.Nullable;
  *             followers append, and say where to go on
  * </pre>
  */
-final class FetchLoop extends NodeLoop {
+final class FetchLoop extends NodeLoop<Delivery> {
     private static final int MAX_OUTSTANDING = 2;
 
     /** Replica state with the broker's epoch, topic ids, diverging epochs. */
     private static final WireCodec FETCH = new WireCodec(ApiKeys.FETCH, (short) 18);
 
     /**
-     * Maximum delay of the next fetch, so that followers still appending can join it. It uses a timer
-     * of its own: the actor system's ticks are several times as long, and acknowledgements wait for this.
+     * Maximum delay of the next fetch, so that followers still appending can join it. It uses the event loop's
+     * timer: the actor system's ticks are several times as long, and acknowledgements wait for this.
      */
     private static final Duration PATIENCE = Duration.ofMillis(10);
 
     private static final Duration LOOK_FOR_SILENCE_EVERY = Duration.ofSeconds(5);
-
-    /** So long it waits for followers to append, where responses hold all the memory there is for them. */
-    private static final Duration LOOK_FOR_MEMORY_EVERY = Duration.ofMillis(10);
 
     private final LeaderStream stream;
 
@@ -53,13 +49,15 @@ final class FetchLoop extends NodeLoop {
 
     @Override
     public GraphStageLogic createLogic(Attributes inheritedAttributes) {
-        return new Loop();
+        return new Loop(inheritedAttributes
+                .getAttribute(Sockets.Timers.class)
+                .orElseThrow()
+                .loop());
     }
 
     private enum Timer {
         RETRY,
-        SILENCE,
-        MEMORY
+        SILENCE
     }
 
     /** A request that is not answered yet. */
@@ -68,8 +66,7 @@ final class FetchLoop extends NodeLoop {
     private final class Loop extends Logic {
         private final FetchPlan plan = stream.plan();
         private final FollowerLimits limits = stream.limits();
-        private final FrameAssembler frames =
-                new FrameAssembler(stream.buffers(), this::answersOldest, this::onResponse);
+        private final ScheduledExecutorService timers;
         private final Deque<Outstanding> outstanding = new ArrayDeque<>();
         private final ErrorStreak errors = new ErrorStreak();
         private int lastCorrelationId;
@@ -80,11 +77,22 @@ final class FetchLoop extends NodeLoop {
         private boolean patienceTimerSet;
         private @Nullable AsyncCallback<NotUsed> patienceTimer;
         private long retryAtMs;
-        private long heardMs = stream.nowMs();
+        private final long openedMs = stream.nowMs();
+
+        Loop(ScheduledExecutorService timers) {
+            this.timers = timers;
+        }
 
         @Override
-        void onBytes(ByteString arrived) {
-            readOn(() -> frames.feed(arrived));
+        void onArrival(Delivery response) {
+            try {
+                response.open(this::onResponse);
+            } catch (RuntimeException failure) {
+                fail(failure);
+                return;
+            }
+            tryPull(in);
+            fetchIfDue();
         }
 
         @Override
@@ -106,37 +114,7 @@ final class FetchLoop extends NodeLoop {
 
         @Override
         public void postStop() {
-            frames.close();
             stream.ended(failureCause());
-        }
-
-        /**
-         * Takes in what there is. Where that would need more memory than responses may have, the leader's node waits with the rest until
-         * followers have appended what they hold.
-         */
-        private void readOn(BooleanSupplier taking) {
-            heardMs = stream.nowMs();
-            boolean taken;
-            try {
-                taken = taking.getAsBoolean();
-            } catch (RuntimeException | OutOfMemoryError failure) {
-                // Thrown for memory outside of the heap, which this response needed and nobody else.
-                fail(failure);
-                return;
-            }
-            stream.noteMemory(taken);
-            if (taken) {
-                tryPull(in);
-            } else {
-                scheduleOnce(Timer.MEMORY, LOOK_FOR_MEMORY_EVERY);
-                stream.buffers().onTurn(frames, firingEarly(Timer.MEMORY));
-            }
-            fetchIfDue();
-        }
-
-        private boolean answersOldest(int correlationId) {
-            Outstanding oldest = outstanding.peek();
-            return oldest != null && oldest.correlationId() == correlationId;
         }
 
         private void onFollowerUpdates() {
@@ -187,7 +165,7 @@ final class FetchLoop extends NodeLoop {
             }
         }
 
-        /** Whether the next fetch is still delayed. Successive fetches share one timer, because each timer wakes two threads. */
+        /** Whether the next fetch is still delayed. Successive fetches share one timer. */
         private boolean waitsForFollowers() {
             long nowNanos = System.nanoTime();
             if (!patient) {
@@ -198,8 +176,8 @@ final class FetchLoop extends NodeLoop {
             AsyncCallback<NotUsed> timer = patienceTimer;
             if (leftNanos > 0 && !patienceTimerSet && timer != null) {
                 patienceTimerSet = true;
-                CompletableFuture.delayedExecutor(leftNanos, TimeUnit.NANOSECONDS, Runnable::run)
-                        .execute(() -> timer.invoke(NotUsed.getInstance()));
+                Future<?> unused =
+                        timers.schedule(() -> timer.invoke(NotUsed.getInstance()), leftNanos, TimeUnit.NANOSECONDS);
             }
             return leftNanos > 0;
         }
@@ -249,8 +227,6 @@ final class FetchLoop extends NodeLoop {
             } else if (timer == Timer.RETRY) {
                 retryWhenDue();
                 fetchIfDue();
-            } else if (timer == Timer.MEMORY) {
-                readOn(frames::goOn);
             }
         }
 
@@ -259,6 +235,7 @@ final class FetchLoop extends NodeLoop {
             if (oldest == null && loggedIn) {
                 return;
             }
+            long heardMs = Math.max(openedMs, stream.heardMs());
             long sinceMs = oldest == null ? heardMs : Math.max(oldest.sentMs(), heardMs);
             long silenceMs = stream.nowMs() - sinceMs;
             if (silenceMs > limits.maxWaitMs()) {

@@ -4,12 +4,13 @@ import akka.util.ByteString;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts responses together from what arrives, each byte copied once. However long a response is, it is taken in; but its first bytes must be
+ * Puts responses together from what arrives, each byte copied at most once. However long a response is, it is taken in; but its first bytes must be
  * the number of the request, before there is memory for the rest.
  *
  * <pre>
@@ -50,25 +51,42 @@ final class FrameAssembler {
     /** Takes in what is left of what was fed; as {@link #feed}. */
     boolean goOn() {
         for (ByteBuffer chunk = arrived.peek(); chunk != null; chunk = arrived.peek()) {
-            while (chunk.hasRemaining()) {
-                if (!take(chunk)) {
-                    return false;
-                }
+            if (!takeAll(chunk)) {
+                return false;
             }
             arrived.remove();
         }
         return true;
     }
 
+    /** As {@link #feed}, for a caller that keeps the rest itself: it stays in the chunk. */
+    boolean takeAll(ByteBuffer chunk) {
+        while (chunk.hasRemaining() || (frame == null && !head.hasRemaining())) {
+            if (!take(chunk)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The part of the current response that has not arrived; null between responses. */
+    @Nullable
+    ByteBuffer room() {
+        return frame == null ? null : frame.buffer().slice();
+    }
+
+    /** So many bytes were written into the {@link #room}. */
+    void filled(int bytes) {
+        Frame current = Objects.requireNonNull(frame);
+        current.buffer().position(current.buffer().position() + bytes);
+        finishIfWhole(current);
+    }
+
     private boolean take(ByteBuffer chunk) {
         Frame current = frame;
         if (current != null) {
             move(chunk, current.buffer());
-            if (!current.buffer().hasRemaining()) {
-                frame = null;
-                current.buffer().flip();
-                finish(current);
-            }
+            finishIfWhole(current);
             return true;
         }
         if (head.hasRemaining()) {
@@ -77,11 +95,16 @@ final class FrameAssembler {
         return head.hasRemaining() || begin(head.getInt(0), head.getInt(Integer.BYTES));
     }
 
-    private void finish(Frame whole) {
+    private void finishIfWhole(Frame current) {
+        if (current.buffer().hasRemaining()) {
+            return;
+        }
+        frame = null;
+        current.buffer().flip();
         try {
-            complete.accept(whole);
+            complete.accept(current);
         } finally {
-            whole.release();
+            current.release();
         }
     }
 

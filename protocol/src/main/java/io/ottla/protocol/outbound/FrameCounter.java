@@ -27,6 +27,10 @@ final class FrameCounter {
         }
     }
 
+    void countWhole() {
+        frames++;
+    }
+
     long completeFrames() {
         return frames;
     }

@@ -3,7 +3,6 @@ package io.ottla.protocol.outbound;
 import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
-import akka.stream.ActorAttributes;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
 import akka.util.ByteString;
@@ -65,31 +64,32 @@ public final class KafkaConnector implements AutoCloseable {
      */
     public Flow<ByteString, ByteString, NotUsed> connection(ActorSystem<?> system, String host, int port) {
         Flow<ByteString, ByteString, NotUsed> transport =
-                Sockets.AKKA.to(system, target(host, port)).flow();
+                AkkaSockets.to(system, target(host, port)).flow();
         return tls == null && sasl == null
                 ? transport
-                : login(system, null, host).join(transport);
+                : login(system, Carrier.AKKA, null, host).join(transport);
     }
 
     /** Runs a conversation with a node of this cluster. It fails with a {@link MisdirectedException} if another broker answers. */
-    void converse(
-            ActorSystem<?> system, Sockets sockets, Destination node, Flow<ByteString, ByteString, ?> conversation) {
-        Sockets.Socket socket =
-                sockets.to(system, target(node.address().host(), node.address().port()));
-        login(system, node, node.address().host())
+    <T> void converse(
+            ActorSystem<?> system, Carrier<T> carrier, Destination node, Flow<T, ByteString, ?> conversation) {
+        Sockets.Socket<T> socket = carrier.sockets()
+                .apply(system, target(node.address().host(), node.address().port()));
+        login(system, carrier, node, node.address().host())
                 .join(socket.flow())
                 .join(conversation)
-                .addAttributes(ActorAttributes.dispatcher(socket.dispatcher()))
+                .addAttributes(socket.attributes())
                 .run(system);
     }
 
-    private BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> login(
-            ActorSystem<?> system, @Nullable Destination node, String host) {
+    private <T> BidiFlow<ByteString, ByteString, T, T, NotUsed> login(
+            ActorSystem<?> system, Carrier<T> carrier, @Nullable Destination node, String host) {
         Executor blocking = Runnable::run;
         if (sasl != null) {
             blocking = sasl.executor().orElseGet(() -> system.dispatchers().lookup(DispatcherSelector.blocking()));
         }
-        return BidiFlow.fromGraph(new LoginStage(sasl, node, host, loginTimeout, blocking, System::nanoTime));
+        return BidiFlow.fromGraph(
+                new LoginStage<>(carrier, sasl, node, host, loginTimeout, blocking, System::nanoTime));
     }
 
     private Sockets.Target target(String host, int port) {

@@ -29,18 +29,19 @@ final class LeaderStream extends NodeStream {
     private static final long MEMORY_WARNING_MS = 30_000;
     private static final Backoff BACKOFF = new Backoff(50, 1_000);
 
-    private final Sockets sockets;
+    private final Carrier<Delivery> carrier;
     private final FetchPlan plan;
     private final FrameBuffers buffers;
     private final Queue<FollowedPartition> wishes = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean called = new AtomicBoolean();
     private volatile @Nullable FetchTrouble trouble;
     private long pauseMs;
+    private long heardMs = Long.MIN_VALUE;
     private long warnOfMemoryAtMs = Long.MAX_VALUE;
 
     LeaderStream(OutboundContext context, Sockets sockets, int leader, Throttle throttle, FrameBuffers buffers) {
         super(context, leader);
-        this.sockets = sockets;
+        this.carrier = Carrier.of(sockets, new ResponseReader.Memory(buffers, this::reading));
         this.plan = new FetchPlan(throttle);
         this.buffers = buffers;
     }
@@ -69,7 +70,7 @@ final class LeaderStream extends NodeStream {
     /** A follower has left a wish. Any thread. */
     private void wished(FollowedPartition place) {
         wishes.add(place);
-        if (called.compareAndSet(false, true)) {
+        if (!wishes.isEmpty() && called.compareAndSet(false, true)) {
             wake();
         }
     }
@@ -80,7 +81,7 @@ final class LeaderStream extends NodeStream {
             // The actor system ends, and what was set for later with it.
             return;
         }
-        if (!NodeConnections.open(context, sockets, node, new FetchLoop(this))) {
+        if (!NodeConnections.open(context, carrier, node, new FetchLoop(this))) {
             // Its registration is on the way, or it is gone for good: what followers leave must not wait for it.
             noteTrouble(nowMs(), "the leader's node is not registered");
             takeWishes(limits().pauseMs());
@@ -115,9 +116,15 @@ final class LeaderStream extends NodeStream {
         }
     }
 
+    /** When the connection last read something, or waited for memory instead of for the leader. */
+    long heardMs() {
+        return heardMs;
+    }
+
     /** Warns at intervals while a response finds no memory. Runs on the connection's thread. */
-    void noteMemory(boolean available) {
-        if (available) {
+    void reading(boolean hasMemory) {
+        heardMs = nowMs();
+        if (hasMemory) {
             warnOfMemoryAtMs = Long.MAX_VALUE;
         } else if (warnOfMemoryAtMs == Long.MAX_VALUE) {
             warnOfMemoryAtMs = nowMs() + MEMORY_WARNING_MS;
@@ -173,10 +180,6 @@ final class LeaderStream extends NodeStream {
 
     FetchPlan plan() {
         return plan;
-    }
-
-    FrameBuffers buffers() {
-        return buffers;
     }
 
     FollowerLimits limits() {

@@ -23,21 +23,22 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in on a connection and then passes bytes through. Near the end of a session it holds back the next request, waits
+ * Logs in on a connection and then passes everything through. Near the end of a session it holds back the next request, waits
  * for the outstanding responses and logs in again. An idle connection needs no renewal: brokers check the expiry only
  * when a request arrives.
  */
-final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> {
-    private static final int MAX_LOGIN_BYTES = 512 * 1024;
+final class LoginStage<T> extends GraphStage<BidiShape<ByteString, ByteString, T, T>> {
+    static final int MAX_LOGIN_BYTES = 512 * 1024;
     private static final int RENEW_AT_PERCENT = 80;
 
     private final Inlet<ByteString> requests = Inlet.create("LoginStage.requests");
     private final Outlet<ByteString> toBroker = Outlet.create("LoginStage.toBroker");
-    private final Inlet<ByteString> fromBroker = Inlet.create("LoginStage.fromBroker");
-    private final Outlet<ByteString> responses = Outlet.create("LoginStage.responses");
-    private final BidiShape<ByteString, ByteString, ByteString, ByteString> shape =
+    private final Inlet<T> fromBroker = Inlet.create("LoginStage.fromBroker");
+    private final Outlet<T> responses = Outlet.create("LoginStage.responses");
+    private final BidiShape<ByteString, ByteString, T, T> shape =
             BidiShape.of(requests, toBroker, fromBroker, responses);
 
+    private final Carrier<T> carrier;
     private final @Nullable SaslMechanism mechanism;
     private final @Nullable Destination destination;
     private final String host;
@@ -52,12 +53,14 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
      * @param destination the node of this cluster that must answer; null for a broker of another cluster
      */
     LoginStage(
+            Carrier<T> carrier,
             @Nullable SaslMechanism mechanism,
             @Nullable Destination destination,
             String host,
             Duration timeout,
             Executor blocking,
             LongSupplier nanoTime) {
+        this.carrier = carrier;
         this.mechanism = mechanism;
         this.destination = destination;
         this.host = host;
@@ -68,7 +71,7 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
     }
 
     @Override
-    public BidiShape<ByteString, ByteString, ByteString, ByteString> shape() {
+    public BidiShape<ByteString, ByteString, T, T> shape() {
         return shape;
     }
 
@@ -141,7 +144,7 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
                 loginRequest = null;
             }
             if (isAvailable(fromBroker)) {
-                loginResponse = loginResponse.concat(grab(fromBroker));
+                loginResponse = loginResponse.concat(carrier.asBytes().apply(grab(fromBroker)));
                 evaluateIfComplete();
             }
             if (phase == Phase.LOGGING_IN && isClosed(fromBroker)) {
@@ -174,7 +177,7 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
 
         private void passThrough() {
             if (isAvailable(fromBroker) && (isAvailable(responses) || isClosed(responses))) {
-                forward(fromBroker, received, responses);
+                carrier.count().accept(received, forward(fromBroker, responses));
             }
             boolean allAnswered = sent.completeFrames() == received.completeFrames();
             if (isDrained(fromBroker) || (isDrained(requests) && allAnswered)) {
@@ -183,7 +186,7 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
                 if (!isAvailable(requests)) {
                     demand(requests);
                 } else if (!mustRenew()) {
-                    forward(requests, sent, toBroker);
+                    sent.count(forward(requests, toBroker));
                 } else if (allAnswered) {
                     beginLogin(login.handshake());
                 }
@@ -197,21 +200,21 @@ final class LoginStage extends GraphStage<BidiShape<ByteString, ByteString, Byte
                     && nanoTime.getAsLong() - loginNanos > lifetimeNanos / 100 * RENEW_AT_PERCENT;
         }
 
-        private void forward(Inlet<ByteString> from, FrameCounter counter, Outlet<ByteString> to) {
-            ByteString bytes = grab(from);
-            counter.count(bytes);
+        private <E> E forward(Inlet<E> from, Outlet<E> to) {
+            E element = grab(from);
             if (!isClosed(to)) {
-                push(to, bytes);
+                push(to, element);
             }
+            return element;
         }
 
-        private void demand(Inlet<ByteString> inlet) {
+        private void demand(Inlet<?> inlet) {
             if (!isAvailable(inlet) && !hasBeenPulled(inlet)) {
                 tryPull(inlet);
             }
         }
 
-        private boolean isDrained(Inlet<ByteString> inlet) {
+        private boolean isDrained(Inlet<?> inlet) {
             return isClosed(inlet) && !isAvailable(inlet);
         }
 

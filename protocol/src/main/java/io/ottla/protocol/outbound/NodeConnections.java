@@ -39,11 +39,8 @@ final class NodeConnections {
      *
      * @return false when the metadata does not yet tell how to reach the node, or this node is stopping
      */
-    static boolean open(
-            OutboundContext context,
-            Sockets sockets,
-            int node,
-            Graph<FlowShape<ByteString, ByteString>, ?> conversation) {
+    static <T> boolean open(
+            OutboundContext context, Carrier<T> carrier, int node, Graph<FlowShape<T, ByteString>, ?> conversation) {
         MetadataImage image = context.metadata().image();
         BrokerImage broker = image.brokers().get(node);
         if (broker == null) {
@@ -67,7 +64,7 @@ final class NodeConnections {
                             LOGIN_TIMEOUT)
                     .converse(
                             context.system(),
-                            sockets,
+                            carrier,
                             new Destination(context.clusterId(), node, address),
                             Flow.fromGraph(conversation));
             return true;

@@ -14,13 +14,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The stream stage on one connection to another node: responses come in, requests go out. */
-abstract class NodeLoop extends GraphStage<FlowShape<ByteString, ByteString>> {
-    final Inlet<ByteString> in = Inlet.create("NodeLoop.responses");
+abstract class NodeLoop<T> extends GraphStage<FlowShape<T, ByteString>> {
+    final Inlet<T> in = Inlet.create("NodeLoop.responses");
     final Outlet<ByteString> out = Outlet.create("NodeLoop.requests");
-    private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
+    private final FlowShape<T, ByteString> shape = FlowShape.of(in, out);
 
     @Override
-    public FlowShape<ByteString, ByteString> shape() {
+    public FlowShape<T, ByteString> shape() {
         return shape;
     }
 
@@ -33,7 +33,7 @@ abstract class NodeLoop extends GraphStage<FlowShape<ByteString, ByteString>> {
             setHandler(in, new AbstractInHandler() {
                 @Override
                 public void onPush() {
-                    onBytes(grab(in));
+                    onArrival(grab(in));
                 }
 
                 @Override
@@ -60,8 +60,8 @@ abstract class NodeLoop extends GraphStage<FlowShape<ByteString, ByteString>> {
             });
         }
 
-        /** Handles bytes of responses. */
-        abstract void onBytes(ByteString arrived);
+        /** Handles what the connection has read. */
+        abstract void onArrival(T arrived);
 
         /** Called when the connection can take a request. */
         abstract void onWritable();

@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Questions and answers on one connection, any number at a time; answers come in the order of the questions. */
-final class RequestLoop extends NodeLoop {
+final class RequestLoop extends NodeLoop<ByteString> {
     /** Each answer is done with before the next is taken in, so that there is room for one always. */
     private static final int KEPT_BYTES = 1024 * 1024;
 
@@ -46,7 +46,7 @@ final class RequestLoop extends NodeLoop {
         private long usedMs = stream.nowMs();
 
         @Override
-        void onBytes(ByteString arrived) {
+        void onArrival(ByteString arrived) {
             try {
                 frames.feed(arrived);
                 pull(in);

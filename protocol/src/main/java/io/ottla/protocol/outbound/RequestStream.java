@@ -37,7 +37,7 @@ final class RequestStream extends NodeStream {
 
     @Override
     void connect() {
-        if (!NodeConnections.open(context, Sockets.AKKA, node, new RequestLoop(this))) {
+        if (!NodeConnections.open(context, Carrier.AKKA, node, new RequestLoop(this))) {
             ended(Optional.of(new IOException("node " + node + " is not registered, or this node is stopping")));
         }
     }

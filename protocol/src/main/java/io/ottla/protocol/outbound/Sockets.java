@@ -2,20 +2,19 @@ package io.ottla.protocol.outbound;
 
 import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
+import akka.stream.Attributes;
 import akka.stream.javadsl.Flow;
 import akka.util.ByteString;
 import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** Carries the bytes of outgoing connections. Thread-safe. */
+/** Carries followers' connections: whole requests out, whole responses in. Thread-safe. */
 public interface Sockets {
     /** The dispatcher of streams to other nodes that do not run on an event loop. */
     String DISPATCHER = "ottla.node-streams-dispatcher";
-
-    /** Akka's own TCP, which passes each read and write between three threads. */
-    Sockets AKKA = new AkkaSockets();
 
     /**
      * Where to connect.
@@ -25,9 +24,12 @@ public interface Sockets {
      */
     record Target(String host, int port, @Nullable Supplier<SSLEngine> tls, Duration connectTimeout) {}
 
-    /** A flow that connects each time it is run, and the dispatcher for the stream that contains it. */
-    record Socket(Flow<ByteString, ByteString, NotUsed> flow, String dispatcher) {}
+    /** A flow that connects each time it is run. The stream that contains it must have these attributes, which name its dispatcher. */
+    record Socket<T>(Flow<ByteString, T, NotUsed> flow, Attributes attributes) {}
+
+    /** Gives the stages of a stream the timers of its event loop, which are finer than Akka's and wake no other thread. */
+    record Timers(ScheduledExecutorService loop) implements Attributes.Attribute {}
 
     /** Does not block. */
-    Socket to(ActorSystem<?> system, Target target);
+    Socket<Delivery> to(ActorSystem<?> system, Target target, ResponseReader.Memory memory);
 }

@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /** The stream stage on one connection to a source broker. It stops reading while the link's memory is used up. */
-final class SourceLoop extends NodeLoop implements SourceNetwork.Connection {
+final class SourceLoop extends NodeLoop<ByteString> implements SourceNetwork.Connection {
     private static final Duration CHECK_EVERY = Duration.ofMillis(500);
     private static final Duration MEMORY_RETRY = Duration.ofMillis(5);
     private static final String MEMORY = "memory";
@@ -106,7 +106,7 @@ final class SourceLoop extends NodeLoop implements SourceNetwork.Connection {
         }
 
         @Override
-        void onBytes(ByteString arrived) {
+        void onArrival(ByteString arrived) {
             assemble(() -> frames.feed(arrived));
         }
 

@@ -9,10 +9,12 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.ottla.protocol.Sizes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -58,6 +60,57 @@ class FrameDecoderProperties {
         }
         assertThat(decoder.missingBytes()).isZero();
         assertThat(memory.heldBytes()).isZero();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void cutsTheSameRequestsWhenTheSocketReadsIntoThem(long seed) throws BadFrameException {
+        Random random = new Random(seed);
+        List<byte[]> sent = randomRequests(random);
+        for (int large = 0; large < 6; large++) {
+            int bytes = random.nextInt(FrameDecoder.LARGE_BYTES - 20, random.nextBoolean() ? 66_000 : MAX_FRAME_BYTES);
+            sent.add(random.nextInt(Math.min(3, sent.size())), request(random, bytes));
+        }
+
+        Socket socket = new Socket(sent);
+        socket.readAll(() -> chunkBytes(random));
+
+        assertThat(socket.received).containsExactlyElementsOf(sent);
+        assertThat(memory.heldBytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {FrameDecoder.LARGE_BYTES, 65_300, 65_536, 65_537, MAX_FRAME_BYTES})
+    void copiesOnlyTheFirstOfManyLargeRequests(int length) throws BadFrameException {
+        Socket socket = new Socket(Collections.nCopies(50, request(new Random(length), length)));
+
+        socket.readAll(() -> Integer.MAX_VALUE);
+
+        assertThat(socket.received).hasSize(50);
+        assertThat(socket.copiedBytes).isLessThan(length + 65_536 + 50 * 300);
+    }
+
+    /** Reads as Netty does. */
+    private final class Socket {
+        private final ByteBuf stream = Unpooled.buffer();
+        private final List<byte[]> received = new ArrayList<>();
+        private int copiedBytes;
+
+        Socket(List<byte[]> requests) {
+            requests.forEach(request -> stream.writeInt(request.length).writeBytes(request));
+        }
+
+        void readAll(IntSupplier arrivedBytes) throws BadFrameException {
+            while (stream.isReadable()) {
+                ByteBuf chosen = decoder.bufferToReadInto();
+                ByteBuf read = chosen != null ? chosen : Unpooled.buffer(65_536);
+                int available = Math.min(stream.readableBytes(), arrivedBytes.getAsInt());
+                ByteBuf rest = decoder.takeInPlace(read.writeBytes(stream, Math.min(available, read.writableBytes())));
+                copiedBytes += rest.readableBytes();
+                receiveAll(decoder, rest, received);
+                rest.release();
+            }
+        }
     }
 
     @ParameterizedTest

@@ -159,8 +159,8 @@ final class ConnectedNodes implements AutoCloseable {
                         new Replication(
                                 TcpOutbound.create(
                                                 context,
-                                                (actors, target) ->
-                                                        node.port.sockets().to(actors, target))
+                                                (actors, target, memory) ->
+                                                        node.port.sockets().to(actors, target, memory))
                                         .leaders(),
                                 this::grant,
                                 new Everybody()),

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.stream.Attributes;
 import akka.stream.OverflowStrategy;
 import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.Sink;
@@ -28,6 +29,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicIdPartition;
@@ -50,6 +53,11 @@ import org.junit.jupiter.api.Test;
 
 /** The conversation with a leader that the test plays; clock and timers stand still until the test moves them. */
 class FetchLoopTest {
+    /** No leader is registered in these tests, so no stream connects. */
+    static final Sockets NO_SOCKETS = (system, target, memory) -> {
+        throw new AssertionError("connected to " + target);
+    };
+
     private static final Uuid TOPIC = new Uuid(5, 5);
     private static final int LEADER = 1;
     private static final int LEADER_EPOCH = 4;
@@ -66,19 +74,20 @@ class FetchLoopTest {
 
     private final ActorTestKit kit = ActorTestKit.create(ManualTime.config());
     private final ManualTime timers = ManualTime.get(kit.system());
+    private final ScheduledExecutorService loopTimers = Executors.newSingleThreadScheduledExecutor();
     private final AtomicLong clockMs = new AtomicLong();
     private final FrameBuffers buffers = new FrameBuffers(1_000_000);
     private final LeaderStream stream = new LeaderStream(
             new OutboundContext(
                     kit.system(), "cluster-id", 2, new MetadataCache(), () -> SETTINGS, lost -> {}, clockMs::get),
-            Sockets.AKKA,
+            NO_SOCKETS,
             LEADER,
             Throttle.NONE,
             buffers);
     private final TestInbox<Partition.Command> toldBusy = TestInbox.create();
     private final List<LeaderFeed> places = new ArrayList<>();
     private final Deque<Integer> unanswered = new ArrayDeque<>();
-    private SourceQueueWithComplete<ByteString> responses;
+    private SourceQueueWithComplete<Delivery> responses;
     private SinkQueueWithCancel<ByteString> requests;
 
     /** A leader that has refused the new partition, because it has not heard yet that it leads, and has answered for the busy one. */
@@ -86,9 +95,10 @@ class FetchLoopTest {
     void refuseTheNewPartition() {
         follow(NEW);
         follow(BUSY);
-        var ends = Source.<ByteString>queue(8, OverflowStrategy.fail())
+        var ends = Source.<Delivery>queue(8, OverflowStrategy.fail())
                 .viaMat(new FetchLoop(stream), Keep.left())
                 .toMat(Sink.queue(), Keep.both())
+                .addAttributes(Attributes.apply(new Sockets.Timers(loopTimers)))
                 .run(kit.system());
         responses = ends.first();
         requests = ends.second();
@@ -101,6 +111,7 @@ class FetchLoopTest {
     @AfterEach
     void end() {
         kit.shutdownTestKit();
+        loopTimers.shutdownNow();
     }
 
     @Test
@@ -165,19 +176,15 @@ class FetchLoopTest {
         assertThat(nextRequest()).as("the timer is set again").containsExactly(NEW);
     }
 
-    /** Followers here append more slowly than the leader sends: it has to wait, and is not taken for silent. */
+    /** Followers here append more slowly than the leader sends. */
     @Test
-    void takesNoResponseInWhileOthersHoldTheMemoryThereIs() {
-        Frame held = buffers.take(1_000_000, this);
-        answer(partition(BUSY));
+    void aLeaderWhoseResponseWaitsForMemoryIsNotTakenForSilent() {
         clockMs.addAndGet(60_000);
+        stream.reading(false);
         timers.timePasses(Duration.ofSeconds(60));
+
         assertThat(nextRequest()).containsExactly(NEW);
-        assertThat(toldBusy.hasMessages()).isFalse();
-
-        held.release();
-        timers.timePasses(Duration.ofMillis(10));
-
+        answer(partition(BUSY));
         await().until(toldBusy::hasMessages);
     }
 
@@ -311,9 +318,11 @@ class FetchLoopTest {
                 new ResponseHeaderData().setCorrelationId(unanswered.remove()),
                 ApiKeys.FETCH.responseHeaderVersion(VERSION)));
         ByteString answer = head.concat(bytes(MessageUtil.toByteBufferAccessor(body, VERSION)));
-        ByteBuffer length =
-                ByteBuffer.allocate(Integer.BYTES).putInt(answer.size()).flip();
-        responses.offer(ByteString.fromByteBuffer(length).concat(answer));
+        Frame frame = buffers.take(answer.size(), this);
+        frame.buffer().put(answer.toArray()).flip();
+        Delivery delivery = new Delivery(frame);
+        frame.release();
+        responses.offer(delivery);
     }
 
     private static ByteString bytes(ByteBufferAccessor written) {

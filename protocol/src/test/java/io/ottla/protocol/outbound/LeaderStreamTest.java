@@ -27,7 +27,8 @@ class LeaderStreamTest {
                         + " akka.logger-startup-timeout = 60s"));
         OutboundContext context = new OutboundContext(
                 system, "cluster-id", 2, new MetadataCache(), () -> BrokerSettings.of(Map.of()), lost -> {}, () -> 0);
-        LeaderFeed feed = new LeaderStream(context, Sockets.AKKA, 1, Throttle.NONE, new FrameBuffers(1_000_000))
+        LeaderFeed feed = new LeaderStream(
+                        context, FetchLoopTest.NO_SOCKETS, 1, Throttle.NONE, new FrameBuffers(1_000_000))
                 .open(0, new PartitionHandle(new TopicIdPartition(new Uuid(5, 5), 0, "orders")));
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);

@@ -122,7 +122,8 @@ class LoginStageTest {
         SaslMechanism plain = mechanism(MODULE + " required username=\"alice\" password=\"" + password + "\";");
         try {
             return Source.from(List.of(REQUEST, REQUEST))
-                    .via(BidiFlow.fromGraph(new LoginStage(plain, null, "broker", timeout, Runnable::run, nanos::get))
+                    .via(BidiFlow.fromGraph(new LoginStage<>(
+                                    Carrier.AKKA, plain, null, "broker", timeout, Runnable::run, nanos::get))
                             .join(broker))
                     .runFold(ByteString.emptyByteString(), (all, more) -> all.concat(more), KIT.system())
                     .toCompletableFuture()
