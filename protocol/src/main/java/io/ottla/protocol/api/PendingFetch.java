@@ -4,6 +4,7 @@ import io.ottla.actors.Broker;
 import io.ottla.actors.partition.DataWaiter;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.reply.Reply;
+import io.ottla.actors.reply.WakeUps;
 import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.fetch.ColdReads;
 import io.ottla.protocol.fetch.Consumer;
@@ -208,7 +209,9 @@ final class PendingFetch {
         @Override
         public void wake() {
             registered = false;
-            scheduleReread();
+            if (!answered) {
+                WakeUps.soon(PendingFetch.this::scheduleReread);
+            }
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.ottla.protocol.fetch;
 
 import io.ottla.actors.partition.Partition;
+import io.ottla.actors.reply.WakeUps;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -133,6 +134,12 @@ public final class ReplicaSession {
 
     void enqueue(ReplicaPlace place) {
         changed.add(place);
+        if (wake != null) {
+            WakeUps.soon(this::wakeParked);
+        }
+    }
+
+    private void wakeParked() {
         Runnable waiting = wake;
         if (waiting != null) {
             waiting.run();

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.ottla.actors.access.Caller;
+import io.ottla.actors.reply.WakeUps;
 import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.api.ClientConnection;
 import java.io.IOException;
@@ -255,7 +256,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
         ByteBuf bytes = (ByteBuf) message;
         if (phase == Phase.SERVING) {
             unread.add(frames.takeInPlace(bytes));
-            readRequests();
+            WakeUps.after(this::readRequests);
         } else {
             bytes.release();
         }

@@ -8,6 +8,7 @@ import akka.dispatch.MessageDispatcher;
 import akka.dispatch.MessageDispatcherConfigurator;
 import com.typesafe.config.ConfigValueFactory;
 import io.netty.channel.EventLoop;
+import io.ottla.actors.reply.WakeUps;
 import io.ottla.protocol.outbound.Sockets;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
@@ -84,7 +85,7 @@ final class EventLoopDispatcher {
         /** Netty would only log a fatal error. On a thread of Akka it ends the actor system, and the node restarts. */
         private void run(Runnable task) {
             try {
-                task.run();
+                WakeUps.after(task);
             } catch (Error fatal) {
                 akkaThreads.execute(() -> {
                     throw fatal;

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.util.ReferenceCounted;
+import io.ottla.actors.reply.WakeUps;
 import io.ottla.protocol.fetch.SliceRecords;
 import io.ottla.protocol.metrics.RequestMetrics;
 import java.util.List;
@@ -130,6 +131,10 @@ final class ResponseSender {
 
     /** Any thread. */
     private void answered(Exchange exchange) {
+        WakeUps.soon(() -> scheduleSending(exchange));
+    }
+
+    private void scheduleSending(Exchange exchange) {
         if (scheduled.compareAndSet(false, true)) {
             try {
                 channel.eventLoop().execute(sendAnswered);

@@ -6,6 +6,7 @@ import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.FetchTrouble;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.reply.WakeUps;
 import io.ottla.actors.time.Backoff;
 import io.ottla.protocol.fetch.Follower;
 import java.time.Duration;
@@ -70,6 +71,10 @@ final class LeaderStream extends NodeStream {
     /** A follower has left a wish. Any thread. */
     private void wished(FollowedPartition place) {
         wishes.add(place);
+        WakeUps.soon(this::call);
+    }
+
+    private void call() {
         if (!wishes.isEmpty() && called.compareAndSet(false, true)) {
             wake();
         }

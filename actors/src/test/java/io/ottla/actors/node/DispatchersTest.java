@@ -11,16 +11,18 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
+import io.ottla.actors.reply.WakeUps;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FairForkJoinTest {
+class DispatchersTest {
     private static final int THREADS = 2;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -28,7 +30,7 @@ class FairForkJoinTest {
                     akka.actor.provider = local
                     size { parallelism-min = %d, parallelism-max = %<d }
                     akka.actor.default-dispatcher.fork-join-executor = ${size}
-                    ottla.log-dir-dispatcher-0.fork-join-executor = ${size}
+                    ottla.log-dir-dispatcher-0.max-threads = %<d
                     """.formatted(THREADS))
             .resolve()
             .withFallback(NodeConfig.of("127.0.0.1", 0, Path.of("journal"), 1)));
@@ -58,6 +60,24 @@ class FairForkJoinTest {
         }
 
         assertThat(busyThreads).allMatch(name -> name.contains(dispatcher));
+    }
+
+    @Test
+    void aLogDirectoryLimitsTurnsAndServesActorsWhoseSenderIsBlocked() {
+        String dispatcher = Disks.DISPATCHER_PREFIX + 0;
+        TestProbe<String> answers = kit.createTestProbe();
+        ActorRef<String> echo = kit.spawn(
+                Behaviors.receiveMessage(text -> echo(text, answers.ref())), DispatcherSelector.fromConfig(dispatcher));
+
+        for (int i = 0; i < 5; i++) {
+            WakeUps.after(() -> {
+                echo.tell("question");
+                answers.expectMessage(PATIENCE, "question");
+            });
+        }
+
+        assertThat(kit.system().classicSystem().dispatchers().lookup(dispatcher).isThroughputDeadlineTimeDefined())
+                .isTrue();
     }
 
     private static Behavior<String> echo(String text, ActorRef<String> to) {
