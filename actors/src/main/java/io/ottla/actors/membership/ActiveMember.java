@@ -91,6 +91,12 @@ final class ActiveMember extends MembershipBehavior {
                 .build();
     }
 
+    /** A refused node gets no answer, because it would join through the answer if the refusal were lost. */
+    @Override
+    Behavior<Command> onHello(NodeStatus from) {
+        return admissions.isRefused(from) ? onStatus(from) : super.onHello(from);
+    }
+
     @Override
     Behavior<Command> onStatus(NodeStatus from) {
         if (core.gate().isForeign(from.clusterId())) {

@@ -60,21 +60,35 @@ final class Admissions {
 
     /** A node that is on its way in, or a member, says who it is. */
     void heard(NodeStatus status) {
-        if (status.nodeId() < 0 || !status.clusterId().equals(core.gate().clusterId())) {
-            return;
-        }
-        IdOwners.View view = view();
-        Optional<NodeAddress> rival =
-                runningWith(status.nodeId(), view).filter(address -> !address.equals(status.address()));
-        if (rival.isPresent() && !view.members().contains(status.address())) {
+        Optional<NodeAddress> rival = rivalOf(status);
+        if (rival.isPresent()) {
             refuse(
                     status.address(),
                     status.nodeId(),
                     rival.get(),
                     "this data folder was replaced or is a copy; start with empty folders and another --node-id");
-        } else {
+        } else if (hasIdHere(status)) {
             owners.heard(status.nodeId(), new IdOwners.Claimant(status.address(), status.directoryId()), core.nowMs());
         }
+    }
+
+    boolean isRefused(NodeStatus status) {
+        return rivalOf(status).isPresent();
+    }
+
+    /** The running member that has the id of this node, which is no member. */
+    private Optional<NodeAddress> rivalOf(NodeStatus status) {
+        if (!hasIdHere(status)) {
+            return Optional.empty();
+        }
+        IdOwners.View view = view();
+        return runningWith(status.nodeId(), view)
+                .filter(address -> !address.equals(status.address()))
+                .filter(address -> !view.members().contains(status.address()));
+    }
+
+    private boolean hasIdHere(NodeStatus status) {
+        return status.nodeId() >= 0 && status.clusterId().equals(core.gate().clusterId());
     }
 
     private void refuse(NodeAddress to, int nodeId, NodeAddress owner, String wayOut) {

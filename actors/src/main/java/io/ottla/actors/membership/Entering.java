@@ -68,6 +68,18 @@ final class Entering extends MembershipBehavior {
         return this;
     }
 
+    /** A member that greets has not checked this node's id yet. So the node joins only when its own greeting is answered. */
+    @Override
+    Behavior<Command> onHello(NodeStatus from) {
+        if (from.standing() != Standing.UP
+                || !from.clusterId().equals(core.gate().clusterId())) {
+            return super.onHello(from);
+        }
+        answer(from);
+        core.wire().send(from.address(), new MembershipProtocol.Hello(core.status()));
+        return this;
+    }
+
     @Override
     Behavior<Command> onStatus(NodeStatus from) {
         String own = core.belonging().orElseThrow().clusterId();

@@ -32,7 +32,7 @@ abstract class MembershipBehavior extends AbstractBehavior<Command> {
                         MembershipProtocol.WithinCluster.class,
                         message -> core.gate().isForeign(message.clusterId()),
                         foreign -> this)
-                .onMessage(MembershipProtocol.Hello.class, this::onHello)
+                .onMessage(MembershipProtocol.Hello.class, hello -> onHello(hello.from()))
                 .onMessage(MembershipProtocol.Told.class, told -> heard(told.from()))
                 .onMessage(MembershipProtocol.Ping.class, this::onPing)
                 .onMessage(MembershipProtocol.Check.class, check -> {
@@ -62,10 +62,15 @@ abstract class MembershipBehavior extends AbstractBehavior<Command> {
         return onStatus(from);
     }
 
-    private Behavior<Command> onHello(MembershipProtocol.Hello hello) {
-        Behavior<Command> next = heard(hello.from());
-        core.wire().send(hello.from().address(), new MembershipProtocol.Told(core.status()));
+    /** Somebody tells where it stands, and asks the same of this node. */
+    Behavior<Command> onHello(NodeStatus from) {
+        Behavior<Command> next = heard(from);
+        answer(from);
         return next;
+    }
+
+    final void answer(NodeStatus asking) {
+        core.wire().send(asking.address(), new MembershipProtocol.Told(core.status()));
     }
 
     private Behavior<Command> onPing(MembershipProtocol.Ping ping) {
@@ -76,13 +81,13 @@ abstract class MembershipBehavior extends AbstractBehavior<Command> {
         return this;
     }
 
-    /** A node that is in a cluster, or on its way into one, lets nobody begin; it tells where it is. */
+    /** A node that is in a cluster, or on its way into one, lets nobody begin; it greets the asker. */
     private Behavior<Command> onAskGrant(MembershipProtocol.AskGrant asked) {
         if (core.belonging().isEmpty()) {
             return this;
         }
         if (core.status().standing() != Standing.OUTSIDE) {
-            core.wire().send(asked.from(), new MembershipProtocol.Told(core.status()));
+            core.wire().send(asked.from(), new MembershipProtocol.Hello(core.status()));
         } else {
             switch (core.grants().asked(asked.from(), asked.ask(), core.nowMs())) {
                 // On disk first: a giver that is killed and comes back within ten seconds is still bound.

@@ -154,6 +154,59 @@ class StrangersTest {
         assertThat(heard).noneMatch(MembershipProtocol.AskAdmission.class::isInstance);
     }
 
+    @Test
+    void aNodeDoesNotJoinThroughAMemberThatHasOnlyGreetedIt() throws IOException {
+        NodeAddress address = freeAddress();
+        Wire member = new Wire(stranger(address).classicSystem());
+        NodeAddress joiner =
+                entering(system(0, root.resolve("joiner")), address).address();
+        var hello = new MembershipProtocol.Hello(upWithoutAnybodyElse(address, Optional.of("cluster")));
+        greeting();
+
+        Command answer = Awaitility.await()
+                .atMost(PATIENCE)
+                .until(
+                        () -> {
+                            member.send(joiner, hello);
+                            return heard.stream()
+                                    .filter(MembershipProtocol.Told.class::isInstance)
+                                    .findFirst();
+                        },
+                        Optional::isPresent)
+                .orElseThrow();
+
+        assertThat(((MembershipProtocol.Told) answer).from().standing()).isEqualTo(Standing.OUTSIDE);
+    }
+
+    @Test
+    void aMemberThatRefusesANodeOffersItNoWayIn() throws IOException {
+        NodeAddress address = freeAddress();
+        memberThatKnows(address);
+        Wire copy = new Wire(stranger(address).classicSystem());
+        NodeStatus member = greeting();
+        heard.clear();
+        NodeStatus sameId = new NodeStatus(
+                new Candidate(address, UUID.randomUUID(), Optional.empty(), 0),
+                STRANGERS_NUMBER,
+                member.nodeId(),
+                member.clusterId(),
+                Optional.empty(),
+                Standing.OUTSIDE,
+                Optional.empty(),
+                List.of());
+
+        // The member answers in order, so the pong comes last.
+        Awaitility.await().atMost(PATIENCE).until(() -> {
+            copy.send(member.address(), new MembershipProtocol.Hello(sameId));
+            copy.send(member.address(), new MembershipProtocol.AskGrant(address, 1, member.clusterId()));
+            copy.send(member.address(), new MembershipProtocol.Ping(address, 1));
+            return heard.stream().anyMatch(MembershipProtocol.Pong.class::isInstance)
+                    && heard.stream().anyMatch(MembershipProtocol.Refused.class::isInstance);
+        });
+
+        assertThat(heard).noneMatch(MembershipProtocol.Told.class::isInstance);
+    }
+
     /** The stranger is the only voter of a later set, and up in a cluster of its own. */
     private static NodeStatus upWithoutAnybodyElse(NodeAddress address, Optional<String> clusterId) {
         return upAlone(address, STRANGERS_NUMBER, clusterId);

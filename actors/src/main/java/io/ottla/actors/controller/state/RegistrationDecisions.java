@@ -49,16 +49,16 @@ final class RegistrationDecisions {
                             .tell(new BrokerRegistration(
                                     Errors.NONE, "", before.epoch(), before.fenced(), sequenceNr)));
         }
+        if (before != null && wasReplaced(before, wanted)) {
+            String why = "node " + wanted.id() + " was replaced by the node at " + before.control()
+                    + ", which has other folders: use that one. To go back to these folders, stop it, delete the folder 'quorum' in"
+                    + " --data and start with --join";
+            return new Verdict(List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
+        }
         if (before != null && !hasEnded(before, wanted)) {
             String why = "node " + wanted.id() + " is already running: it serves at " + before.host() + ":"
                     + before.port() + " and is reached by other nodes at " + before.control()
                     + "; stop that process, or give this one another --node-id";
-            return new Verdict(List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
-        }
-        if (before != null && wasReplaced(before, wanted)) {
-            String why = "node " + wanted.id() + " was replaced by the node at " + before.control()
-                    + ", which has other folders: start that one. To go back to these folders, delete the folder 'quorum' in"
-                    + " --data and start with --join";
             return new Verdict(List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
         }
         long epoch = image.sequenceNr() + 1;

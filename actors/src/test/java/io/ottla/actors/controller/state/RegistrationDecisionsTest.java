@@ -21,6 +21,8 @@ import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RegistrationDecisionsTest {
     private static final UUID FIRST = new UUID(0, 1);
@@ -125,9 +127,14 @@ class RegistrationDecisionsTest {
                         new ShutDownProgress(Errors.NONE, 0, marked), new ShutDownProgress(Errors.NONE, 0, marked));
     }
 
-    @Test
-    void anOwnerThatReturnsAfterItsReplacementIsRefusedAlsoWhileThatIsDown() {
-        register(FIRST, "replacement", -1);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOwnerThatReturnsAfterItsReplacementIsToldSo(boolean replacementServes) {
+        if (replacementServes) {
+            serve(FIRST, "replacement");
+        } else {
+            register(FIRST, "replacement", -1);
+        }
 
         decide(new RegisterBroker(
                 1,
