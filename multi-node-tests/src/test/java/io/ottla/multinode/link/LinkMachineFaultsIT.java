@@ -56,10 +56,11 @@ class LinkMachineFaultsIT {
                 OttlaProcess east = OttlaProcess.start(EAST);
                 OttlaProcess west = OttlaProcess.start(WEST.withData(disk.folder("data")));
                 Workload workload = Workload.single(east.bootstrap(), TOPIC, 3)) {
-            Operator operator = Operator.link(west, TOPIC, east.bootstrap());
+            Operator operator = Operator.link(west, TOPIC, east.bootstrap(), "--set", "stall.ms=3000");
             operator.awaitStatus("MIRRORING");
             disk.fillUp();
             workload.awaitProgress(10_000);
+            operator.awaitStatus("stalled since");
             disk.free();
             operator.finish(workload, Optional.empty());
         }

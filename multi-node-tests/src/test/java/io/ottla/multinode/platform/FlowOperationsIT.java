@@ -210,14 +210,21 @@ class FlowOperationsIT {
 
     private void copyThroughAKillOf(OttlaProcess broker) {
         try (Workload workload = Workload.single(pair.source(), TOPIC, 3)) {
-            pair.startFlow(peers);
+            PeerProcess flow = pair.startFlow(peers, "ottla.stall.ms=5000");
             pair.awaitProgress();
             broker.kill9();
+            Awaitility.await("the flow's stall").until(() -> isStalled(flow));
             broker.restart();
             workload.awaitProgress(500);
             workload.finish();
+            Awaitility.await("the end of the stall").until(() -> !isStalled(flow));
         }
         pair.awaitExactCopy();
+    }
+
+    private static boolean isStalled(PeerProcess flow) {
+        String log = flow.log();
+        return log.lastIndexOf("is stalled since") > log.lastIndexOf("is no longer stalled");
     }
 
     private void writeAndAwaitCopy(int records) {
