@@ -91,10 +91,10 @@ final class ActiveMember extends MembershipBehavior {
                 .build();
     }
 
-    /** A refused node gets no answer, because it would join through the answer if the refusal were lost. */
+    /** A node that is kept out gets no answer, because it would join through the answer if the refusal were lost. */
     @Override
     Behavior<Command> onHello(NodeStatus from) {
-        return admissions.isRefused(from) ? onStatus(from) : super.onHello(from);
+        return admissions.isKeptOut(from) ? onStatus(from) : super.onHello(from);
     }
 
     @Override

@@ -72,8 +72,20 @@ final class Admissions {
         }
     }
 
-    boolean isRefused(NodeStatus status) {
-        return rivalOf(status).isPresent();
+    /** Whether the node is refused, or has to wait because a fenced or unreachable member with other folders has its id. */
+    boolean isKeptOut(NodeStatus status) {
+        return rivalOf(status).isPresent() || isContested(status);
+    }
+
+    private boolean isContested(NodeStatus status) {
+        Set<NodeAddress> members = view().members();
+        return hasIdHere(status)
+                && !members.contains(status.address())
+                && core.directory().brokers().stream()
+                        .anyMatch(broker -> broker.id() == status.nodeId()
+                                && !broker.directoryId().equals(status.directoryId())
+                                && members.contains(broker.control())
+                                && !owners.isTakenOver(broker.control(), broker.id()));
     }
 
     /** The running member that has the id of this node, which is no member. */

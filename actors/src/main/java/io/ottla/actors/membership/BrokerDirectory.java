@@ -19,9 +19,10 @@ public interface BrokerDirectory {
      *
      * @param id its node id
      * @param incarnation of its process
+     * @param directoryId of its quorum folder
      * @param kafka where clients reach it
      * @param control where other nodes reach it
      * @param live whether it is not fenced
      */
-    record Entry(int id, UUID incarnation, NodeAddress kafka, NodeAddress control, boolean live) {}
+    record Entry(int id, UUID incarnation, UUID directoryId, NodeAddress kafka, NodeAddress control, boolean live) {}
 }

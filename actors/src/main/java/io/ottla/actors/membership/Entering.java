@@ -217,7 +217,8 @@ final class Entering extends MembershipBehavior {
         core.standing(Standing.UP);
         core.timers().cancel(Membership.TICK);
         core.outcome().entered().complete(null);
-        MembershipProtocol.Told news = new MembershipProtocol.Told(core.status());
+        // An answer would let a node join whose id nobody has checked.
+        MembershipProtocol.Hello news = new MembershipProtocol.Hello(core.status());
         core.contacts().forEach(address -> core.wire().send(address, news));
         return ActiveMember.create(core, checks());
     }

@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Data shared by the states of the membership actor. Confined to that actor. */
@@ -279,7 +280,12 @@ final class MembershipCore {
                 clusterId.isPresent() ? Optional.empty() : bootstrapped.proposal(),
                 standing,
                 voters(),
-                standing == Standing.UP ? members() : List.of());
+                standing == Standing.UP ? membersWithSelf() : List.of());
+    }
+
+    /** Akka's view may still lack a node that has just become a member. */
+    private List<MemberAt> membersWithSelf() {
+        return Stream.concat(members().stream(), Stream.of(self)).distinct().toList();
     }
 
     /** The members of the cluster as Akka knows them now. */

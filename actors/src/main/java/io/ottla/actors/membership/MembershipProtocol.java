@@ -27,7 +27,7 @@ final class MembershipProtocol {
     /** Here I am; tell me of you. */
     record Hello(NodeStatus from) implements Remote {}
 
-    /** The answer to {@link Hello}, or news. */
+    /** The answer to {@link Hello}. */
     record Told(NodeStatus from) implements Remote {}
 
     /** May I begin the cluster's membership? (safety rule M1) */

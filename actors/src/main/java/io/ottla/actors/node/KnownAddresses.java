@@ -18,6 +18,7 @@ final class KnownAddresses implements BrokerDirectory {
                 .map(broker -> new Entry(
                         broker.id(),
                         broker.incarnation(),
+                        broker.quorumDirectoryId(),
                         broker.interBrokerAddress(),
                         broker.control(),
                         !broker.fenced()))

@@ -185,15 +185,7 @@ class StrangersTest {
         Wire copy = new Wire(stranger(address).classicSystem());
         NodeStatus member = greeting();
         heard.clear();
-        NodeStatus sameId = new NodeStatus(
-                new Candidate(address, UUID.randomUUID(), Optional.empty(), 0),
-                STRANGERS_NUMBER,
-                member.nodeId(),
-                member.clusterId(),
-                Optional.empty(),
-                Standing.OUTSIDE,
-                Optional.empty(),
-                List.of());
+        NodeStatus sameId = outside(address, member.nodeId(), member.clusterId());
 
         // The member answers in order, so the pong comes last.
         Awaitility.await().atMost(PATIENCE).until(() -> {
@@ -205,6 +197,52 @@ class StrangersTest {
         });
 
         assertThat(heard).noneMatch(MembershipProtocol.Told.class::isInstance);
+    }
+
+    @Test
+    void aNodeThatBecomesAMemberOffersNoWayInUnasked() throws IOException {
+        NodeAddress address = freeAddress();
+        Wire stranger = new Wire(stranger(address).classicSystem());
+        Membership member = started(system(0, root), List.of(address));
+
+        Awaitility.await().atMost(PATIENCE).until(() -> {
+            stranger.send(member.address(), new MembershipProtocol.Ping(address, 1));
+            return heard.stream().anyMatch(MembershipProtocol.Pong.class::isInstance);
+        });
+
+        assertThat(heard).noneMatch(MembershipProtocol.Told.class::isInstance);
+    }
+
+    @Test
+    void aReplacedNodeFindsNoWayInWhileItsReplacementIsFenced() throws IOException {
+        NodeAddress address = freeAddress();
+        Wire owner = new Wire(stranger(address).classicSystem());
+        Membership member = started(system(0, root), List.of());
+        var replacement = new BrokerDirectory.Entry(
+                3, UUID.randomUUID(), UUID.randomUUID(), member.address(), member.address(), false);
+        member.serve(() -> List.of(replacement), LooksGone.NOBODY, () -> 1_500);
+        var hello =
+                new MembershipProtocol.Hello(outside(address, 3, member.gate().clusterId()));
+
+        Awaitility.await().atMost(PATIENCE).until(() -> {
+            owner.send(member.address(), hello);
+            owner.send(member.address(), new MembershipProtocol.Ping(address, 1));
+            return heard.stream().anyMatch(MembershipProtocol.Pong.class::isInstance);
+        });
+
+        assertThat(heard).noneMatch(MembershipProtocol.Told.class::isInstance);
+    }
+
+    private static NodeStatus outside(NodeAddress address, int nodeId, Optional<String> clusterId) {
+        return new NodeStatus(
+                new Candidate(address, UUID.randomUUID(), Optional.empty(), 0),
+                STRANGERS_NUMBER,
+                nodeId,
+                clusterId,
+                Optional.empty(),
+                Standing.OUTSIDE,
+                Optional.empty(),
+                List.of());
     }
 
     /** The stranger is the only voter of a later set, and up in a cluster of its own. */
@@ -242,15 +280,19 @@ class StrangersTest {
     }
 
     private ActorSystem<Void> member(List<NodeAddress> join) {
-        Path folder = root;
-        ActorSystem<Void> system = system(0, folder);
+        ActorSystem<Void> system = system(0, root);
+        started(system, join);
+        return system;
+    }
+
+    private Membership started(ActorSystem<Void> system, List<NodeAddress> join) {
         Membership membership =
-                Membership.start(system, new MembershipSettings(folder, join, 1, Optional.of(1), Optional.empty()));
+                Membership.start(system, new MembershipSettings(root, join, 1, Optional.of(1), Optional.empty()));
         Admission admission = get(membership.admitted());
         voters.set(admission.firstVoters());
         membership.enter(new JournalOf(voters, admission.directoryId()));
         get(membership.entered());
-        return system;
+        return membership;
     }
 
     private ActorSystem<Void> stranger(NodeAddress address) {
@@ -265,7 +307,6 @@ class StrangersTest {
         return system;
     }
 
-    /** Asks for an answer, unlike the news that a node tells to all when it becomes a member. */
     private NodeStatus greeting() {
         Command hello = Awaitility.await("a greeting")
                 .atMost(PATIENCE)
