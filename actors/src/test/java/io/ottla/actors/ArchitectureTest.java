@@ -99,7 +99,7 @@ class ArchitectureTest {
             .layer("journal and membership")
             .definedBy(packages("journal", "membership"))
             .layer("messages and time")
-            .definedBy(packages("remote", "reply", "time"))
+            .definedBy(packages("courier", "remote", "reply", "time"))
             .whereLayer("node")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("coordinators")

@@ -14,7 +14,19 @@ import java.util.UUID;
  * @param parts how many there are
  * @param bytes the piece
  * @param replyTo who waits for an answer; empty in answers
+ * @param idle whether the answer may wait for the next bundle; false from an older version
  */
 @SuppressWarnings("ArrayRecordComponent") // sent and joined, never compared
-record Parcel(String cluster, UUID message, int part, int parts, byte[] bytes, Optional<ActorRef<Parcel>> replyTo)
-        implements ControlMessage, VoterActor.Command, WriterActor.Command {}
+record Parcel(
+        String cluster,
+        UUID message,
+        int part,
+        int parts,
+        byte[] bytes,
+        Optional<ActorRef<Parcel>> replyTo,
+        boolean idle)
+        implements ControlMessage, VoterActor.Command, WriterActor.Command {
+    Parcel asIdle() {
+        return new Parcel(cluster, message, part, parts, bytes, replyTo, true);
+    }
+}

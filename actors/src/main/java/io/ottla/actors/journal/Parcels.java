@@ -30,6 +30,9 @@ final class Parcels<M> {
     private static final int MAX_PARTS = 4_096;
     private static final ObjectMapper MAPPER = Cbor.mapper();
 
+    /** A message of one piece needs no id of its own. */
+    private static final UUID WHOLE = new UUID(0, 0);
+
     /** The cluster of a node that was not told of one. */
     static final String NO_CLUSTER = "";
 
@@ -43,11 +46,11 @@ final class Parcels<M> {
     /** A message in pieces, in order, for nodes of this cluster. */
     static List<Parcel> pack(String cluster, Object message, Optional<ActorRef<Parcel>> replyTo) {
         List<byte[]> pieces = Parts.of(bytes(message));
-        UUID id = UUID.randomUUID();
         int parts = pieces.size();
+        UUID id = parts == 1 ? WHOLE : UUID.randomUUID();
         List<Parcel> parcels = new ArrayList<>(parts);
         for (int part = 0; part < parts; part++) {
-            parcels.add(new Parcel(cluster, id, part, parts, pieces.get(part), replyTo));
+            parcels.add(new Parcel(cluster, id, part, parts, pieces.get(part), replyTo, false));
         }
         return parcels;
     }

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import io.ottla.actors.courier.Courier;
 import io.ottla.actors.journal.state.DiskWrite;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.VoterReply;
@@ -116,11 +117,19 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
     private Behavior<Command> onParcel(Parcel parcel) {
         parcels.unpack(cluster, parcel).ifPresent(request -> {
             VoterReply reply = answer(request);
-            parcel.replyTo()
-                    .ifPresent(asker ->
-                            Parcels.pack(cluster, reply, Optional.empty()).forEach(asker::tell));
+            parcel.replyTo().ifPresent(asker -> reply(asker, reply, parcel.idle()));
         });
         return this;
+    }
+
+    /** A refusal never waits, because it ends the writer's session. */
+    private void reply(ActorRef<Parcel> asker, VoterReply reply, boolean idle) {
+        boolean mayWait = idle && reply instanceof VoterReply.Appended;
+        for (Parcel piece : Parcels.pack(cluster, reply, Optional.empty())) {
+            if (!(mayWait && Courier.get(getContext().getSystem()).hold(asker, piece))) {
+                asker.tell(piece);
+            }
+        }
     }
 
     private VoterReply answer(VoterRequest request) {

@@ -4,6 +4,7 @@ import akka.actor.ActorSystem;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.javadsl.Adapter;
+import io.ottla.actors.courier.Courier;
 import io.ottla.actors.journal.state.Outbound;
 import io.ottla.actors.journal.state.VoterReply;
 import io.ottla.actors.journal.state.VoterRequest;
@@ -77,7 +78,10 @@ final class VoterRoutes {
     void send(List<Outbound> requests) {
         for (Outbound outbound : requests) {
             UUID directoryId = outbound.to().directoryId();
-            send(addresses.getOrDefault(directoryId, outbound.to().address()), outbound.request());
+            NodeAddress to = addresses.getOrDefault(directoryId, outbound.to().address());
+            if (!(outbound.idle() && holdForBundle(to, outbound.request()))) {
+                send(to, outbound.request());
+            }
         }
     }
 
@@ -100,16 +104,30 @@ final class VoterRoutes {
             askHere(request);
             return;
         }
-        String path = NodeActors.akkaAddress(system.name(), to) + "/system/" + VoterActor.NAME;
         List<Parcel> parcels = Parcels.pack(cluster, request, Optional.of(answers));
-        system.actorSelection(path).tell(parcels.get(0), Adapter.toClassic(answers));
+        system.actorSelection(pathOfVoter(to)).tell(parcels.get(0), Adapter.toClassic(answers));
         if (parcels.size() > 1) {
-            // Akka lets selections alone through to a node that has come back, and references alone into the channel
-            // for large
-            // messages: in the other one a snapshot would hold up the controller's heartbeats.
-            ActorRef<Parcel> voter =
-                    ActorRefResolver.get(Adapter.toTyped(system)).resolveActorRef(path);
-            parcels.subList(1, parcels.size()).forEach(voter::tell);
+            // Only a selection reaches a node that has come back. Only a reference uses the channel for large
+            // messages, where a snapshot does not delay the controller's heartbeats.
+            parcels.subList(1, parcels.size()).forEach(voterAt(to)::tell);
         }
+    }
+
+    private boolean holdForBundle(NodeAddress to, VoterRequest idle) {
+        return !to.equals(here)
+                && Courier.get(Adapter.toTyped(system))
+                        .hold(
+                                voterAt(to),
+                                Parcels.pack(cluster, idle, Optional.of(answers))
+                                        .get(0)
+                                        .asIdle());
+    }
+
+    private ActorRef<Parcel> voterAt(NodeAddress node) {
+        return ActorRefResolver.get(Adapter.toTyped(system)).resolveActorRef(pathOfVoter(node));
+    }
+
+    private String pathOfVoter(NodeAddress node) {
+        return NodeActors.akkaAddress(system.name(), node) + "/system/" + VoterActor.NAME;
     }
 }

@@ -13,6 +13,7 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
+import io.ottla.actors.courier.Courier;
 import io.ottla.actors.membership.MembershipProtocol.Command;
 import io.ottla.actors.membership.state.DownedNodes;
 import io.ottla.actors.membership.state.MemberAt;
@@ -65,6 +66,7 @@ public final class Membership {
         MembershipFiles.Stored stored = files.read(System.currentTimeMillis());
         SocketProbe probe = new SocketProbe();
         system.classicSystem().registerOnTermination(probe::close);
+        Courier.get(system).start();
         ActorRef<Command> actor =
                 system.systemActorOf(create(settings, files, stored, probe, outcome), Wire.ACTOR, Props.empty());
         return new Membership(actor, Cluster.get(system), settings.expected(), probe, outcome);

@@ -10,6 +10,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.BrokerLink;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.client.ControllerClient;
+import io.ottla.actors.courier.Courier;
 import io.ottla.actors.group.GroupCoordinators;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.VoterRules;
@@ -18,6 +19,7 @@ import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.Membership;
 import io.ottla.actors.membership.PeerProbe;
 import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.partition.MirrorReporter;
 import io.ottla.actors.partition.PartitionRegistry;
@@ -97,6 +99,7 @@ public final class BrokerNode {
 
         MetadataCache metadata = new MetadataCache();
         serve(membership, identity, metadata, controller, settings);
+        Courier.get(system).bundleWhile(() -> Feature.OTTLA_VERSION.level(metadata.image()) >= Courier.LEVEL);
         PartitionRegistry partitions = new PartitionRegistry();
 
         QuorumJournal.get(system.classicSystem()).keepVotersBy(() -> voterRules(settings.get()));
@@ -193,6 +196,7 @@ public final class BrokerNode {
     /** The node ends when one of these actors does. */
     private static void watch(Vitals vitals) {
         vitals.over(
+                VitalActor.COURIER,
                 VitalActor.VOTER,
                 VitalActor.JOURNAL_WRITER,
                 VitalActor.BROKER,
@@ -229,6 +233,7 @@ public final class BrokerNode {
                         contact,
                         parts.metadata(),
                         probe,
+                        Courier.get(system)::send,
                         heartbeat -> node.tell(new NodeActor.HeartbeatSeen(heartbeat))),
                 BrokerLink.NODE,
                 Props.empty());

@@ -1,5 +1,6 @@
 package io.ottla.actors.node;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
@@ -10,6 +11,7 @@ import io.ottla.actors.controller.BrokerLink.ToNode;
 import io.ottla.actors.membership.PeerProbe;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataCache;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +23,7 @@ final class NodeDoor {
     private final ControllerContact contact;
     private final MetadataCache metadata;
     private final PeerProbe probe;
+    private final BiConsumer<ActorRef<HeartbeatAnswer>, HeartbeatAnswer> answers;
     private final Consumer<Heartbeat> heartbeats;
 
     private NodeDoor(
@@ -28,22 +31,25 @@ final class NodeDoor {
             ControllerContact contact,
             MetadataCache metadata,
             PeerProbe probe,
+            BiConsumer<ActorRef<HeartbeatAnswer>, HeartbeatAnswer> answers,
             Consumer<Heartbeat> heartbeats) {
         this.identity = identity;
         this.contact = contact;
         this.metadata = metadata;
         this.probe = probe;
+        this.answers = answers;
         this.heartbeats = heartbeats;
     }
 
-    /** Answers for this node, and passes the heartbeats that concern its broker on to {@code heartbeats}. */
+    /** Answers for this node through {@code answers}, and passes the heartbeats that concern its broker on to {@code heartbeats}. */
     static Behavior<ToNode> create(
             NodeIdentity identity,
             ControllerContact contact,
             MetadataCache metadata,
             PeerProbe probe,
+            BiConsumer<ActorRef<HeartbeatAnswer>, HeartbeatAnswer> answers,
             Consumer<Heartbeat> heartbeats) {
-        NodeDoor door = new NodeDoor(identity, contact, metadata, probe, heartbeats);
+        NodeDoor door = new NodeDoor(identity, contact, metadata, probe, answers, heartbeats);
         return Behaviors.receive(ToNode.class)
                 .onMessage(Heartbeat.class, heartbeat -> {
                     door.onHeartbeat(heartbeat);
@@ -59,9 +65,9 @@ final class NodeDoor {
     private void onHeartbeat(Heartbeat heartbeat) {
         boolean accepted = contact.accepts(heartbeat);
         if (accepted) {
-            heartbeat
-                    .replyTo()
-                    .tell(new HeartbeatAnswer(
+            answers.accept(
+                    heartbeat.replyTo(),
+                    new HeartbeatAnswer(
                             identity.nodeId(),
                             identity.incarnation(),
                             metadata.image().sequenceNr(),

@@ -1,6 +1,7 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.controller.BrokerLink;
+import io.ottla.actors.courier.Courier;
 
 /**
  * The actors that a node cannot run without. They depend on each other, so when one stops, the whole node restarts as a
@@ -9,6 +10,9 @@ import io.ottla.actors.controller.BrokerLink;
 public enum VitalActor {
     /** Finds the cluster, downs members that are gone, and notices when this node is a member no more. */
     MEMBERSHIP("ottla-membership"),
+
+    /** Exchanges heartbeats and bundles of messages with the other members. */
+    COURIER(Courier.ACTOR),
 
     /** Keeps this node's copy of the metadata journal. */
     VOTER("ottla-voter"),

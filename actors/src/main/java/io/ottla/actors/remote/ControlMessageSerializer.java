@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentMap;
 /** Sends {@link ControlMessage}s as CBOR; the manifest is the record's class name, and nothing else is ever loaded by it. */
 public final class ControlMessageSerializer extends SerializerWithStringManifest {
     /** Akka's number for this serializer; never given to another. */
-    private static final int IDENTIFIER = 740_002;
+    public static final int IDENTIFIER = 740_002;
 
     private final ObjectMapper mapper;
     private final ConcurrentMap<String, Class<? extends ControlMessage>> known = new ConcurrentHashMap<>();

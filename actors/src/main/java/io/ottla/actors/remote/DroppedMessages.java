@@ -49,11 +49,7 @@ public final class DroppedMessages extends AbstractBehavior<Dropped> {
         if (now - lastToldNanos >= PAUSE_NANOS) {
             getContext()
                     .getLog()
-                    .warn(
-                            "dropped {} messages because a queue was full, the last one to {}: {}",
-                            untold,
-                            message.recipient(),
-                            message.reason());
+                    .warn("dropped {} messages, the last one to {}: {}", untold, message.recipient(), message.reason());
             lastToldNanos = now;
             untold = 0;
         }

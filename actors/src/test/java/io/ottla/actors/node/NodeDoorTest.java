@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.ActorRef;
 import io.ottla.actors.controller.BrokerLink.Addressee;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.HeartbeatAnswer;
@@ -36,7 +37,7 @@ class NodeDoorTest {
     private final TestInbox<HeartbeatAnswer> answers = TestInbox.create();
     private final List<Heartbeat> heard = new ArrayList<>();
     private final BehaviorTestKit<ToNode> door = BehaviorTestKit.create(
-            NodeDoor.create(IDENTITY, contact, new MetadataCache(), new ScriptedProbe(), heard::add));
+            NodeDoor.create(IDENTITY, contact, new MetadataCache(), new ScriptedProbe(), ActorRef::tell, heard::add));
 
     @Test
     void aNodeThatIsWellAnswersHeartbeats() {

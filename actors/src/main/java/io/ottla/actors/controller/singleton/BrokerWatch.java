@@ -13,6 +13,7 @@ import io.ottla.actors.controller.BrokerLink.HeartbeatAnswer;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.LivenessBook;
 import io.ottla.actors.controller.state.LivenessTiming;
+import io.ottla.actors.courier.Courier;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.state.VoterCandidate;
 import io.ottla.actors.metadata.BrokerImage;
@@ -42,6 +43,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     private final ActorRef<MetadataFeed.Command> feed;
     private final GoneBrokers gone;
     private final ActorRef<HeartbeatAnswer> answers;
+    private final Courier courier;
     private final LivenessBook book;
     private final VoterDuty voters;
 
@@ -65,6 +67,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         this.epoch = epoch;
         this.timers = timers;
         this.book = new LivenessBook(host.timing().get());
+        this.courier = Courier.get(context.getSystem());
         this.guardian = guardian;
         this.feed = feed;
         this.gone = new GoneBrokers(context, host.nodeId(), host.probe());
@@ -192,15 +195,17 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     private void beat(BrokerImage broker) {
         if (!broker.control().equals(NodeAddress.UNKNOWN)) {
             ActorRef<Heartbeat> node = NodeActors.at(getContext().getSystem(), broker.control(), BrokerLink.NODE);
-            node.tell(new Heartbeat(
-                    epoch,
-                    host.nodeId(),
-                    broker.incarnation(),
-                    broker.epoch(),
-                    broker.fenced(),
-                    image.sequenceNr(),
-                    BrokerLink.addressee(host.cluster(), broker),
-                    answers));
+            courier.send(
+                    node,
+                    new Heartbeat(
+                            epoch,
+                            host.nodeId(),
+                            broker.incarnation(),
+                            broker.epoch(),
+                            broker.fenced(),
+                            image.sequenceNr(),
+                            BrokerLink.addressee(host.cluster(), broker),
+                            answers));
         }
     }
 

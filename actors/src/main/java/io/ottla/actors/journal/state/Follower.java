@@ -1,6 +1,6 @@
 package io.ottla.actors.journal.state;
 
-/** The writer's replication state for one voter or learner. At most one append to it is in flight. */
+/** The writer's replication state for one voter or learner. At most one append to it is awaited. */
 final class Follower {
     private VoterAt at;
     private long nextIndex;
@@ -57,6 +57,10 @@ final class Follower {
         sentAtMs = nowMs;
         travelMs = mayTravelMs;
         waiting = true;
+    }
+
+    void sentIdle(long nowMs) {
+        sentAtMs = nowMs;
     }
 
     void appended(VoterReply.Appended reply) {

@@ -138,8 +138,13 @@ public final class Replication {
     public void tick(long nowMs) {
         for (Follower follower : followers.values()) {
             long patience = follower.isWaiting() ? pace.retryMs() + follower.travelMs() : pace.idleMs();
-            if (nowMs - follower.sentAtMs() >= patience) {
+            if (nowMs - follower.sentAtMs() < patience) {
+                continue;
+            }
+            if (follower.isWaiting() || follower.matched() < log.lastIndex()) {
                 send(follower, nowMs);
+            } else {
+                sendIdle(follower, nowMs);
             }
         }
     }
@@ -236,6 +241,13 @@ public final class Replication {
         VoterRequest request = next(follower);
         follower.sent(round, nowMs, Math.min(size(request) / SLOW_NETWORK_BYTES_PER_MS, LONGEST_TRAVEL_MS));
         out.add(new Outbound(follower.at(), request));
+    }
+
+    /** This append may travel slowly, so the next one does not wait for its answer (safety rule C2). */
+    private void sendIdle(Follower follower, long nowMs) {
+        round++;
+        follower.sentIdle(nowMs);
+        out.add(new Outbound(follower.at(), next(follower), true));
     }
 
     private static long size(VoterRequest request) {

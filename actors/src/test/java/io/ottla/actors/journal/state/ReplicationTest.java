@@ -32,9 +32,7 @@ class ReplicationTest {
 
     @Test
     void aLargeMessageIsNotSentAgainWhileItMayBeOnItsWay() {
-        for (List<Outbound> sent = replication.drain(); !sent.isEmpty(); sent = replication.drain()) {
-            answer(sent);
-        }
+        answerAll();
 
         replication.append(new Payload.Events("controller", 1, List.of(new byte[3_000_000])), 0);
         assertThat(replication.drain()).hasSize(1);
@@ -43,6 +41,39 @@ class ReplicationTest {
         assertThat(replication.drain()).isEmpty();
         replication.tick(4_200);
         assertThat(replication.drain()).hasSize(1);
+    }
+
+    @Test
+    void anEntryDoesNotWaitForTheAnswerToAnIdleAppend() {
+        answerAll();
+        replication.tick(500);
+        assertThat(replication.drain()).singleElement().matches(Outbound::idle);
+
+        replication.append(new Payload.Events("controller", 1, List.of(new byte[100])), 510);
+
+        assertThat(replication.drain()).singleElement().matches(entry -> !entry.idle());
+    }
+
+    @Test
+    void aLateAnswerToAnIdleAppendConfirmsNoLaterRound() {
+        answerAll();
+        replication.tick(500);
+        List<Outbound> idle = replication.drain();
+        long round = replication.confirm(510);
+        List<Outbound> confirming = replication.drain();
+
+        answer(idle);
+        assertThat(replication.confirmedRound()).isLessThan(round);
+
+        assertThat(confirming).singleElement().matches(request -> !request.idle());
+        answer(confirming);
+        assertThat(replication.confirmedRound()).isGreaterThanOrEqualTo(round);
+    }
+
+    private void answerAll() {
+        for (List<Outbound> sent = replication.drain(); !sent.isEmpty(); sent = replication.drain()) {
+            answer(sent);
+        }
     }
 
     private void answer(List<Outbound> requests) {
