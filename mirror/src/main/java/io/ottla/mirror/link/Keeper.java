@@ -64,7 +64,7 @@ final class Keeper extends Job {
         } catch (KafkaException e) {
             // The link may have been deleted meanwhile, or the node is stopping.
             if (!(e instanceof UnknownTopicOrPartitionException) && !clients.isClosed()) {
-                // The keeper cannot publish this, so only its node's metric shows it.
+                // The keeper cannot publish this, so only its own node shows it.
                 stalls.update(Map.of(SYNC, Answers.reason(e)), System.currentTimeMillis(), stallMs);
                 throw e;
             }

@@ -24,6 +24,7 @@ final class Keepers implements AutoCloseable {
 
     private final PartContext node;
     private final KeeperClients clients;
+    private final NodeStalls nodeStalls;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
     private final ActorRef<Wanted> supervisor;
 
@@ -31,8 +32,9 @@ final class Keepers implements AutoCloseable {
 
     private record Running(ActorRef<JobActor.Step> actor, Problems problems, LinkStalls stalls) {}
 
-    Keepers(PartContext node) {
+    Keepers(PartContext node, NodeStalls nodeStalls) {
         this.node = node;
+        this.nodeStalls = nodeStalls;
         clients = new KeeperClients(node);
         Behavior<Wanted> behavior = Behaviors.receive(this::adjust);
         supervisor = node.system().systemActorOf(behavior, "ottla-link-keepers", Props.empty());
@@ -46,12 +48,13 @@ final class Keepers implements AutoCloseable {
         for (String link : List.copyOf(running.keySet())) {
             if (!wanted.links().contains(link)) {
                 context.stop(requireNonNull(running.remove(link)).actor());
+                nodeStalls.remove(link);
             }
         }
         for (String link : wanted.links()) {
             if (!running.containsKey(link)) {
                 Problems problems = new Problems("Link " + link);
-                LinkStalls stalls = new LinkStalls();
+                LinkStalls stalls = nodeStalls.add(link);
                 var keeper =
                         JobActor.create("keeper", problems, () -> new Keeper(link, node, clients, problems, stalls));
                 running.put(

@@ -136,7 +136,7 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
         }
         Set<String> promoting = Promotion.topics(link, Promotion.REQUESTED);
         Map<String, String> frozen = Notes.SOURCE_FROZEN.read(link);
-        Map<String, Stall> stalls = LinkStalls.stored(link);
+        Map<String, Stall> stalls = stalls(link);
         return mirrors.stream()
                 .map(mirror -> new MirrorStatus(
                         mirror,
@@ -151,6 +151,11 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
                         written,
                         copied))
                 .toList();
+    }
+
+    /** The stalls of a link, by subject. */
+    Map<String, Stall> stalls(Link link) {
+        return NodeStalls.of(node).shown(link);
     }
 
     SourceCluster connect(Link link, Duration timeout) {

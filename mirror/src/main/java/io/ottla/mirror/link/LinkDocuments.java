@@ -24,7 +24,7 @@ record LinkDocuments(String baseUri, String clusterId) {
         return list;
     }
 
-    ObjectNode link(Link link, List<String> topics) {
+    ObjectNode link(Link link, List<String> topics, Map<String, Stall> stalls) {
         Map<String, String> problems = Notes.PROBLEM.read(link);
         UUID id = UUID.nameUUIDFromBytes((clusterId + "/" + link.sourceId() + "/" + link.name()).getBytes(UTF_8));
         ObjectNode json = resource("KafkaLinkData", "/" + link.name())
@@ -38,7 +38,7 @@ record LinkDocuments(String baseUri, String clusterId) {
                 .put("link_error", problems.containsKey(Keeper.SYNC) ? "UNKNOWN" : "NO_ERROR")
                 .put("link_error_message", problems.get(Keeper.SYNC))
                 .put("finds_topics", link.findsTopics());
-        putStall(json, LinkStalls.oldest(LinkStalls.stored(link)));
+        putStall(json, LinkStalls.oldest(stalls));
         Notes.WARNING.read(link).forEach(json.putObject("warnings")::put);
         ArrayNode names = json.putArray("topic_names");
         topics.forEach(names::add);

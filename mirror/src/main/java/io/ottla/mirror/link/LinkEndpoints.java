@@ -81,7 +81,9 @@ final class LinkEndpoints {
 
     private static ObjectNode describe(LinkRequest request, String name) {
         LinkAdmin target = request.commands().target();
-        return request.documents().link(target.link(name), target.topicsOf(name));
+        Link link = target.link(name);
+        return request.documents()
+                .link(link, target.topicsOf(name), request.commands().stalls(link));
     }
 
     private static JsonNode create(LinkRequest request) {

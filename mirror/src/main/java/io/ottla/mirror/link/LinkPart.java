@@ -70,19 +70,21 @@ public final class LinkPart implements Part, HealthCheck {
     private static final class Watch implements Runnable {
         private final PartContext node;
         private final MirrorMetrics metrics;
+        private final NodeStalls stalls;
         private @Nullable Keepers keepers;
         private boolean stopped;
 
         Watch(PartContext node) {
             this.node = node;
             metrics = MirrorMetrics.of(node);
+            stalls = NodeStalls.of(node);
         }
 
         @Override
         public synchronized void run() {
             Set<String> links = stopped ? Set.of() : node.mirrors().links();
             if (keepers == null && !links.isEmpty()) {
-                keepers = new Keepers(node);
+                keepers = new Keepers(node, stalls);
                 metrics.add(keepers::samples);
             }
             if (keepers != null) {

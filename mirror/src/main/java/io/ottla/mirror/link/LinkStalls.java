@@ -125,6 +125,11 @@ final class LinkStalls {
         return current;
     }
 
+    /** The stalls of the last round, by subject. */
+    synchronized Map<String, Stall> current() {
+        return current;
+    }
+
     /** The age of the oldest stall of the last round, or 0. */
     synchronized double seconds(long nowMs) {
         return oldest(current).map(stall -> stall.seconds(nowMs)).orElse(0.0);

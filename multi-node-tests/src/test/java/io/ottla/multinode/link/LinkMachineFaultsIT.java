@@ -39,10 +39,11 @@ class LinkMachineFaultsIT {
                 OttlaProcess west =
                         OttlaProcess.start(WEST.at(Place.in(network, 2)).withEnvironment("OTTLA_OPTS", later));
                 Workload workload = Workload.single(east.bootstrap(), TOPIC, 3)) {
-            Operator operator = Operator.link(west, TOPIC, east.bootstrap(), "--set", "request.timeout.ms=2000");
+            Operator operator = Operator.link(
+                    west, TOPIC, east.bootstrap(), "--set", "request.timeout.ms=2000", "--set", "stall.ms=3000");
             for (int from = 1; from <= 2; from++) {
                 network.cutOneWay(from, 3 - from);
-                operator.awaitStatus("SOURCE_LOST", "at least");
+                operator.awaitStatus("SOURCE_LOST", "stalled since");
                 network.heal();
                 operator.awaitStatus("MIRRORING");
             }
@@ -60,7 +61,7 @@ class LinkMachineFaultsIT {
             operator.awaitStatus("MIRRORING");
             disk.fillUp();
             workload.awaitProgress(10_000);
-            operator.awaitStatus("stalled since");
+            operator.awaitStatus("stalled since", "no space left");
             disk.free();
             operator.finish(workload, Optional.empty());
         }
