@@ -282,6 +282,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     private void fail(Throwable cause) {
         if (cause instanceof IOException || cause instanceof DecoderException) {
             LOG.debug("connection {} broke", id, cause);
+        } else if (cause instanceof OutdatedSliceException) {
+            LOG.info("closing connection {}: {}", id, cause.getMessage());
         } else {
             LOG.error("connection {} failed and is closed", id, cause);
         }

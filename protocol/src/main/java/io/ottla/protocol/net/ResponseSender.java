@@ -160,7 +160,11 @@ final class ResponseSender {
             encoded = ResponseEncoder.encode(channel.alloc(), exchange, maxCopiedBytes);
         } catch (RuntimeException | Error failure) {
             // Memory outside of the heap may be short. This response will never come, and no other may take its place.
-            LOG.error("a response could not be written, closing its connection: {}", exchange.request(), failure);
+            if (failure instanceof OutdatedSliceException) {
+                LOG.info("closing the connection of {}: {}", exchange.request(), failure.getMessage());
+            } else {
+                LOG.error("a response could not be written, closing its connection: {}", exchange.request(), failure);
+            }
             metrics.of(exchange.request().api()).failed();
             close();
             ChannelFuture unused = channel.close();

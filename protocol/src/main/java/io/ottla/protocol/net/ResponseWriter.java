@@ -94,10 +94,12 @@ final class ResponseWriter implements Writable {
         try {
             out.ensureWritable(length);
             int copied = slice.copyTo(out.nioBuffer(out.writerIndex(), length));
-            if (copied != length || slice.isOutdated()) {
+            if (slice.isOutdated()) {
+                throw new OutdatedSliceException(slice.segmentBaseOffset());
+            }
+            if (copied != length) {
                 throw new IllegalStateException("a slice of " + length + " bytes of segment "
-                        + slice.segmentBaseOffset() + " at position " + slice.position() + " has only " + copied
-                        + ", or was cut meanwhile");
+                        + slice.segmentBaseOffset() + " at position " + slice.position() + " has only " + copied);
             }
             out.writerIndex(out.writerIndex() + length);
             copiedBytes += length;

@@ -48,8 +48,7 @@ final class SliceRegion extends DefaultFileRegion {
 
     private void checkNotTruncated() {
         if (slice.isOutdated()) {
-            throw new IllegalStateException(
-                    "the log was cut while segment " + slice.segmentBaseOffset() + " was being sent");
+            throw new OutdatedSliceException(slice.segmentBaseOffset());
         }
     }
 
