@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Every frame gets a buffer of its own. Up to 64 KiB that buffer grows with the bytes that arrive, so a claimed length costs
  * nothing. To grow further or to complete, the frame reserves its whole length; after that it never waits for memory.
  *
- * <p>A large frame counts for the next one as if its bytes had arrived again. That frame gets its buffer at once, and the socket reads
- * into it ({@link #bufferToReadInto}). Runs on the connection's event loop.
+ * <p>While half of the budget is free, a large frame counts for the next one as if its bytes had arrived again. That frame gets its
+ * buffer at once, and the socket reads into it ({@link #bufferToReadInto}). Runs on the connection's event loop.
  */
 final class FrameDecoder implements FrameSource {
     /** The smallest request: api key, version, correlation id and the length of an absent client id. */
@@ -196,7 +196,8 @@ final class FrameDecoder implements FrameSource {
 
     /** Returns whether the request can do without a reservation so far. Nothing waits for prefix memory: that could deadlock. */
     private boolean growPrefix(int needed) {
-        int proven = Math.max(needed, Math.min(previousLarge, length));
+        boolean trusted = previousLarge > 0 && budget().canSpare(cost());
+        int proven = trusted ? Math.max(needed, Math.min(previousLarge, length)) : needed;
         if (needed == length || proven > RequestBudgets.SMALL_BYTES || queued != null) {
             return false;
         }

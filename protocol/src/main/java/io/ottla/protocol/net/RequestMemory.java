@@ -18,6 +18,11 @@ final class RequestMemory {
         return !awaited && holdIfFits(bytes);
     }
 
+    /** Whether nobody waits and half of the budget would stay free beside these bytes. */
+    boolean canSpare(long bytes) {
+        return !awaited && heldBytes.get() + bytes <= limitBytes / 2;
+    }
+
     private boolean holdIfFits(long bytes) {
         long held = heldBytes.get();
         while (held == 0 || held + bytes <= limitBytes) {

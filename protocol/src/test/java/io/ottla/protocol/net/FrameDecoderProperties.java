@@ -231,6 +231,23 @@ class FrameDecoderProperties {
         assertThat(memory.heldBytes()).isZero();
     }
 
+    @Test
+    void clientsThatPauseAfterALargeRequestMakeNobodyWait() throws BadFrameException {
+        List<FrameDecoder> paused = new ArrayList<>();
+        for (int i = 0; i < 60; i++) {
+            FrameDecoder client = decoder(MAX_FRAME_BYTES);
+            List<byte[]> received = new ArrayList<>();
+            receiveAll(client, Unpooled.buffer().writeInt(MAX_FRAME_BYTES).writeZero(MAX_FRAME_BYTES), received);
+            assertThat(received).hasSize(1);
+            client.next(Unpooled.buffer().writeInt(MAX_FRAME_BYTES).writeZero(40));
+            paused.add(client);
+        }
+
+        assertThat(memory.ordinary().isAwaited()).isFalse();
+        paused.forEach(FrameDecoder::close);
+        assertThat(memory.heldBytes()).isZero();
+    }
+
     private FrameDecoder decoder(int maxFrameBytes) {
         return new FrameDecoder(UnpooledByteBufAllocator.DEFAULT, memory, maxFrameBytes, () -> {});
     }
