@@ -72,7 +72,7 @@ final class Admissions {
         }
     }
 
-    /** Whether the node is refused, or has to wait because a fenced or unreachable member with other folders has its id. */
+    /** Whether the node is refused, or has to wait because a member with other folders claims its id. */
     boolean isKeptOut(NodeStatus status) {
         return rivalOf(status).isPresent() || isContested(status);
     }
@@ -81,11 +81,12 @@ final class Admissions {
         Set<NodeAddress> members = view().members();
         return hasIdHere(status)
                 && !members.contains(status.address())
-                && core.directory().brokers().stream()
-                        .anyMatch(broker -> broker.id() == status.nodeId()
-                                && !broker.directoryId().equals(status.directoryId())
-                                && members.contains(broker.control())
-                                && !owners.isTakenOver(broker.control(), broker.id()));
+                && (status.nodeId() == core.nodeId()
+                        || core.directory().brokers().stream()
+                                .anyMatch(broker -> broker.id() == status.nodeId()
+                                        && !broker.directoryId().equals(status.directoryId())
+                                        && members.contains(broker.control())
+                                        && !owners.isTakenOver(broker.control(), broker.id())));
     }
 
     /** The running member that has the id of this node, which is no member. */
@@ -94,7 +95,7 @@ final class Admissions {
             return Optional.empty();
         }
         IdOwners.View view = view();
-        return runningWith(status.nodeId(), view)
+        return runningWith(status, view)
                 .filter(address -> !address.equals(status.address()))
                 .filter(address -> !view.members().contains(status.address()));
     }
@@ -111,10 +112,12 @@ final class Admissions {
                                 "node id " + nodeId + " is that of the running node at " + owner + ": " + wayOut));
     }
 
-    /** The reachable member that serves under this id. */
-    private Optional<NodeAddress> runningWith(int nodeId, IdOwners.View view) {
+    /** The reachable member that serves under this node's id. */
+    private Optional<NodeAddress> runningWith(NodeStatus status, IdOwners.View view) {
+        int nodeId = status.nodeId();
         if (nodeId == core.nodeId()) {
-            return Optional.of(core.self().address());
+            boolean isCopy = status.directoryId().equals(core.directoryId());
+            return isCopy || isRegistered() ? Optional.of(core.self().address()) : Optional.empty();
         }
         return core.directory().brokers().stream()
                 .filter(broker -> broker.id() == nodeId && broker.live())
@@ -124,6 +127,13 @@ final class Admissions {
                         && !address.equals(core.self().address())
                         && !owners.isTakenOver(address, nodeId))
                 .findFirst();
+    }
+
+    /** Whether the controller has accepted this node's folders. Until then this node may be the one that was replaced. */
+    private boolean isRegistered() {
+        return core.directory().brokers().stream()
+                .anyMatch(broker ->
+                        broker.id() == core.nodeId() && broker.directoryId().equals(core.directoryId()));
     }
 
     private IdOwners.View view() {

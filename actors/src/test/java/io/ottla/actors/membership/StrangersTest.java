@@ -181,9 +181,12 @@ class StrangersTest {
     @Test
     void aMemberThatRefusesANodeOffersItNoWayIn() throws IOException {
         NodeAddress address = freeAddress();
-        memberThatKnows(address);
+        Membership membership = started(system(0, root), List.of(address));
         Wire copy = new Wire(stranger(address).classicSystem());
         NodeStatus member = greeting();
+        var registered = new BrokerDirectory.Entry(
+                member.nodeId(), UUID.randomUUID(), member.directoryId(), member.address(), member.address(), true);
+        membership.serve(() -> List.of(registered), LooksGone.NOBODY, () -> 1_500);
         heard.clear();
         NodeStatus sameId = outside(address, member.nodeId(), member.clusterId());
 
@@ -197,6 +200,27 @@ class StrangersTest {
         });
 
         assertThat(heard).noneMatch(MembershipProtocol.Told.class::isInstance);
+    }
+
+    /** After a start of the whole cluster, this member may be the one that was replaced. */
+    @Test
+    void aMemberThatIsNotRegisteredYetRefusesNoOtherFolderWithItsId() throws IOException {
+        NodeAddress address = freeAddress();
+        memberThatKnows(address);
+        Wire other = new Wire(stranger(address).classicSystem());
+        NodeStatus member = greeting();
+        heard.clear();
+        var hello = new MembershipProtocol.Hello(outside(address, member.nodeId(), member.clusterId()));
+
+        Awaitility.await().atMost(PATIENCE).until(() -> {
+            other.send(member.address(), hello);
+            other.send(member.address(), new MembershipProtocol.Ping(address, 1));
+            return heard.stream().anyMatch(MembershipProtocol.Pong.class::isInstance);
+        });
+
+        assertThat(heard)
+                .noneMatch(MembershipProtocol.Refused.class::isInstance)
+                .noneMatch(MembershipProtocol.Told.class::isInstance);
     }
 
     @Test
