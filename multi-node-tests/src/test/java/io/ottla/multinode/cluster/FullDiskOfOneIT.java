@@ -71,7 +71,10 @@ class FullDiskOfOneIT {
         }
     }
 
-    /** An older leader drops the full follower for its lag, and an older controller leaves the leaderships where they are. */
+    /**
+     * An older leader drops the full follower for its lag, and an older controller leaves the leaderships where they are. As with the
+     * defaults, the balance is slower than that drop: else it would elect the full replica again and again.
+     */
     @Tag("long")
     @ParameterizedTest
     @EnumSource(value = Version.class, names = "TODAY", mode = EnumSource.Mode.EXCLUDE)
@@ -79,7 +82,8 @@ class FullDiskOfOneIT {
         try (SmallDisk disk = SmallDisk.mount(96);
                 ClusterOfProcesses cluster = ClusterOfProcesses.start(
                         3,
-                        SETTINGS.with("replica.lag.time.max.ms", "3000"),
+                        SETTINGS.with("replica.lag.time.max.ms", "3000")
+                                .with("leader.imbalance.check.interval.seconds", "30"),
                         (node, same) -> node == FULL
                                 ? same.withData(disk.folder("data"))
                                 : same.running(node == 3 ? older : Version.TODAY))) {
