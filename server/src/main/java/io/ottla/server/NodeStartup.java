@@ -146,6 +146,7 @@ final class NodeStartup {
         int httpPort = Awaits.done(started.front(), START_TIMEOUT_SECONDS).port();
         started.warnings().check();
         health.serving();
+        NodeBeans.start(system, broker, metrics, settings.broker()).ifPresent(http::add);
         resources.add(health::drain);
         return new NodeRun(
                 bound(node, httpPort),

@@ -52,6 +52,7 @@ class CatalogueTest {
                         "ottla.sasl.disconnect.removed.users",
                         "ottla.sasl.oauthbearer.allowed.token.urls",
                         "ottla.sasl.oauthbearer.required.scopes",
+                        "ottla.jmx.beans",
                         "ottla.log.dir",
                         "ottla.log.file.bytes",
                         "ottla.log.format",

@@ -71,6 +71,11 @@ public final class TrafficMetrics {
         return Map.copyOf(byTopic);
     }
 
+    /** How many topics have counters. Deleted ones count until {@link #byTopic} is called. */
+    public int topicCount() {
+        return byTopic.size();
+    }
+
     private void prune() {
         byTopic.keySet().removeIf(topicExists.negate());
         sizeAfterPruning = byTopic.size();

@@ -35,9 +35,7 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
 
     Groups read() {
         Deadline deadline = Deadline.after(TIMEOUT);
-        CompletableFuture<GroupList> list = new CompletableFuture<>();
-        broker.groups().list(list::complete);
-        Optional<List<GroupListing>> listed = deadline.await(list).map(GroupList::groups);
+        Optional<List<GroupListing>> listed = list(deadline);
         List<Query> queries = listed.orElse(List.of()).stream().map(this::query).toList();
 
         Map<String, Integer> members = new HashMap<>();
@@ -54,6 +52,16 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
         // Some clients commit -1 to say that they have no position.
         commits.removeIf(commit -> commit.offset() < 0);
         return new Groups(listed.map(GroupStats::countByState), members, withLag(commits));
+    }
+
+    Optional<GroupCounts> counts() {
+        return list(Deadline.after(TIMEOUT)).map(GroupStats::countByState);
+    }
+
+    private Optional<List<GroupListing>> list(Deadline deadline) {
+        CompletableFuture<GroupList> list = new CompletableFuture<>();
+        broker.groups().list(list::complete);
+        return deadline.await(list).map(GroupList::groups);
     }
 
     private Query query(GroupListing listing) {

@@ -175,6 +175,11 @@ public final class NodeStats implements BrokerStats {
     }
 
     @Override
+    public Optional<GroupCounts> groupCounts() {
+        return groups.counts();
+    }
+
+    @Override
     public Trouble trouble() {
         return WarningStats.trouble(broker, warnings.current());
     }

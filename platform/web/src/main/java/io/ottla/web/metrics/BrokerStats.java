@@ -55,6 +55,11 @@ public interface BrokerStats {
     /** The groups that this node coordinates. */
     Groups groups();
 
+    /** Their number by state, which is known without asking other nodes; empty if the coordinator is late. */
+    default Optional<GroupCounts> groupCounts() {
+        return groups().counts();
+    }
+
     /** What fails or stands still on this node. */
     Trouble trouble();
 
@@ -151,7 +156,10 @@ public interface BrokerStats {
             int activeBrokers,
             int fencedBrokers,
             boolean healingPaused,
-            Map<String, Integer> partitionsByTopic) {}
+            Map<String, Integer> partitionsByTopic) {
+        /** What a node reports whose controller is not active. */
+        public static final Cluster NONE = new Cluster(0, 0, 0, 0, 0, 0, false, Map.of());
+    }
 
     /**
      * One API's requests.

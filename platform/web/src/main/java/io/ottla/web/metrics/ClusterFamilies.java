@@ -1,7 +1,6 @@
 package io.ottla.web.metrics;
 
 import io.ottla.web.metrics.BrokerStats.Cluster;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -10,10 +9,9 @@ import java.util.Optional;
  */
 record ClusterFamilies(Optional<Cluster> active, long uncleanElections, SeriesLimits limits, Omissions omissions) {
     private static final String CONTROLLER = "kafka_controller_kafkacontroller_";
-    private static final Cluster NONE = new Cluster(0, 0, 0, 0, 0, 0, false, Map.of());
 
     void gather(Families families) {
-        Cluster cluster = active.orElse(NONE);
+        Cluster cluster = active.orElse(Cluster.NONE);
         families.gauge(
                         CONTROLLER + "activecontrollercount",
                         "1 on the node whose controller is active",

@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A broker whose figures are all different, so that one taken for another is seen. */
-record FixedStats(int topicCount, Optional<Cluster> cluster) implements BrokerStats {
-    static FixedStats ofActiveController(int topics) {
+public record FixedStats(int topicCount, Optional<Cluster> cluster) implements BrokerStats {
+    public static FixedStats ofActiveController(int topics) {
         return new FixedStats(topics, Optional.of(new Cluster(301, 302, 303, 304, 305, 306, true, Map.of("t0", 308))));
     }
 

@@ -2,6 +2,8 @@ package io.ottla.web.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,29 +15,54 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The monitoring page and the alert rules match what a scrape shows. */
+/** The monitoring page, the alert rules and the dashboard match what a scrape shows. */
 class MonitoringDocsTest {
     private static final Path PAGE = Path.of("../../docs/monitoring.md");
     private static final Path ALERTS = Path.of("../../docs/alerts.yml");
+    private static final Path DASHBOARD = Path.of("../../docs/dashboard.json");
+    private static final String METRIC = "\\b((?:kafka|ottla|jvm|process)_\\w+)";
 
-    private final List<String> names = NodeMetrics.registry(FixedStats.ofActiveController(1), SeriesLimits.defaults())
+    private final List<String> series = NodeMetrics.registry(FixedStats.ofActiveController(1), SeriesLimits.defaults())
             .scrape()
             .lines()
             .filter(line -> !line.startsWith("#"))
-            .map(line -> line.split("[{ ]")[0])
-            .distinct()
             .toList();
+    private final List<String> names =
+            series.stream().map(line -> line.split("[{ ]")[0]).distinct().toList();
 
     @Test
     void everyMetricOfTheAlertRulesExists() throws IOException {
+        assertThat(find(METRIC, ALERTS)).isNotEmpty().isSubsetOf(withThoseOfOtherCollectors());
+    }
+
+    @Test
+    void everySeriesOfTheDashboardExistsWithItsLabels() throws IOException {
+        JsonNode board = new ObjectMapper().readTree(DASHBOARD.toFile());
+        List<JsonNode> targets = board.findParents("expr");
+
+        assertThat(targets).hasSizeGreaterThan(20);
+        for (JsonNode target : targets) {
+            String query = target.get("expr").asText();
+            List<String> metrics = find(METRIC, query);
+            assertThat(metrics).as(query).isNotEmpty().isSubsetOf(withThoseOfOtherCollectors());
+            List<String> labels = new ArrayList<>(find("(\\w+)(?:=~?|!=)\"", query));
+            find("by \\((.+?)\\)", query).forEach(list -> labels.addAll(List.of(list.split(", "))));
+            labels.addAll(find("\\{\\{(\\w+)}}", target.path("legendFormat").asText()));
+            labels.removeAll(List.of("job", "instance"));
+            for (String label : labels) {
+                assertThat(series)
+                        .as("%s in %s", label, query)
+                        .anyMatch(line -> line.matches(metrics.get(0) + "\\{(.*,)?" + label + "=.*"));
+            }
+        }
+    }
+
+    private List<String> withThoseOfOtherCollectors() {
         List<String> all = new ArrayList<>(names);
         all.add(CertificateFamilies.expiry(Map.of()).getMetadata().getName());
         // The tests of Connect and Mirror scrape these.
         all.addAll(List.of("ottla_connect_stalled_seconds", "ottla_mirror_stalled_seconds"));
-
-        assertThat(find("\\b((?:kafka|ottla|jvm|process)_\\w+)", ALERTS))
-                .isNotEmpty()
-                .isSubsetOf(all);
+        return all;
     }
 
     @Test
@@ -68,8 +95,12 @@ class MonitoringDocsTest {
     }
 
     private static List<String> find(String regex, Path file) throws IOException {
+        return find(regex, Files.readString(file));
+    }
+
+    private static List<String> find(String regex, String text) {
         return Pattern.compile(regex)
-                .matcher(Files.readString(file))
+                .matcher(text)
                 .results()
                 .map(match -> match.group(1))
                 .toList();
