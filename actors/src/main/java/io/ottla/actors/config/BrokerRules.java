@@ -46,7 +46,8 @@ final class BrokerRules {
                 cleaner(values),
                 queue(values));
         Stream<Optional<String>> ordered = ASCENDING.stream().map(pair -> ascending(values, pair.get(0), pair.get(1)));
-        return Stream.concat(Stream.concat(single, ordered).flatMap(Optional::stream), addressLimits(values))
+        Stream<String> several = Stream.concat(addressLimits(values), TopicRules.contradictions(values));
+        return Stream.concat(Stream.concat(single, ordered).flatMap(Optional::stream), several)
                 .toList();
     }
 

@@ -124,9 +124,20 @@ public final class ConfigAlteration {
                     case CLIENT_METRICS ->
                         ClientMetricsSettings.findFault(wanted)
                                 .map(found -> new AlterationResult.Refused(found.error(), found.message()));
-                    case BROKER -> BrokerAlteration.findFault(resource.name(), set(changes), wanted, broker);
+                    case BROKER ->
+                        ruleOfOneBroker(resource, set(changes))
+                                .or(() -> BrokerAlteration.findFault(resource.name(), set(changes), wanted, broker));
                 };
         return fault.<AlterationResult>map(refused -> refused).orElseGet(() -> new AlterationResult.Accepted(changes));
+    }
+
+    /** Any broker may get a request, so a rule on one of them would hold only by chance. */
+    private static Optional<AlterationResult.Refused> ruleOfOneBroker(ConfigResource broker, Collection<String> names) {
+        return names.stream()
+                .filter(name -> !broker.name().isEmpty() && TopicRules.isRule(name))
+                .findFirst()
+                .flatMap(name ->
+                        refused(Errors.INVALID_REQUEST, name + " holds for all brokers: set it as their default."));
     }
 
     private static Collection<String> set(Map<String, Optional<String>> changes) {

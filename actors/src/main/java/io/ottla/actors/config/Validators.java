@@ -1,5 +1,6 @@
 package io.ottla.actors.config;
 
+import com.google.re2j.PatternSyntaxException;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -68,6 +69,15 @@ final class Validators {
                     value,
                     "Invalid value `" + reset + "` for configuration " + name + ". The value must be either 'earliest',"
                             + " 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'.");
+        }
+    }
+
+    /** A regular expression of RE2, whose time does not depend on how a caller chooses a name. */
+    static void pattern(String name, Object value) {
+        try {
+            com.google.re2j.Pattern.compile(value.toString());
+        } catch (PatternSyntaxException e) {
+            throw new ConfigException(name, value, "not a regular expression of RE2: " + e.getDescription());
         }
     }
 

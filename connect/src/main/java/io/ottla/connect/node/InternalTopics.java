@@ -53,7 +53,8 @@ public final class InternalTopics {
         this.settings = settings;
         placement = new Placement(self, settings.sessionTimeoutMs() / Coordinator.ROUND_MS);
         board = new StatusBoard(self, settings.stallMs(), statuses, placement);
-        admin = clients.admin("connect", EntryLog.TIMEOUT);
+        // The brokers know this client id, and do not hold its topics against their rules.
+        admin = clients.admin("ottla-connect-topics", EntryLog.TIMEOUT);
         TopicSetup topics = new TopicSetup(admin, settings);
         configLog = new EntryLog(topics.ensure("config", 1), admin);
         topics.ensure("offset", 25);

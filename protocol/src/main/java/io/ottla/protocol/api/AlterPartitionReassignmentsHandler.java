@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
@@ -44,12 +45,17 @@ final class AlterPartitionReassignmentsHandler
             reply.complete(refused(request, Errors.CLUSTER_AUTHORIZATION_FAILED));
             return;
         }
+        TopicPolicy policy = ClusterView.now(broker, access(broker, context)).policy();
         List<Reassignment> wanted = new ArrayList<>();
+        List<PartitionResult> violations = new ArrayList<>();
         for (ReassignableTopic topic : request.topics()) {
             for (ReassignablePartition partition : topic.partitions()) {
-                wanted.add(new Reassignment(
+                Reassignment one = new Reassignment(
                         new PartitionName(topic.name(), partition.partitionIndex()),
-                        Optional.ofNullable(partition.replicas()).map(List::copyOf)));
+                        Optional.ofNullable(partition.replicas()).map(List::copyOf));
+                policy.ofReassignment(one)
+                        .map(words -> new PartitionResult(one.partition(), Errors.POLICY_VIOLATION, words))
+                        .ifPresentOrElse(violations::add, () -> wanted.add(one));
             }
         }
         LaterReply.send(
@@ -57,7 +63,10 @@ final class AlterPartitionReassignmentsHandler
                 broker.controller()
                         .reassignPartitions(
                                 wanted, request.allowReplicationFactorChange(), Deadlines.of(request.timeoutMs())),
-                reassigned -> response(request, reassigned.results()),
+                reassigned -> response(
+                        request,
+                        Stream.concat(violations.stream(), reassigned.results().stream())
+                                .toList()),
                 error -> refused(request, error),
                 reply);
     }

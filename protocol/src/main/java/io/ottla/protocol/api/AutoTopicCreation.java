@@ -5,17 +5,20 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.Controller.TopicResult;
 import io.ottla.actors.controller.Controller.TopicsChanged;
+import io.ottla.limits.RateLimitedLog;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates topics when a client requests their metadata (auto.create.topics.enable).
@@ -34,6 +37,8 @@ final class AutoTopicCreation {
 
     private final Broker broker;
     private final Duration patience;
+    private final RateLimitedLog violations =
+            RateLimitedLog.onceAMinute(LoggerFactory.getLogger(AutoTopicCreation.class)::warn);
 
     AutoTopicCreation(Broker broker) {
         this(broker, PATIENCE);
@@ -55,13 +60,23 @@ final class AutoTopicCreation {
             if (cluster.image().topics().topic(name).isPresent() || !cluster.showsTopic(name) || !mayExist(name)) {
                 continue;
             }
-            if (cluster.allowsOnClusterOrTopic(Operation.CREATE, name)) {
-                result.add(name);
-            } else {
+            if (!cluster.allowsOnClusterOrTopic(Operation.CREATE, name)) {
                 refused.put(name, Errors.TOPIC_AUTHORIZATION_FAILED);
+            } else if (breaksRule(cluster, name)) {
+                refused.put(name, Errors.POLICY_VIOLATION);
+            } else {
+                result.add(name);
             }
         }
         return result;
+    }
+
+    /** A Metadata response has no room for the reason, so it is logged. */
+    private boolean breaksRule(ClusterView cluster, String name) {
+        Optional<String> violation = cluster.policy().ofCreation(newTopic(name));
+        violation.ifPresent(
+                words -> violations.warn(System.nanoTime(), "a topic is not created automatically: " + words));
+        return violation.isPresent();
     }
 
     private static boolean mayExist(String name) {

@@ -69,6 +69,11 @@ record ClusterView(Broker broker, MetadataImage image, Access access) {
         return AuthorizedOperations.of(access, Resource.topic(topic));
     }
 
+    /** The rules for topics. */
+    TopicPolicy policy() {
+        return new TopicPolicy(image, broker.settings().get());
+    }
+
     /** Whether the caller may know of a topic. */
     boolean showsTopic(String topic) {
         return allows(Operation.DESCRIBE, Resource.topic(topic));

@@ -27,7 +27,10 @@ final class ConfigDecision {
             return fault.get();
         }
         ConfigResource resource = ConfigNames.stored(asked.resource());
-        return ConfigAlteration.incremental(resource, image.config(resource), operations(asked.changes()), settings);
+        return withinRules(
+                resource,
+                new TopicPolicy(image, settings),
+                ConfigAlteration.incremental(resource, image.config(resource), operations(asked.changes()), settings));
     }
 
     /** Decides on values that replace all there are (AlterConfigs). */
@@ -38,7 +41,10 @@ final class ConfigDecision {
         Map<String, Optional<String>> wanted = new HashMap<>();
         asked.changes().forEach(change -> wanted.put(change.name(), Optional.ofNullable(change.value())));
         ConfigResource resource = ConfigNames.stored(asked.resource());
-        return ConfigAlteration.replacing(resource, image.config(resource), wanted, settings);
+        return withinRules(
+                resource,
+                new TopicPolicy(image, settings),
+                ConfigAlteration.replacing(resource, image.config(resource), wanted, settings));
     }
 
     /** Decides on log levels. */
@@ -50,6 +56,15 @@ final class ConfigDecision {
     /** A request that makes no sense. */
     static AlterationResult refused(String message) {
         return new AlterationResult.Refused(Errors.INVALID_REQUEST, message);
+    }
+
+    private static AlterationResult withinRules(ConfigResource resource, TopicPolicy policy, AlterationResult result) {
+        if (resource.type() == ConfigResource.Type.TOPIC && result instanceof AlterationResult.Accepted valid) {
+            return policy.ofSettings(resource.name(), valid.changes())
+                    .<AlterationResult>map(words -> new AlterationResult.Refused(Errors.POLICY_VIOLATION, words))
+                    .orElse(result);
+        }
+        return result;
     }
 
     private static Optional<AlterationResult> unknownOperation(List<Change> changes) {

@@ -9,6 +9,7 @@ import io.ottla.actors.controller.state.ControllerDefaults;
 import io.ottla.actors.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -58,12 +59,15 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
 
     private List<MorePartitions> screen(
             RequestContext context, CreatePartitionsRequestData request, List<CreatePartitionsTopicResult> refused) {
+        ClusterView cluster = ClusterView.now(broker, access(broker, context));
         List<MorePartitions> accepted = new ArrayList<>();
         for (String name : Repeated.names(request.topics(), CreatePartitionsTopic::name)) {
             refused.add(result(name, Errors.INVALID_REQUEST, Repeated.TOPIC));
         }
         for (CreatePartitionsTopic topic : Repeated.without(request.topics(), CreatePartitionsTopic::name)) {
-            if (!access(broker, context).allows(Operation.ALTER, Resource.topic(topic.name()))) {
+            MorePartitions wanted = new MorePartitions(topic.name(), topic.count(), assignments(topic));
+            Optional<String> violation = cluster.policy().ofGrowth(wanted);
+            if (!cluster.allows(Operation.ALTER, Resource.topic(topic.name()))) {
                 refused.add(result(topic.name(), Errors.TOPIC_AUTHORIZATION_FAILED, ""));
             } else if (topic.assignments() != null && topic.assignments().isEmpty()) {
                 // Null leaves the placement to the controller; an empty list places no partition at all.
@@ -71,10 +75,12 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
                         topic.name(),
                         Errors.INVALID_REPLICA_ASSIGNMENT,
                         "The list of assignments is there, but assigns no partition."));
+            } else if (violation.isPresent()) {
+                refused.add(result(topic.name(), Errors.POLICY_VIOLATION, violation.get()));
             } else if (!context.quota().admitMutation(addedPartitions(topic))) {
                 refused.add(result(topic.name(), Errors.THROTTLING_QUOTA_EXCEEDED, ""));
             } else {
-                accepted.add(new MorePartitions(topic.name(), topic.count(), assignments(topic)));
+                accepted.add(wanted);
             }
         }
         return accepted;

@@ -33,6 +33,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
     public void handle(RequestContext context, CreateTopicsRequestData request, Reply<CreateTopicsResponseData> reply) {
         ClusterView cluster = ClusterView.now(broker, access(broker, context));
         TopicCreations creations = new TopicCreations(cluster, request.topics());
+        creations.applyRules(context.clientId());
         creations.charge(context.quota(), broker.settings().get().getInt("num.partitions"));
         if (creations.accepted().isEmpty()) {
             reply.complete(response(creations, List.of()));

@@ -1,6 +1,7 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.access.Operation;
+import io.ottla.actors.access.Resource;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.state.ControllerDefaults;
@@ -25,6 +26,12 @@ import org.apache.kafka.common.protocol.Errors;
 final class TopicCreations {
     private static final int UNTOLD = -1;
 
+    /**
+     * Creates Connect's own topics, whose names a worker file may choose. Anybody can give this id, so it counts only for a
+     * caller who could lift the rules.
+     */
+    private static final String CONNECT_CLIENT = "ottla-connect-topics";
+
     private final ClusterView cluster;
     private final Map<String, NewTopic> accepted = new LinkedHashMap<>();
     private final List<CreatableTopicResult> refused = new ArrayList<>();
@@ -36,6 +43,27 @@ final class TopicCreations {
             refused.add(result(name, Errors.INVALID_REQUEST, Repeated.TOPIC));
         }
         Repeated.without(wanted, CreatableTopic::name).forEach(this::sort);
+    }
+
+    /**
+     * Refuses the accepted topics that break a rule. Applications create their topics at every start, so one that exists is
+     * refused as such.
+     */
+    void applyRules(String clientId) {
+        if (clientId.equals(CONNECT_CLIENT) && cluster.access().permits(Operation.ALTER_CONFIGS, Resource.CLUSTER)) {
+            return;
+        }
+        for (NewTopic topic : accepted()) {
+            String name = topic.name();
+            cluster.policy().ofCreation(topic).ifPresent(violation -> {
+                accepted.remove(name);
+                if (cluster.image().topics().topic(name).isPresent()) {
+                    refuse(name, Errors.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.");
+                } else {
+                    refuse(name, Errors.POLICY_VIOLATION, violation);
+                }
+            });
+        }
     }
 
     /** Refuses the accepted topics that exceed the quota. A topic that cannot be created costs nothing. */

@@ -43,6 +43,17 @@ class AlterConfigsHandlerTest {
     }
 
     @Test
+    void refusesToDropAnOverrideThatARuleForTopicsNeeds() {
+        node.with("ottla.topic.rules.retention.ms.max", "1000");
+        ask(2, request(ConfigResource.Type.TOPIC, "orders", config("retention.ms", "1000")));
+
+        AlterConfigsResourceResponse result = ask(2, request(ConfigResource.Type.TOPIC, "orders"));
+
+        assertThat(result.errorCode()).isEqualTo(Errors.POLICY_VIOLATION.code());
+        assertThat(result.errorMessage()).contains("ottla.topic.rules.retention.ms.max=1000");
+    }
+
+    @Test
     void refusesLogLevels() {
         assertThat(ask(2, request(ConfigResource.Type.BROKER_LOGGER, "1", config("root", "DEBUG")))
                         .errorCode())

@@ -2,6 +2,8 @@ package io.ottla.protocol.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.Broker;
+import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.ConfigResource;
@@ -158,6 +160,24 @@ class CreateTopicsHandlerTest {
                 request(topic("orders", 1, 1)).setTimeoutMs(1));
 
         assertThat(errors(answer)).containsExactly(Errors.REQUEST_TIMED_OUT);
+    }
+
+    @Test
+    void connectsClientIdLiftsTheRulesOnlyForACallerWhoCouldChangeThem() {
+        node.with("ottla.topic.rules.names", "shop.+");
+        assertThat(acceptedForConnect()).hasSize(1);
+
+        node.denying(Operation.ALTER_CONFIGS, Resource.CLUSTER);
+        assertThat(acceptedForConnect()).isEmpty();
+    }
+
+    private List<?> acceptedForConnect() {
+        Broker broker = node.broker();
+        ClusterView cluster = ClusterView.now(broker, new Access(broker.authorizer(), node.caller, "CreateTopics"));
+        TopicCreations creations =
+                new TopicCreations(cluster, request(topic("configs", 1, 1)).topics());
+        creations.applyRules("ottla-connect-topics");
+        return creations.accepted();
     }
 
     private CreateTopicsResponseData ask(int version, CreateTopicsRequestData request) {

@@ -187,6 +187,18 @@ class MetadataHandlerTest {
     }
 
     @Test
+    void doesNotCreateAgainstARuleForTopics() {
+        node.with("ottla.topic.rules.names", "shop.+");
+
+        assertThat(only(ask(12, named("fresh"))).errorCode()).isEqualTo(Errors.POLICY_VIOLATION.code());
+        assertThat(node.image().topics().size()).isZero();
+        for (String allowed : List.of("shop1", "shop1.cut", "__transaction_state", "mm2-offsets.east.internal")) {
+            assertThat(only(ask(12, named(allowed))).errorCode()).as(allowed).isZero();
+        }
+        assertThat(only(ask(12, named("fresh.cut"))).errorCode()).isEqualTo(Errors.POLICY_VIOLATION.code());
+    }
+
+    @Test
     void doesNotCreateForACallerWhoMayNot() {
         node.denying(Operation.CREATE, Resource.CLUSTER).denying(Operation.CREATE, Resource.topic("fresh"));
 
