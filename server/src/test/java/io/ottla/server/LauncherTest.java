@@ -61,6 +61,56 @@ class LauncherTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "OTTLA_HEAP_OPTS, -Xms64m -Xmx1g, Serial",
+        "OTTLA_HEAP_OPTS, -Xmx1025m, G1",
+        "OTTLA_HEAP_OPTS, -Xmx08G, G1",
+        "OTTLA_HEAP_OPTS, -Xmx1t, G1",
+        "OTTLA_HEAP_OPTS, -Xmx1048576k, Serial",
+        "OTTLA_HEAP_OPTS, -XX:MaxHeapSize=1073741824, Serial",
+        "OTTLA_HEAP_OPTS, -XX:MaxHeapSize=2147483648, G1",
+        "OTTLA_HEAP_OPTS, -Xmx8g -Xmx512m, Serial",
+        "OTTLA_HEAP_OPTS, -XX:MaxRAMPercentage=50, G1",
+        "OTTLA_OPTS, -Xmx8g, G1",
+        "_JAVA_OPTIONS, -Xmx8g, G1",
+        "JAVA_TOOL_OPTIONS, -Xmx8g, Serial"
+    })
+    void choosesANodesCollectorByTheHeapThatTheJvmWillHave(String variable, String options, String collector)
+            throws Exception {
+        box.environment.put(variable, options);
+
+        assertThat(collectors("start")).containsExactly("-XX:+Use" + collector + "GC");
+        assertThat(collectors("topic")).containsExactly("-XX:+UseSerialGC");
+        assertThat(collectors("mirror")).containsExactly("-XX:+UseParallelGC");
+    }
+
+    @Test
+    void addsNoCollectorToTheOneThatTheUserNames() throws Exception {
+        box.environment.put("OTTLA_HEAP_OPTS", "-Xmx8g");
+        box.environment.put("OTTLA_GC_OPTS", "-XX:+UseSerialGC");
+        assertThat(collectors("start")).containsExactly("-XX:+UseSerialGC");
+
+        box.environment.remove("OTTLA_GC_OPTS");
+        box.environment.put("OTTLA_OPTS", "-XX:+UseZGC");
+        for (String command : List.of("start", "mirror", "tail", "topic")) {
+            assertThat(collectors(command)).containsExactly("-XX:+UseZGC");
+        }
+
+        box.environment.remove("OTTLA_OPTS");
+        box.environment.put("JAVA_TOOL_OPTIONS", "-XX:+UseZGC");
+        assertThat(collectors("start")).isEmpty();
+    }
+
+    @Test
+    void leavesOnlyASmallHeapsCollectorToTheJvmWhenTheUserTunesOneWithoutNamingIt() throws Exception {
+        box.environment.put("OTTLA_GC_OPTS", "-XX:MaxGCPauseMillis=50");
+        assertThat(collectors("start")).isEmpty();
+
+        box.environment.put("OTTLA_HEAP_OPTS", "-Xmx8g");
+        assertThat(collectors("start")).containsExactly("-XX:+UseG1GC");
+    }
+
+    @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
     @CsvSource({
         "memory.max, 536870912, 1, 170m, 85m",
@@ -157,6 +207,15 @@ class LauncherTest {
         assertThat(box.run("dev").out()).contains("-XX:AOTCache=" + cache.toRealPath());
     }
 
+    @ParameterizedTest
+    @CsvSource({"-Xmx31g, true", "-Xmx32g, false", "-XX:+UseZGC, false"})
+    void usesTheArchiveOnlyWhereTheJvmCanReadIt(String option, boolean used) throws Exception {
+        String reading = "-XX:SharedArchiveFile=" + makeArchive("app").toRealPath();
+        box.environment.put("OTTLA_OPTS", option);
+
+        assertThat(box.run("start").out().contains(reading)).isEqualTo(used);
+    }
+
     @Test
     void hidesTheSystemdSocketFromTheArchiveRun() throws Exception {
         box.environment.put("NOTIFY_SOCKET", "socket");
@@ -205,6 +264,12 @@ class LauncherTest {
         assertThat(box.run("dev").err()).doesNotContain("no class archive");
 
         assertThat(archives("app")).isEmpty();
+    }
+
+    private List<String> collectors(String command) throws Exception {
+        return box.run(command).out().stream()
+                .filter(option -> option.matches("-XX:\\+Use\\w+GC"))
+                .toList();
     }
 
     private Path makeArchive(String folder) throws Exception {
