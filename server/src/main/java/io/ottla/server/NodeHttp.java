@@ -80,6 +80,8 @@ final class NodeHttp {
                 resources,
                 options.dataDir());
         List<HealthCheck> checks = new ArrayList<>(nodeChecks);
+        checks.add(resources.add(
+                OwnNameCheck.start(clients.bootstrap().nodeAddress().host())));
         List<RouteSource> routes = new ArrayList<>();
         for (Part part : Roles.select(settings.broker())) {
             Part.Running running = parts.start(part, clients, advertised);
