@@ -46,7 +46,7 @@ public final class CertificateAuthority {
     private static final Duration CA_LIFETIME = Duration.ofDays(20 * 365);
     private static final Duration LIFETIME = Duration.ofDays(10 * 365);
     private static final Duration CLOCK_SKEW = Duration.ofDays(1);
-    private static final Pattern HOST_NAME = Pattern.compile("\\w[\\w.-]{0,252}");
+    private static final Pattern HOST_NAME = Pattern.compile("(\\*\\.)?\\w[\\w.-]{0,252}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Path folder;
@@ -94,7 +94,7 @@ public final class CertificateAuthority {
         PemFiles.write(folder, ClusterTls.CA_FILE, signed);
     }
 
-    /** Refuses anything but host names and IP addresses. */
+    /** Refuses anything but host names and IP addresses. The first label of a name may be a wildcard. */
     public static void checkHosts(List<String> hosts) {
         for (String host : hosts) {
             if (!IPAddress.isValid(host) && !HOST_NAME.matcher(host).matches()) {

@@ -35,6 +35,9 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
     @Option(names = "--undo", description = "Cancel the decommissioning; the broker accepts replicas again.")
     private boolean undo;
 
+    @Option(names = "--check", description = "Change nothing; fail if the broker has a replica or a vote.")
+    private boolean check;
+
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
@@ -48,7 +51,14 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (check && undo) {
+            throw new UsageError("--check changes nothing, so it cannot be combined with --undo");
+        }
         try (Admin admin = cluster.admin()) {
+            if (check) {
+                requireEmpty(admin);
+                return 0;
+            }
             DrainedBrokers drained = new DrainedBrokers(admin);
             if (undo) {
                 drained.remove(id);
@@ -71,6 +81,16 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    /** A broker that has never registered is empty too. */
+    private void requireEmpty(Admin admin) {
+        Optional<String> left = new BrokerContents(admin, id).describe();
+        if (left.isPresent()) {
+            throw new CommandFailure("broker " + id + " has " + left.get() + "; empty it with: "
+                    + cluster.command("cluster", "decommission", String.valueOf(id)));
+        }
+        console.out().println("broker " + id + " has no replica and no vote");
     }
 
     private Node broker(Admin admin) {

@@ -27,6 +27,15 @@ class ClusterCertificatesCommandTest {
     }
 
     @Test
+    void acceptsAWildcardOnlyAsTheFirstLabel() {
+        assertThat(certificates("a,*.nodes.test", "b")).isZero();
+
+        for (String host : new String[] {"*", "*.", "x*.nodes.test", "x.*.test"}) {
+            assertThat(certificates("c," + host, "d")).as(host).isEqualTo(1);
+        }
+    }
+
+    @Test
     void createsNothingFromBadInput() {
         assertThat(certificates("a", "b:9092")).isEqualTo(1);
         assertThat(cli.execute("cluster", "invite", "a", "--dir", dir.toString(), "--listen", "127.0.0.1:0"))

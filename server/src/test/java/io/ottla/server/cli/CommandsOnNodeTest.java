@@ -101,6 +101,16 @@ class CommandsOnNodeTest {
         assertThat(run(0, "cluster", "level", "--raise").err()).contains("Nothing was changed");
     }
 
+    @Test
+    void checksWhetherABrokerIsEmptyWithoutDrainingIt() {
+        run(0, "topic", "create", "kept");
+
+        assertThat(run(1, "cluster", "decommission", "1", "--check").err()).contains("broker 1 has", "replica");
+        assertThat(run(0, "cluster", "describe").out()).doesNotContain("draining");
+        assertThat(run(0, "cluster", "decommission", "7", "--check").out()).contains("no replica and no vote");
+        run(2, "cluster", "decommission", "1", "--check", "--undo");
+    }
+
     private static String file(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name), text).toString();
     }
