@@ -34,6 +34,11 @@ public final class Build {
         return built.getParent();
     }
 
+    /** A file of the checkout. */
+    public static Path source(String path) {
+        return MODULE.resolveSibling(path);
+    }
+
     /** The page with the table of Kafka APIs. */
     public static Path compatibilityPage() {
         return MODULE.resolveSibling("docs/compatibility.md");

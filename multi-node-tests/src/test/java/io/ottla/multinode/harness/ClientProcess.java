@@ -45,7 +45,8 @@ public final class ClientProcess {
         return new ClientProcess(List.of(words));
     }
 
-    static ClientProcess command(List<String> words) {
+    /** A command and its arguments. */
+    public static ClientProcess command(List<String> words) {
         return new ClientProcess(words);
     }
 
@@ -106,6 +107,22 @@ public final class ClientProcess {
             throw new IllegalStateException("interrupted while " + words + " ran", e);
         } finally {
             Folders.delete(dir);
+        }
+    }
+
+    /** Starts it and does not wait. Its output and errors are appended to the file. The caller ends it. */
+    public Process startLogging(Path log) {
+        if (!words.get(0).contains("/")) {
+            Requirement.program(words.get(0));
+        }
+        ProcessBuilder builder = new ProcessBuilder(words)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.environment().putAll(environment);
+        try {
+            return Children.register(builder.start());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot start " + words, e);
         }
     }
 

@@ -28,6 +28,14 @@ public final class Requirement {
             "node",
             "nodejs npm");
 
+    /** conda-forge's packages for the programs that Debian lacks, or has too old. */
+    private static final Map<String, String> CONDA_PACKAGES = Map.of(
+            "docker-compose", "docker-compose",
+            "etcd", "etcd",
+            "helm", "kubernetes-helm",
+            "kube-apiserver", "kubernetes-server",
+            "kube-controller-manager", "kubernetes-server");
+
     private Requirement() {}
 
     /** Skips the test when something is missing; with {@code CI=true} fails it. The text says how to get it. */
@@ -48,7 +56,10 @@ public final class Requirement {
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst();
         if (found.isEmpty()) {
-            lack(name + " is not on the PATH: sudo apt-get install " + PACKAGES.getOrDefault(name, name), ci);
+            String remedy = CONDA_PACKAGES.containsKey(name)
+                    ? "micromamba install -c conda-forge " + CONDA_PACKAGES.get(name)
+                    : "sudo apt-get install " + PACKAGES.getOrDefault(name, name);
+            lack(name + " is not on the PATH: " + remedy, ci);
         }
         return found.orElseThrow();
     }

@@ -1,0 +1,261 @@
+package io.ottla.multinode.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.multinode.harness.ClientProcess;
+import io.ottla.multinode.harness.Folders;
+import io.ottla.multinode.harness.Form;
+import io.ottla.multinode.harness.NodeView;
+import io.ottla.multinode.harness.Ottla;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The real Helm installs the chart on a real API server, whose controllers make the pods. These run as real nodes. */
+class ChartIT {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private static Path dir;
+
+    private static @Nullable ControlPlane plane;
+
+    @BeforeAll
+    static void startKubernetes() {
+        plane = ControlPlane.start(dir);
+    }
+
+    @AfterAll
+    static void stopKubernetes() {
+        if (plane != null) {
+            plane.close();
+        }
+    }
+
+    @Test
+    void aPlainClusterGrowsWithoutRestartsAndShrinksOnlyByAnEmptyNode() {
+        try (Namespace namespace = namespace("plain")) {
+            namespace.set("external.type=NodePort", "external.acceptUnauthenticated=true");
+            namespace.deploy(3);
+            assertThat(namespace.pod(0).passes("startupProbe")).isTrue();
+            assertThat(namespace.pod(0).passes("livenessProbe")).isTrue();
+            assertGuardsItsPods(namespace);
+            assertAdvertisesItsNodePort(namespace, 2);
+
+            namespace.deploy(4);
+            assertThat(namespace.stopped()).isEmpty();
+            assertThat(Ask.racks(namespace)).containsExactly("0 zone-a", "1 zone-b", "2 zone-c", "3 zone-a");
+            namespace.ottla("topic", "create", "orders", "--partitions", "8").output();
+            namespace.ottla("produce", "orders").input("tea\n").output();
+
+            assertThat(namespace.helm("replicas=3").err()).contains("pre-upgrade hooks failed");
+            assertThat(namespace.hookLogs()).contains("broker 3 has", "ottla cluster decommission 3");
+            assertThat(namespace
+                            .get("/apis/apps/v1", "statefulsets/ottla")
+                            .at("/spec/replicas")
+                            .asInt())
+                    .isEqualTo(4);
+
+            namespace.ottla("cluster", "decommission", "3").output();
+            namespace.pod(3).preStop().output();
+            namespace.deploy(3);
+
+            assertThat(namespace.stopped()).containsExactly("ottla-3");
+            assertThat(namespace.ottla("cluster", "decommission", "3").output()).contains("no longer part");
+            assertThat(namespace.ottla("tail", "orders").output()).isEqualTo("tea\n");
+            assertThat(namespace
+                            .get("/api/v1", "persistentvolumeclaims/data-ottla-3")
+                            .get("metadata")
+                            .has("deletionTimestamp"))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void aSecuredClusterServesOutsidersWhoLogIn() {
+        try (Namespace namespace = namespace("secured")) {
+            int replicas = Form.of(2, 3);
+            namespace.secure();
+            Path outsideCa = createOutsideCertificate(namespace);
+            namespace.set(
+                    "racks.from=nodeLabel",
+                    "external.type=LoadBalancer",
+                    "external.host=kafka-{id}.outside.test",
+                    "external.tlsSecret=outside",
+                    "external.annotations." + Kubelet.DNS_ANNOTATION + "=kafka-{id}.outside.test");
+            namespace.deploy(replicas);
+            assertThat(Ask.racks(namespace)).startsWith("0 zone-a", "1 zone-b");
+
+            String bootstrap = "kafka-1.outside.test:"
+                    + namespace.get("/api/v1", "services/ottla-external-1").at("/spec/ports/0/port");
+            Path password = Folders.write(dir.resolve("password"), "admin-secret");
+            Ottla.at(
+                            bootstrap,
+                            "produce",
+                            "orders",
+                            "--tls-ca=" + outsideCa,
+                            "--login=admin",
+                            "--login-password-file=" + password)
+                    .environment(
+                            "OTTLA_OPTS",
+                            "-Djdk.net.hosts.file=" + namespace.folder().resolve("dns/hosts"))
+                    .input("tea\n")
+                    .output();
+            assertThat(Ask.https(namespace, "--user", "admin:admin-secret"))
+                    .contains("orders")
+                    .endsWith("200");
+            assertThat(Ask.https(namespace)).endsWith("401");
+            namespace.pod(1).preStop().output();
+
+            assertThat(namespace.helm("replicas=1").exitCode()).isNotZero();
+            assertThat(namespace.hookLogs()).contains("broker 1 has");
+            assertThat(namespace
+                            .helm("security.passwordSecret=", "external.acceptUnauthenticated=true")
+                            .err())
+                    .contains("a rolling update cannot change security");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void oneNodeGrowsToThreeAndTheFirstRejoinsFromAnEmptyDisk() {
+        try (Namespace namespace = namespace("growing")) {
+            namespace.deploy(1);
+            String cluster = Ask.describe(namespace).get("clusterId").asText();
+            namespace.ottla("produce", "orders").input("tea\n").output();
+
+            namespace.deploy(3);
+            assertThat(namespace.stopped()).containsExactly("ottla-0");
+            await().untilAsserted(() -> assertThat(NodeView.of(namespace.pod(1).address("kafka"))
+                            .partitions()
+                            .values())
+                    .isNotEmpty()
+                    .allMatch(replicas -> replicas.inSync().equals(Set.of(0, 1, 2))));
+            await().until(() -> namespace.pod(0).preStop().run().exitCode() == 0);
+
+            namespace.pod(0).close();
+            Folders.delete(namespace.folder().resolve("data-ottla-0"));
+            Pod lost = namespace.pod(0);
+            namespace.delete("/api/v1", "pods/ottla-0?gracePeriodSeconds=0");
+            namespace.until("the successor", ready -> ready == 3 && namespace.pod(0) != lost);
+
+            assertThat(Ask.describe(namespace).get("clusterId").asText()).isEqualTo(cluster);
+            assertThat(Ask.racks(namespace)).hasSize(3);
+            assertThat(namespace.ottla("tail", "orders").output()).isEqualTo("tea\n");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void changedSettingsRestartOnePodAtATimeAndPreStopNamesWhatItWaitedFor() {
+        try (Namespace namespace = namespace("rolling")) {
+            namespace.deploy(3);
+            namespace.ottla("produce", "orders").input("tea\n").output();
+
+            namespace.set("settings.num.partitions=5");
+            assertThat(namespace.helm().exitCode()).isZero();
+            namespace.until("the last restart", ready -> {
+                assertThat(namespace
+                                .get("/apis/apps/v1", "statefulsets/ottla")
+                                .at("/status/readyReplicas")
+                                .asInt())
+                        .isGreaterThanOrEqualTo(2);
+                return ready == 3 && namespace.stopped().size() == 3;
+            });
+
+            assertThat(namespace.stopped()).containsExactly("ottla-2", "ottla-1", "ottla-0");
+            assertThat(Ask.setting(namespace, 0, "num.partitions")).isEqualTo("5");
+            assertThat(namespace.ottla("tail", "orders").output()).isEqualTo("tea\n");
+
+            assertThat(namespace.pod(2).terminate()).isZero();
+            ClientProcess.Result preStop = namespace.pod(0).preStop().run();
+            assertThat(preStop.exitCode()).isNotZero();
+            assertThat(preStop.err()).contains("too few in-sync replicas");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aRunningClusterIsSecuredByAFullStop() {
+        try (Namespace namespace = namespace("securing")) {
+            namespace.deploy(3);
+            namespace.ottla("produce", "orders").input("tea\n").output();
+            namespace
+                    .ottla("user", "add", "admin", "--password-file", "/dev/stdin")
+                    .input("admin-secret\n")
+                    .output();
+
+            namespace.secure();
+            namespace.delete("/apis/apps/v1", "statefulsets/ottla");
+            namespace.until("the stop", ready -> namespace.stopped().size() == 3);
+            namespace.deploy(3);
+
+            assertThat(namespace.ottla("tail", "orders").output()).isEqualTo("tea\n");
+            assertThat(Ask.https(namespace)).endsWith("401");
+        }
+    }
+
+    private static Namespace namespace(String name) {
+        return new Namespace(Objects.requireNonNull(plane), name, Containers.WITHOUT_IMAGE);
+    }
+
+    private static void assertGuardsItsPods(Namespace namespace) {
+        namespace.until(
+                "the budget",
+                ready -> namespace
+                                .get("/apis/policy/v1", "poddisruptionbudgets/ottla")
+                                .at("/status/disruptionsAllowed")
+                                .asInt()
+                        == 1);
+        JsonNode pod = namespace.pod(0).object();
+        assertThat(pod.at("/spec/volumes").findValues("serviceAccountToken")).isEmpty();
+        assertThat(pod.at("/spec/containers/0/securityContext/readOnlyRootFilesystem")
+                        .asBoolean())
+                .isTrue();
+        assertThat(pod.at("/spec/topologySpreadConstraints").findValues("matchLabels"))
+                .hasSize(2)
+                .allMatch(selector -> Json.selects(selector, pod));
+
+        JsonNode policy = namespace
+                .get("/apis/networking.k8s.io/v1", "networkpolicies/ottla")
+                .get("spec");
+        assertThat(policy.findValues("matchLabels")).hasSize(2).allMatch(selector -> Json.selects(selector, pod));
+        assertThat(Json.elements(policy.get("ingress")).filter(rule -> !rule.has("from")))
+                .allMatch(rule -> rule.has("ports"))
+                .flatMap(rule -> rule.findValuesAsText("port"))
+                .containsExactlyInAnyOrderElementsOf(Stream.of("kafka", "http", "external")
+                        .map(port -> namespace.pod(0).address(port).split(":")[1])
+                        .toList());
+    }
+
+    private static void assertAdvertisesItsNodePort(Namespace namespace, int id) {
+        JsonNode service =
+                namespace.get("/api/v1", "services/ottla-external-" + id).get("spec");
+        assertThat(IntStream.range(0, 3)
+                        .filter(other -> Json.selects(
+                                service.get("selector"), namespace.pod(other).object())))
+                .containsExactly(id);
+        assertThat(Ask.setting(namespace, id, "advertised.listeners"))
+                .endsWith(",EXTERNAL://" + Pod.MACHINE_IP + ":" + service.at("/ports/0/nodePort"));
+    }
+
+    /** A Secret of the type that certificate managers make, from a CA of its own. Returns that CA's certificate. */
+    private static Path createOutsideCertificate(Namespace namespace) {
+        Path ca = dir.resolve("outside-ca");
+        Ottla.run("cluster", "certificates", "--dir", ca.toString(), "outside,*.outside.test")
+                .output();
+        String[] blocks = Folders.read(ca.resolve("outside/node.pem")).split("(?=-----BEGIN CERTIFICATE)", 2);
+        namespace.createSecret("outside", Map.of("tls.key", blocks[0], "tls.crt", blocks[1]));
+        return ca.resolve("ca.pem");
+    }
+}

@@ -1,0 +1,144 @@
+package io.ottla.multinode.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.ottla.multinode.harness.Build;
+import io.ottla.multinode.harness.ClientProcess;
+import io.ottla.multinode.harness.Folders;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the real Helm renders from values, and which it refuses. No server is involved. */
+class ChartValuesIT {
+    @TempDir
+    private Path dir;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            image.repository= | image.repository is required
+            replicas=0 | replicas
+            replica=3 | replica
+            external.type=Ingress | external
+            heap=4Gi | heap
+            ports.http=9092 | ports has a number twice
+            settings.listeners=SSL://:9092 | settings has listeners
+            settings.node.id=4 | settings has node.id
+            settings.a.b=1,settings.a\\.b=2 | settings has a.b twice
+            settings.min.insync.replicas=4,replicas=5 | above default.replication.factor, which is 3
+            replicas=1,settings.min.insync.replicas=2 | above replicas, which is 1
+            settings.ottla.roles=connect | ottla.roles lacks broker
+            resources.limits.memory=300M | below 384Mi
+            heap=2g | heap 2g needs a resources.limits.memory of 3730Mi
+            heap=1g,env[0].name=OTTLA_HEAP_OPTS | both set the heap
+            external.type=NodePort | outside access without a login
+            external.host=kafka.test | external.type is none
+            external.type=NodePort,security.passwordSecret=p,external.host=kafka.test:1 | without a port
+            external.type=NodePort,security.passwordSecret=p,external.tlsSecret=t | needs security.certificatesSecret
+            external.type=LoadBalancer,security.passwordSecret=p,external.host=kafka.test | put {id} into external.host
+            external.type=LoadBalancer,security.passwordSecret=p,external.host=k{id}.{nodeIP} | with NodePort {nodeIP}
+            networkPolicy.enabled=false,networkPolicy.clients[0].ipBlock.cidr=10.0.0.0/8 | no effect without
+            podLabels.app\\.kubernetes\\.io/name=x | by which the chart selects
+            monitoring.rules=true | needs monitoring.podMonitor
+            monitoring.podMonitor=true,security.passwordSecret=p | set monitoring.loginSecret
+            """)
+    void refusesValuesAndNamesTheCause(String values, String cause) {
+        ClientProcess.Result result = template("{}", values).run();
+
+        assertThat(result.exitCode()).isNotZero();
+        assertThat(result.err()).contains(cause);
+    }
+
+    @Test
+    void threeNodesKeepThreeCopiesAndHaveTimeToStop() {
+        assertThat(template("{}").output())
+                .contains(
+                        "replicas: 3",
+                        "default.replication.factor=3",
+                        "min.insync.replicas=2",
+                        "image: \"ottla:" + System.getProperty("ottla.build.version") + '"')
+                .contains("ottla.shutdown.drain.ms=5000", "terminationGracePeriodSeconds: 120", "minReadySeconds: 10")
+                .doesNotContain(
+                        "kind: Secret", "kind: Job", "kind: ClusterRole", "monitoring.coreos.com", "EXTERNAL://0");
+    }
+
+    @Test
+    void writesSettingsAsTheNodeReadsThem() {
+        String values = """
+                secrets: [keys]
+                security: {passwordSecret: p}
+                heap: 4g
+                resources: {limits: {memory: 7.5Gi}}
+                settings:
+                  log.retention.ms: 604800000
+                  log.cleaner.min.cleanable.ratio: 0.25
+                  auto.create.topics.enable: false
+                  log.cleanup.policy: [compact, delete]
+                  ssl.principal.mapping.rules: 'RULE:^CN=(\\w+)$/$1/'
+                  super.users: User:root
+                  config.providers: env
+                  ottla.shutdown.drain.ms: 30000
+                """;
+
+        assertThat(template(values).output().lines().map(String::strip))
+                .contains(
+                        "log.retention.ms=604800000",
+                        "log.cleaner.min.cleanable.ratio=0.25",
+                        "auto.create.topics.enable=false",
+                        "log.cleanup.policy=compact,delete",
+                        "ssl.principal.mapping.rules=RULE:^CN=(\\\\w+)$/$1/",
+                        "super.users=User:root;User:admin",
+                        "config.providers=env,dir",
+                        "terminationGracePeriodSeconds: 145")
+                .anyMatch(line -> line.contains("-Xmx4g -XX:MaxDirectMemorySize=2048m"));
+    }
+
+    @Test
+    void hasEveryAlertRuleForTheJobOfItsPodMonitor() {
+        List<String> rules = Folders.read(Build.source("docs/alerts.yml"))
+                .lines()
+                .map(line ->
+                        line.replace("job=\"ottla\"", "job=\"default/ottla\"").strip())
+                .toList();
+
+        String rendered =
+                template("monitoring: {podMonitor: true, rules: true}").output();
+
+        assertThat(rendered.lines().map(String::strip)).containsSequence(rules);
+        assertThat(rendered).contains("targetLabel: job, replacement: \"default/ottla\"");
+    }
+
+    @Test
+    void preStopAsksUntilTheNodeMayStop() throws IOException {
+        AtomicInteger calls = new AtomicInteger();
+        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        node.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(calls.incrementAndGet() < 3 ? 503 : 200, -1);
+            exchange.close();
+        });
+        node.start();
+        try {
+            String url = "http://127.0.0.1:" + node.getAddress().getPort() + "/health/stoppable";
+            ClientProcess.command(
+                            "bash", Helm.CHART.resolve("files/pre-stop.sh").toString(), url)
+                    .output();
+        } finally {
+            node.stop(0);
+        }
+
+        assertThat(calls).hasValue(3);
+    }
+
+    private ClientProcess template(String valuesFile, String... values) {
+        Path file = Folders.write(dir.resolve("values.yaml"), valuesFile);
+        return Helm.command(
+                dir, List.of("template", "--namespace", "default", "--values", file.toString()), List.of(values));
+    }
+}

@@ -1,0 +1,38 @@
+package io.ottla.multinode.kubernetes;
+
+import io.ottla.multinode.harness.Build;
+import io.ottla.multinode.harness.ClientProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The real Helm with the chart of this checkout. It never reads the user's own configuration or clusters. */
+final class Helm {
+    static final Path CHART = Build.source("packaging/helm/ottla");
+
+    private Helm() {}
+
+    /**
+     * A command that takes a release, the chart and values.
+     *
+     * @param home the folder of its own files, and of the file {@code kubeconfig} if it is to reach a server
+     * @param values as for {@code --set}
+     */
+    static ClientProcess command(Path home, List<String> words, List<String> values) {
+        List<String> all = new ArrayList<>(List.of("helm"));
+        all.addAll(words);
+        all.addAll(List.of("ottla", CHART.toString(), "--set", "image.repository=ottla"));
+        values.forEach(value -> all.addAll(List.of("--set", value)));
+        return ClientProcess.command(all)
+                .within(Duration.ofMinutes(5))
+                .environment("KUBECONFIG", home.resolve("kubeconfig").toString())
+                .environment("HELM_KUBEAPISERVER", "")
+                .environment("HELM_KUBECONTEXT", "")
+                .environment("KUBERNETES_SERVICE_HOST", "")
+                .environment("KUBECACHEDIR", home.resolve("cache").toString())
+                .environment("HELM_CACHE_HOME", home.resolve("cache").toString())
+                .environment("HELM_CONFIG_HOME", home.resolve("config").toString())
+                .environment("HELM_DATA_HOME", home.resolve("data").toString());
+    }
+}

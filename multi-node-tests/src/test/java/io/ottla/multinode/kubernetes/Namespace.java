@@ -1,0 +1,160 @@
+package io.ottla.multinode.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.multinode.harness.ClientProcess;
+import io.ottla.multinode.harness.Folders;
+import io.ottla.multinode.harness.FreePorts;
+import io.ottla.multinode.harness.Ottla;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A namespace with the "restricted" pod security standard, and the release "ottla" in it. Not thread-safe. */
+final class Namespace implements AutoCloseable {
+    private static final Duration WITHIN = Duration.ofMinutes(4);
+
+    private final ControlPlane plane;
+    private final String name;
+    private final Path dir;
+    private final Kubelet kubelet;
+    private final List<String> values = new ArrayList<>(List.of("settings.ottla.shutdown.drain.ms=0"));
+    private final List<String> credentials = new ArrayList<>();
+
+    Namespace(ControlPlane plane, String name, Containers containers) {
+        this.plane = plane;
+        this.name = name;
+        this.dir = plane.folder().resolve(name);
+        Map<String, String> labels = Map.of("pod-security.kubernetes.io/enforce", "restricted");
+        plane.post("/api/v1/namespaces", Map.of("metadata", Map.of("name", name, "labels", labels)));
+        this.kubelet = new Kubelet(new Pod.Surroundings(plane, containers, dir, dir.resolve("dns/hosts")), name);
+        for (String port : List.of("kafka", "external", "internal", "http", "cluster")) {
+            values.add("ports." + port + "=" + FreePorts.inARow(1));
+        }
+    }
+
+    /** Has the claims' folders and the pods' logs. */
+    Path folder() {
+        return dir;
+    }
+
+    /** Adds values for all later calls of Helm. */
+    void set(String... more) {
+        values.addAll(List.of(more));
+    }
+
+    void createSecret(String secret, Map<String, String> data) {
+        plane.post(path("/api/v1", "secrets"), Map.of("metadata", Map.of("name", secret), "stringData", data));
+    }
+
+    /** Makes the Secrets as docs/kubernetes.md does, and names them in the values. */
+    void secure() {
+        Path ca = dir.resolve("ca");
+        String domain = "." + name + ".svc.cluster.local";
+        Ottla.run("cluster", "certificates", "--dir", ca.toString(), "ottla,ottla" + domain + ",*.ottla-nodes" + domain)
+                .output();
+        createSecret(
+                "certificates",
+                Map.of(
+                        "ca.pem",
+                        Folders.read(ca.resolve("ottla/ca.pem")),
+                        "node.pem",
+                        Folders.read(ca.resolve("ottla/node.pem"))));
+        createSecret("admin", Map.of("password", "admin-secret\n"));
+        set("security.certificatesSecret=certificates", "security.passwordSecret=admin");
+        credentials.addAll(List.of(
+                "--tls-ca=/etc/ottla/certificates/ca.pem",
+                "--login=admin",
+                "--login-password-file=/etc/ottla/admin/password"));
+    }
+
+    /** Installs or upgrades the release, with further values for this one call. Pods run meanwhile. */
+    ClientProcess.Result helm(String... once) {
+        List<String> all = Stream.concat(values.stream(), Stream.of(once)).toList();
+        ClientProcess command = Helm.command(plane.folder(), List.of("upgrade", "--install", "--namespace", name), all);
+        CompletableFuture<ClientProcess.Result> result =
+                CompletableFuture.supplyAsync(command::run, task -> new Thread(task).start());
+        until("Helm", ready -> result.isDone());
+        return result.join();
+    }
+
+    /** Installs or upgrades the release, and waits until all its pods are of the new revision and ready. */
+    void deploy(int replicas) {
+        set("replicas=" + replicas);
+        ClientProcess.Result result = helm();
+        assertThat(result.exitCode()).as(result.story()).isZero();
+        assertThat(result.err()).doesNotContainIgnoringCase("warning");
+        awaitPods(replicas);
+    }
+
+    void awaitPods(int replicas) {
+        until(replicas + " ready pods", ready -> {
+            JsonNode set = get("/apis/apps/v1", "statefulsets/ottla");
+            return ready == replicas
+                    && set.at("/status/observedGeneration").equals(set.at("/metadata/generation"))
+                    && Stream.of("replicas", "updatedReplicas", "readyReplicas")
+                            .allMatch(count -> set.get("status").path(count).asInt() == replicas);
+        });
+    }
+
+    /** Runs the kubelet until the condition holds for the number of ready pods. */
+    void until(String what, Predicate<Integer> condition) {
+        await(what + "; the logs are in " + dir)
+                .atMost(WITHIN)
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> condition.test(kubelet.step()));
+    }
+
+    Pod pod(int index) {
+        return kubelet.running().get("ottla-" + index);
+    }
+
+    /** The names of the nodes' pods that were stopped, in order. */
+    List<String> stopped() {
+        return kubelet.stopped();
+    }
+
+    /** What the hook's pods have said. */
+    String hookLogs() {
+        return kubelet.running().entrySet().stream()
+                .filter(pod -> pod.getKey().startsWith("ottla-scale-down"))
+                .map(pod -> pod.getValue().log())
+                .collect(Collectors.joining());
+    }
+
+    /** The {@code ottla} command in the first pod, as the administrator, through the bootstrap service. */
+    ClientProcess ottla(String... words) {
+        String port = pod(0).address("kafka").split(":")[1];
+        List<String> all = new ArrayList<>(List.of("ottla"));
+        all.addAll(List.of(words));
+        all.add("--bootstrap=ottla." + name + ".svc.cluster.local:" + port);
+        all.addAll(credentials);
+        return pod(0).exec(all);
+    }
+
+    JsonNode get(String group, String object) {
+        return plane.get(path(group, object));
+    }
+
+    void delete(String group, String object) {
+        plane.delete(path(group, object));
+    }
+
+    @Override
+    public void close() {
+        kubelet.close();
+    }
+
+    private String path(String group, String object) {
+        return group + "/namespaces/" + name + "/" + object;
+    }
+}

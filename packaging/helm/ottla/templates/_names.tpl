@@ -1,0 +1,38 @@
+{{/* The longest suffix, and the hash in a StatefulSet's revision label, must fit into 63 characters. */}}
+{{- define "ottla.name" -}}
+{{- ternary .Release.Name (printf "%s-ottla" .Release.Name) (contains "ottla" .Release.Name) | trunc 48 | trimSuffix "-" -}}
+{{- end }}
+
+{{/* The domain of the pods' names. */}}
+{{- define "ottla.domain" -}}
+{{ include "ottla.name" . }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{- define "ottla.service" -}}
+{{ include "ottla.name" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{/* The first three pods at a port: (list $ PORT). Further pods do not change the list, so adding one restarts nobody. */}}
+{{- define "ottla.firstPods" -}}
+{{- $root := first . -}}
+{{- $port := last . | int -}}
+{{- range $id := until (min $root.Values.replicas 3 | int) -}}
+{{ if $id }},{{ end }}{{ include "ottla.name" $root }}-{{ $id }}.{{ include "ottla.domain" $root }}:{{ $port }}
+{{- end -}}
+{{- end }}
+
+{{- define "ottla.releaseLabels" -}}
+app.kubernetes.io/name: ottla
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "ottla.nodeLabels" -}}
+{{ include "ottla.releaseLabels" . }}
+app.kubernetes.io/component: node
+{{- end }}
+
+{{- define "ottla.labels" -}}
+{{ include "ottla.releaseLabels" . }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
+{{- end }}

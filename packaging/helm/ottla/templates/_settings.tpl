@@ -1,0 +1,97 @@
+{{/* Adds values to a dict as text: (list DICT PREFIX VALUES). `--set settings.a.b=1` nests them, a values file need not. */}}
+{{- define "ottla.flatten" -}}
+{{- $flat := index . 0 }}
+{{- $prefix := index . 1 }}
+{{- range $key, $value := index . 2 }}
+  {{- $name := print $prefix $key }}
+  {{- if kindIs "map" $value }}
+    {{- include "ottla.flatten" (list $flat (print $name ".") $value) }}
+  {{- else if hasKey $flat $name }}
+    {{- fail (printf "settings has %s twice, as one name and nested; with --set, write settings.%s" $name (replace "." "\\." $name)) }}
+  {{- else if kindIs "slice" $value }}
+    {{- $_ := set $flat $name (join "," $value) }}
+  {{- else if kindIs "string" $value }}
+    {{- $_ := set $flat $name $value }}
+  {{- else if not (kindIs "invalid" $value) }}
+    {{- /* Helm reads numbers as floats, and would print 1e+06. */}}
+    {{- $_ := set $flat $name (toJson $value) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The user's settings over the chart's defaults, as JSON. */}}
+{{- define "ottla.givenSettings" -}}
+{{- $given := dict }}
+{{- include "ottla.flatten" (list $given "" .Values.settings) }}
+{{- $name := include "ottla.name" . }}
+{{- $inNamespace := printf "%s.%s" $name .Release.Namespace }}
+{{- $factor := get $given "default.replication.factor" | default "3" }}
+{{- $defaults := dict
+  "default.replication.factor" $factor
+  "min.insync.replicas" (ternary "2" "1" (ge (min $factor .Values.replicas) 3))
+  "ottla.shutdown.drain.ms" "5000"
+  "ottla.http.hosts" (list $name $inNamespace (print $inNamespace ".svc") (include "ottla.service" .) | join ",") }}
+{{- mergeOverwrite $defaults $given | toJson }}
+{{- end }}
+
+{{/* The settings that follow from other values, as JSON. */}}
+{{- define "ottla.derivedSettings" -}}
+{{- $security := .Values.security }}
+{{- $protocol := print (ternary "" "SASL_" (empty $security.passwordSecret)) (ternary "PLAINTEXT" "SSL" (empty $security.certificatesSecret)) }}
+{{- $listeners := list (printf "CLIENTS://0.0.0.0:%d" (int .Values.ports.kafka)) }}
+{{- if ne .Values.external.type "none" }}
+  {{- $listeners = append $listeners (printf "EXTERNAL://0.0.0.0:%d" (int .Values.ports.external)) }}
+{{- end }}
+{{- $all := dict
+  "listeners" (join "," $listeners)
+  "listener.security.protocol.map" (printf "CLIENTS:%s,EXTERNAL:%s" $protocol $protocol)
+  "inter.broker.listener.name" "CLIENTS"
+  "ottla.internal.port" (toString (int .Values.ports.internal)) }}
+{{- if $security.passwordSecret }}
+  {{- $_ := set $all "authorizer.class.name" "org.apache.kafka.metadata.authorizer.StandardAuthorizer" }}
+{{- end }}
+{{- if $security.certificatesSecret }}
+  {{- $_ := set $all "ottla.cluster.certificates" "/etc/ottla/certificates" }}
+  {{- $_ := set $all "listener.name.clients.ssl.keystore.location" "/etc/ottla/certificates/node.pem" }}
+  {{- if .Values.external.tlsSecret }}
+    {{- $folder := print "/etc/ottla/secrets/" .Values.external.tlsSecret }}
+    {{- $_ := set $all "listener.name.external.ssl.keystore.key" (printf "${dir:%s:tls.key}" $folder) }}
+    {{- $_ := set $all "listener.name.external.ssl.keystore.certificate.chain" (printf "${dir:%s:tls.crt}" $folder) }}
+  {{- else if ne .Values.external.type "none" }}
+    {{- $_ := set $all "listener.name.external.ssl.keystore.location" "/etc/ottla/certificates/node.pem" }}
+  {{- end }}
+{{- end }}
+{{- range include "ottla.secrets" . | fromJsonArray }}
+  {{- $_ := set $all "config.providers.dir.class" "org.apache.kafka.common.config.provider.DirectoryConfigProvider" }}
+  {{- include "ottla.addTo" (list $all "config.providers.dir.param.allowed.paths" "," (print "/etc/ottla/secrets/" .)) }}
+{{- end }}
+{{- toJson $all }}
+{{- end }}
+
+{{/* Adds an element to a setting that is a list: (list SETTINGS NAME SEPARATOR ELEMENT). */}}
+{{- define "ottla.addTo" -}}
+{{- $elements := append (get (index . 0) (index . 1) | splitList (index . 2)) (index . 3) }}
+{{- $_ := set (index . 0) (index . 1) ($elements | compact | uniq | join (index . 2)) }}
+{{- end }}
+
+{{/* server.properties. It is the same for all pods, and for any number of them from three on. */}}
+{{- define "ottla.properties" -}}
+{{- $all := mergeOverwrite (include "ottla.givenSettings" . | fromJson) (include "ottla.derivedSettings" . | fromJson) }}
+{{- if .Values.security.passwordSecret }}
+  {{- include "ottla.addTo" (list $all "sasl.enabled.mechanisms" "," "SCRAM-SHA-512") }}
+  {{- include "ottla.addTo" (list $all "super.users" ";" (print "User:" .Values.security.admin)) }}
+{{- end }}
+{{- if hasKey $all "config.providers.dir.class" }}
+  {{- include "ottla.addTo" (list $all "config.providers" "," "dir") }}
+{{- end }}
+{{- range $name, $value := $all }}
+{{ $name }}={{ $value | replace "\\" "\\\\" | replace "\n" "\\n" }}
+{{- end }}
+{{- end }}
+
+{{/* http or https. */}}
+{{- define "ottla.scheme" -}}
+{{- $given := include "ottla.givenSettings" . | fromJson }}
+{{- $shared := and .Values.security.certificatesSecret (ne (get $given "ottla.http.ssl.listener") "none") }}
+{{- if or $shared (get $given "ottla.http.ssl.keystore.location") }}https{{ else }}http{{ end }}
+{{- end }}

@@ -1,0 +1,30 @@
+{{- if .Values.networkPolicy.enabled -}}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ include "ottla.name" . }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "ottla.labels" . | nindent 4 }}
+spec:
+  podSelector:
+    matchLabels: {{- include "ottla.nodeLabels" . | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels: {{- include "ottla.nodeLabels" . | nindent 14 }}
+    - ports:
+        - port: {{ .Values.ports.kafka }}
+        - port: {{ .Values.ports.http }}
+      {{- with .Values.networkPolicy.clients }}
+      from:
+        # The hook that checks before scaling down.
+        - podSelector:
+            matchLabels: {{- include "ottla.releaseLabels" $ | nindent 14 }}
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+    {{- if ne .Values.external.type "none" }}
+    - ports:
+        - port: {{ .Values.ports.external }}
+    {{- end }}
+{{- end }}

@@ -1,0 +1,29 @@
+{{- $name := include "ottla.name" . -}}
+# Gives each pod its name. Nodes must find each other before they are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-nodes
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "ottla.labels" . | nindent 4 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {{- include "ottla.nodeLabels" . | nindent 4 }}
+  ports:
+    {{- range $port, $number := omit .Values.ports "external" }}
+    - {name: {{ $port }}, port: {{ $number }}, targetPort: {{ $port }}}
+    {{- end }}
+---
+# For bootstrap.servers and HTTP. It leads to ready pods only.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "ottla.labels" . | nindent 4 }}
+spec:
+  selector: {{- include "ottla.nodeLabels" . | nindent 4 }}
+  ports:
+    - {name: kafka, port: {{ .Values.ports.kafka }}, targetPort: kafka}
+    - {name: http, port: {{ .Values.ports.http }}, targetPort: http}

@@ -1,0 +1,107 @@
+# docs/kubernetes.md has the tasks.
+
+image:
+  # Required: no image is published. Build packaging/Dockerfile and push it.
+  repository: ""
+  # Empty: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # Names of Secrets.
+  pullSecrets: []
+
+# The number of nodes. Decommission a node before you lower it.
+replicas: 3
+
+# Broker settings (docs/settings.md). The chart sets default.replication.factor=3, and from three nodes on min.insync.replicas=2.
+settings: {}
+
+storage:
+  # Kubernetes does not let an upgrade change these two.
+  size: 10Gi
+  # Empty: the default class.
+  className: ""
+
+resources:
+  requests:
+    cpu: 500m
+    memory: 2Gi
+  limits:
+    memory: 2Gi
+
+# A node's heap, such as 4g. Direct memory gets half as much again. Empty: at most 1 GiB, fitted to the memory limit.
+heap: ""
+
+security:
+  # A Secret with ca.pem and node.pem from `ottla cluster certificates`. All ports then speak TLS.
+  certificatesSecret: ""
+  # A Secret with the key "password". Clients then log in with SCRAM-SHA-512, and ACLs apply.
+  passwordSecret: ""
+  # The first user, who has that password and may do everything.
+  admin: admin
+
+# Further Secrets, mounted at /etc/ottla/secrets/NAME. A setting reads one as ${dir:/etc/ottla/secrets/NAME:KEY}.
+secrets: []
+
+# A service for each pod, for Kafka clients outside Kubernetes.
+external:
+  # none, NodePort or LoadBalancer.
+  type: none
+  # The host that clients reach a pod by. {id} is the node id. With NodePort, {nodeIP} (the default) and {nodeName}
+  # are those of the pod's machine.
+  host: ""
+  # With NodePort, a pod's port is this plus its node id.
+  firstNodePort: 31090
+  # Of each service. {id} is replaced in the values.
+  annotations: {}
+  # A Secret with tls.crt and tls.key for these clients. Empty: node.pem.
+  tlsSecret: ""
+  # Allows outside access without security.passwordSecret. Whoever reaches it can then read and delete all data.
+  acceptUnauthenticated: false
+
+racks:
+  # Where a node's rack comes from.
+  #   podLabel: the pod's label topology.kubernetes.io/zone, which Kubernetes copies from the machine from 1.35 on.
+  #   nodeLabel: an init container reads the machine's label. The chart creates a ClusterRole for that.
+  #   none
+  from: podLabel
+
+# Whether Kubernetes may put more pods on one host or in one zone than on another: ScheduleAnyway or DoNotSchedule.
+spread:
+  hosts: ScheduleAnyway
+  zones: ScheduleAnyway
+
+networkPolicy:
+  # Only the nodes may reach ports.cluster and ports.internal.
+  enabled: true
+  # NetworkPolicy peers that may reach ports.kafka and ports.http. Empty: everybody.
+  clients: []
+
+# These need the Prometheus Operator.
+monitoring:
+  podMonitor: false
+  # The rules of docs/alerts.yml. They need the podMonitor.
+  rules: false
+  # The labels by which your Prometheus selects both.
+  labels: {}
+  # With security.passwordSecret: a Secret with "username" and "password" of a user who may describe the cluster.
+  loginSecret: ""
+
+ports:
+  kafka: 9092
+  external: 9093
+  internal: 9094
+  http: 8080
+  cluster: 2551
+
+clusterDomain: cluster.local
+
+# These go into the pods as they are.
+env: []
+volumes: []
+volumeMounts: []
+podLabels: {}
+podAnnotations: {}
+nodeSelector: {}
+tolerations: []
+affinity: {}
+priorityClassName: ""
