@@ -134,6 +134,7 @@ async function browseLists(tab) {
     ['groups', HOSTILE],
     ['schemas', HOSTILE],
     ['topics', 'orders'],
+    ['balance', 'Preferred leaders'],
     ['overview', '3 of 3'],
   ]) {
     await tab.visit(section);

@@ -14,7 +14,8 @@ public interface LogDirs {
     /**
      * Moves replicas of this node to other log directories, each while it goes on working (KIP-113). Completes when the moves have begun, with
      * an error for each: LOG_DIR_NOT_FOUND, KAFKA_STORAGE_ERROR where that directory or the replica is offline, REPLICA_NOT_AVAILABLE where
-     * the replica is not here, but will be made in that directory, UNKNOWN_TOPIC_OR_PARTITION.
+     * the replica is not here, but will be made in that directory, UNKNOWN_TOPIC_OR_PARTITION, INVALID_REPLICA_ASSIGNMENT where the
+     * directory is cordoned.
      *
      * @param wanted the path of a log directory for each partition
      */

@@ -2,6 +2,7 @@ package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.remote.NodeActors;
@@ -112,6 +113,7 @@ final class NodeHttp {
         HttpFronts fronts = new HttpFronts(
                 system, HttpFronts.sources(system, broker, stats, checks, routes, parts::metrics), access.front());
         parts.export(fronts.metric());
+        parts.export(new BalanceMetrics(BalanceBoard.of(system)));
         parts.export(new LimitCounters(metrics, logins, fronts.memory()));
         resources.add(() -> {
             // With the actor system the fronts have ended too.

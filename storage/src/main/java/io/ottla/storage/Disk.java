@@ -56,4 +56,9 @@ public interface Disk {
 
     /** The size of the disk in bytes. */
     long totalBytes(Path directory) throws IOException;
+
+    /** Free bytes that the file system keeps from this process. */
+    default long reservedBytes(Path directory) throws IOException {
+        return 0;
+    }
 }

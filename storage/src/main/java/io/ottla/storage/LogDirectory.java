@@ -288,6 +288,15 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
+    /** Free bytes that the file system keeps from this process. */
+    public long reservedBytes() {
+        try {
+            return context.disk().reservedBytes(path);
+        } catch (IOException failure) {
+            throw new StorageException(path + ": cannot read the reserved space", failure);
+        }
+    }
+
     /** The size of the disk. */
     public long totalBytes() {
         try {

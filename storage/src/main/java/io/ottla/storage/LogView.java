@@ -80,6 +80,19 @@ public final class LogView {
         return bytes;
     }
 
+    /** About how many bytes the records from this offset on take. It reads no file, and takes the records of a segment to be equal. */
+    public long estimateBytesFrom(long offset) {
+        long bytes = 0;
+        long end = logEndOffset;
+        for (int i = sealed.length; i >= 0 && end > offset; i--) {
+            SegmentView segment = i == sealed.length ? active : sealed[i];
+            long base = segment.baseOffset();
+            bytes += base >= offset ? segment.size() : (long) ((double) segment.size() * (end - offset) / (end - base));
+            end = base;
+        }
+        return bytes;
+    }
+
     /** Number of segments. */
     public int segmentCount() {
         return sealed.length + 1;

@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -147,6 +148,12 @@ final class NioDisk implements Disk {
     @Override
     public long usableBytes(Path directory) throws IOException {
         return Files.getFileStore(directory).getUsableSpace();
+    }
+
+    @Override
+    public long reservedBytes(Path directory) throws IOException {
+        FileStore store = Files.getFileStore(directory);
+        return Math.max(0, store.getUnallocatedSpace() - store.getUsableSpace());
     }
 
     @Override

@@ -38,7 +38,15 @@ final class BrokerAlteration {
                         "These security configs can be dynamically updated only per-listener using the listener prefix: ",
                         changed,
                         BrokerAlteration::needsListener))
-                .or(() -> wrongValues(brokerName, wanted, broker));
+                .or(() -> wrongValues(brokerName, wanted, broker))
+                .or(() -> changed.contains(Cordon.SETTING) ? unknownDirectory(wanted, broker) : Optional.empty());
+    }
+
+    private static Optional<AlterationResult.Refused> unknownDirectory(
+            Map<String, String> wanted, BrokerSettings broker) {
+        return Cordon.parse(wanted.getOrDefault(Cordon.SETTING, ""))
+                .findFault(broker.logDirs())
+                .flatMap(message -> ConfigAlteration.refused(Errors.INVALID_REQUEST, message));
     }
 
     private static Optional<AlterationResult.Refused> mistyped(Collection<String> names) {

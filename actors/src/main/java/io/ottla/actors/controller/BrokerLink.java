@@ -5,6 +5,7 @@ import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.ControlMessage;
 import io.ottla.actors.remote.NodeAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -74,6 +75,51 @@ public final class BrokerLink {
 
     /** What a broker saw; nothing is answered by one that cannot look. */
     public record Seen(boolean gone) implements ControlMessage {}
+
+    /** What the balancer tells a broker. Sent only to a process that reads level 3. */
+    public sealed interface FromBalancer extends ToNode {
+        /** The epoch of the balancer's controller. */
+        long controllerEpoch();
+
+        /** The process that it is meant for. */
+        UUID incarnation();
+    }
+
+    /**
+     * Asks for a {@link LoadReport}.
+     *
+     * @param round tells the answers to this question from earlier ones
+     * @param sequenceNr the broker measures once it has applied this event
+     */
+    public record AskLoad(
+            long controllerEpoch,
+            UUID incarnation,
+            long round,
+            long sequenceNr,
+            Allowance allowance,
+            ActorRef<LoadPiece> replyTo)
+            implements FromBalancer {}
+
+    /** The bytes a second that a broker's throttle adds for the writes to its moving partitions. */
+    public record Allowance(long incoming, long outgoing) {
+        /** For a broker without throttled moves. */
+        public static final Allowance NONE = new Allowance(0, 0);
+
+        /** Both together. */
+        public Allowance plus(Allowance other) {
+            return new Allowance(incoming + other.incoming, outgoing + other.outgoing);
+        }
+    }
+
+    /** One of the {@code count} pieces of a report; they are sent in order. */
+    public record LoadPiece(long round, int number, int count, LoadReport report) implements ControlMessage {}
+
+    /** Moves replicas to these log directories. A replica that the broker lacks is created there when it arrives. */
+    public record PlaceReplicas(long controllerEpoch, UUID incarnation, List<ReplicaDirectory> replicas)
+            implements FromBalancer {}
+
+    /** The log directory that a replica shall be in. */
+    public record ReplicaDirectory(String topic, int partition, String path) {}
 
     /** What a {@link MetadataPart} is a piece of. */
     public enum Content {

@@ -465,6 +465,18 @@ public final class Controller {
         UNSAFE_DOWNGRADE
     }
 
+    /** Asks for the balancer's plan. Sent only to a controller that reads level 3. */
+    public record DescribeBalance(ActorRef<BalanceDescribed> replyTo) implements Request {
+        @Override
+        public void refuse(Errors error, String why) {
+            replyTo.tell(new BalanceDescribed(error, why, Optional.empty()));
+        }
+    }
+
+    /** The answer to {@link DescribeBalance}; the status is empty on an error. */
+    public record BalanceDescribed(Errors error, String message, Optional<BalanceStatus> status)
+            implements ControlMessage {}
+
     /** What became of a change that succeeds or fails as a whole. */
     public record Changed(Errors error, String message, long sequenceNr) implements ControlMessage {}
 

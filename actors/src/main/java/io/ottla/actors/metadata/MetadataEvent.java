@@ -121,6 +121,8 @@ public sealed interface MetadataEvent {
      * @param emptied those of them whose copy was lost; only written where all nodes read level 2 of {@code ottla.version}
      * @param copies how many replicas an operator gave it, where that is another number than its topic's, 0 for the topic's;
      *     only written at that level, too
+     * @param mover who began its reassignment; it ends with that. Only written at level 3
+     * @param pinned whether an operator has placed it; only written at level 3
      */
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     record PartitionChange(
@@ -135,7 +137,9 @@ public sealed interface MetadataEvent {
             Optional<List<Integer>> addingReplicas,
             Optional<List<Integer>> removingReplicas,
             Optional<List<Integer>> emptied,
-            Optional<Integer> copies) {
+            Optional<Integer> copies,
+            Optional<Mover> mover,
+            Optional<Boolean> pinned) {
         /** A change of leader and ISR alone. */
         public PartitionChange(Uuid topicId, int partition, int leader, boolean newLeaderEpoch, List<Integer> isr) {
             this(
@@ -144,6 +148,8 @@ public sealed interface MetadataEvent {
                     leader,
                     newLeaderEpoch,
                     isr,
+                    Optional.empty(),
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),

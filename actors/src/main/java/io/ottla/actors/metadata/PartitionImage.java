@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * One partition as the controller last decided it.
@@ -21,6 +22,8 @@ import java.util.Objects;
  * @param partitionEpoch counts changes; the token of compare-and-set (KIP-497)
  * @param emptied brokers whose copy was lost and that have not been in sync since: an unclean election takes them last
  * @param copies how many replicas an operator gave it, 0 for as many as its topic is to have
+ * @param mover who began the reassignment under way; empty without one, and for one that began below level 3
+ * @param pinned whether an operator placed it, so that the balancer leaves it alone (safety rule B4)
  */
 public record PartitionImage(
         int partition,
@@ -34,7 +37,9 @@ public record PartitionImage(
         int leaderEpoch,
         int partitionEpoch,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> emptied,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int copies) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int copies,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Mover> mover,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pinned) {
     /** The leader of a partition that has none. */
     public static final int NO_LEADER = -1;
 
@@ -72,7 +77,9 @@ public record PartitionImage(
                 leaderEpoch,
                 partitionEpoch,
                 List.of(),
-                0);
+                0,
+                Optional.empty(),
+                false);
     }
 
     /** A partition as it is born: all replicas in sync, the first one leading in epoch 0. */
@@ -89,6 +96,11 @@ public record PartitionImage(
     /** Whether a reassignment is under way. */
     public boolean isReassigning() {
         return !addingReplicas.isEmpty() || !removingReplicas.isEmpty();
+    }
+
+    /** Whether this mover began the reassignment under way. */
+    public boolean isMovedBy(Mover who) {
+        return mover.orElse(null) == who;
     }
 
     /**
@@ -108,19 +120,25 @@ public record PartitionImage(
 
     /** This partition after a change: what the change does not name stays. */
     PartitionImage after(PartitionChange change) {
+        List<Integer> adding = change.addingReplicas().orElse(addingReplicas);
+        List<Integer> removing = change.removingReplicas().orElse(removingReplicas);
         return new PartitionImage(
                 partition,
                 change.replicas().orElse(replicas),
                 change.isr(),
                 change.elr().orElse(elr),
                 change.lastKnownLeader().orElse(lastKnownLeader),
-                change.addingReplicas().orElse(addingReplicas),
-                change.removingReplicas().orElse(removingReplicas),
+                adding,
+                removing,
                 change.leader(),
                 leaderEpoch + (change.newLeaderEpoch() ? 1 : 0),
                 partitionEpoch + 1,
                 change.emptied().orElse(emptied),
-                change.copies().orElse(copies));
+                change.copies().orElse(copies),
+                adding.isEmpty() && removing.isEmpty()
+                        ? Optional.empty()
+                        : change.mover().or(() -> mover),
+                change.pinned().orElse(pinned));
     }
 
     PartitionImage skipLeaderEpochs(int count) {
@@ -136,6 +154,8 @@ public record PartitionImage(
                 leaderEpoch + count,
                 partitionEpoch + 1,
                 emptied,
-                copies);
+                copies,
+                mover,
+                pinned);
     }
 }

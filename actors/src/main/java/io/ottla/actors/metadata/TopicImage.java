@@ -33,6 +33,11 @@ public record TopicImage(
         return number >= 0 && number < partitions.size() ? Optional.of(partitions.get(number)) : Optional.empty();
     }
 
+    /** How many replicas this partition is to have: as many as an operator gave it, else as many as were asked for the topic. */
+    public int wantedReplicas(PartitionImage partition) {
+        return partition.copies() > 0 ? partition.copies() : replicationFactor;
+    }
+
     /** The state of its mirror; WRITABLE for an ordinary topic. */
     public MirrorImage.State mirrorState() {
         return mirror.map(MirrorImage::state).orElse(MirrorImage.State.WRITABLE);

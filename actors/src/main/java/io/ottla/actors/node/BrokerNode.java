@@ -7,6 +7,7 @@ import io.ottla.actors.Broker;
 import io.ottla.actors.access.Authorizers;
 import io.ottla.actors.cleaning.LogCleaner;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.Cordon;
 import io.ottla.actors.controller.BrokerLink;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.client.ControllerClient;
@@ -86,6 +87,7 @@ public final class BrokerNode {
             Clock clock) {
         DroppedMessages.log(system);
         voterRules(started).warning().ifPresent(LoggerFactory.getLogger(BrokerNode.class)::warn);
+        Cordon.of(started).findFault(started.logDirs()).ifPresent(LoggerFactory.getLogger(BrokerNode.class)::warn);
         CompletableFuture<@Nullable Void> serving = new CompletableFuture<>();
         LiveSettings settings = new LiveSettings(identity.nodeId(), started);
         membership.enter(new JournalOfNode(system.classicSystem(), identity));
@@ -113,6 +115,7 @@ public final class BrokerNode {
                 metadata,
                 settings,
                 membership.peers()::connectionLost,
+                partitions.moveRates(),
                 Uptime::ms));
         TransactionCoordinators transactions = TransactionCoordinators.create(
                 system,
@@ -228,13 +231,7 @@ public final class BrokerNode {
                 BrokerLink.METADATA,
                 Props.empty());
         system.systemActorOf(
-                NodeDoor.create(
-                        identity,
-                        contact,
-                        parts.metadata(),
-                        probe,
-                        Courier.get(system)::send,
-                        heartbeat -> node.tell(new NodeActor.HeartbeatSeen(heartbeat))),
+                NodeDoor.create(identity, contact, parts.metadata(), probe, Courier.get(system)::send, node::tell),
                 BrokerLink.NODE,
                 Props.empty());
         node.tell(new NodeActor.AskAgain());

@@ -1,6 +1,7 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.controller.BrokerLink.Addressee;
+import io.ottla.actors.controller.BrokerLink.FromBalancer;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.MetadataPart;
 import io.ottla.actors.remote.ClusterGate;
@@ -48,6 +49,11 @@ final class ControllerContact {
                         && to.incarnation().equals(incarnation))
                 .orElse(part.controllerEpoch() == olderControllerEpoch);
         return meantForThis && accepts(part.controllerEpoch());
+    }
+
+    /** Whether the newest controller's balancer sent it to this process. */
+    synchronized boolean accepts(FromBalancer message) {
+        return message.incarnation().equals(incarnation) && accepts(message.controllerEpoch());
     }
 
     private boolean accepts(long controllerEpoch) {

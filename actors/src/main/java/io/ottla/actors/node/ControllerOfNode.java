@@ -39,7 +39,8 @@ final class ControllerOfNode {
                 membership.gate(),
                 membership.probe(),
                 () -> LivenessTiming.ofSilence(settings.silenceMs()),
-                membership::downed);
+                membership::downed,
+                started);
         Behavior<Controller.Command> guardian = Behaviors.setup(context -> {
             vitals.over(VitalActor.CONTROLLER, context.getSelf());
             return ControllerGuardian.create(host, decisions(started, membership), endNode);

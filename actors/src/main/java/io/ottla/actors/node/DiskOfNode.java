@@ -1,6 +1,8 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.LogDirs;
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.Cordon;
 import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.ReplicaLocation;
 import io.ottla.storage.Deletion;
@@ -11,6 +13,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +31,7 @@ final class DiskOfNode implements AutoCloseable {
     private final ExecutorService writeBack;
     private int logs;
     private volatile boolean failed;
+    private volatile double usedPercent;
     private volatile Consumer<Throwable> onFailure = failure -> {};
 
     DiskOfNode(int number, LogDirectory directory, int recoveryThreads) {
@@ -72,6 +76,15 @@ final class DiskOfNode implements AutoCloseable {
         return failed;
     }
 
+    boolean isCordoned(BrokerSettings settings) {
+        return Cordon.of(settings).covers(directory.path().toAbsolutePath().toString());
+    }
+
+    /** Whether more than this share of its volume was in use when it was last measured. */
+    boolean wasAbove(int percent) {
+        return usedPercent > percent;
+    }
+
     /** Counts as failed from now on. Returns whether that is new. */
     boolean fail() {
         boolean isNew = !failed;
@@ -95,12 +108,23 @@ final class DiskOfNode implements AutoCloseable {
     }
 
     LogDirs.Description describe() {
+        return describe(directory::totalBytes);
+    }
+
+    /** Describes it without the file system's reserve, so that the share in use is the one that {@code df} shows. */
+    LogDirs.Description measure() {
+        LogDirs.Description measured = describe(() -> directory.totalBytes() - directory.reservedBytes());
+        usedPercent = 100.0 * (measured.totalBytes() - measured.usableBytes()) / Math.max(1, measured.totalBytes());
+        return measured;
+    }
+
+    private LogDirs.Description describe(LongSupplier totalBytes) {
         if (failed) {
             return offline();
         }
         try {
             return new LogDirs.Description(
-                    directory.path().toString(), false, directory.totalBytes(), directory.usableBytes());
+                    directory.path().toString(), false, totalBytes.getAsLong(), directory.usableBytes());
         } catch (StorageException failure) {
             tellIfDiskFailed(failure);
             return offline();

@@ -1,6 +1,9 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.LogDirs;
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.controller.LoadReport;
+import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
@@ -32,6 +35,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -181,14 +185,18 @@ public final class Disks implements AutoCloseable {
         return !absent.isEmpty();
     }
 
-    /** Where this replica's log is, or where it shall be: on the directory that was wished for, else on the one with the fewest that has not failed. */
-    Place place(TopicIdPartition id) {
+    /** Where this replica's log is, or where it shall be: on the directory that was wished for, else on the one with the fewest that has not failed, is not cordoned and is not full. */
+    Place place(TopicIdPartition id, BrokerSettings settings) {
         DiskOfNode disk = places.get(id);
         if (disk == null) {
             disk = wishes.remove(id.topicPartition());
-            if (disk == null || disk.hasFailed()) {
+            if (disk == null || disk.hasFailed() || disk.isCordoned(settings)) {
                 disk = Collections.min(
-                        disks, Comparator.comparing(DiskOfNode::hasFailed).thenComparingInt(DiskOfNode::logs));
+                        disks,
+                        Comparator.comparing(DiskOfNode::hasFailed)
+                                .thenComparing(one -> one.isCordoned(settings))
+                                .thenComparing(one -> one.wasAbove(settings.getInt(BalanceSettings.HIGH_PERCENT)))
+                                .thenComparingInt(DiskOfNode::logs));
             }
             give(id, disk);
         }
@@ -363,6 +371,26 @@ public final class Disks implements AutoCloseable {
                         disks.stream().map(DiskOfNode::describe),
                         absent.stream().map(path -> new LogDirs.Description(path.toString(), true, -1, -1)))
                 .toList();
+    }
+
+    /** Measures each directory on its own threads, after the deletions that wait there. The order is that of their numbers. */
+    CompletionStage<List<LogDirs.Description>> measure() {
+        List<CompletableFuture<LogDirs.Description>> each = disks.stream()
+                .map(disk -> CompletableFuture.supplyAsync(
+                        disk::measure, disk.threads().disk()))
+                .toList();
+        return CompletableFuture.allOf(each.toArray(CompletableFuture[]::new))
+                .thenApply(all -> each.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** The number of the directory with exactly this path; {@link LoadReport#NO_DIRECTORY} if there is none. */
+    int numberOf(@Nullable Path path) {
+        for (DiskOfNode disk : disks) {
+            if (disk.directory().path().equals(path)) {
+                return disk.number();
+            }
+        }
+        return LoadReport.NO_DIRECTORY;
     }
 
     /** Closes every directory; its logs must be closed. */

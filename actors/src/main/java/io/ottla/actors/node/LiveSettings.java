@@ -24,6 +24,10 @@ public final class LiveSettings implements Supplier<BrokerSettings> {
         return current;
     }
 
+    BrokerSettings started() {
+        return started;
+    }
+
     /** The silence after which a broker is fenced; the other times of liveness follow from it (safety rule M10). */
     public long silenceMs() {
         return current.getLong(LivenessTiming.SETTING);

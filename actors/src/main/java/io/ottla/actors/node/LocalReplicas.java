@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.config.TopicSettings;
+import io.ottla.actors.controller.BrokerLink.ReplicaDirectory;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.Links;
@@ -33,6 +34,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** The replicas on this node, kept as the metadata says. Part of {@link NodeActor}, on its thread. */
 final class LocalReplicas {
@@ -88,6 +90,16 @@ final class LocalReplicas {
     /** Begins to move replicas to other log directories; completes with what became of each. */
     CompletionStage<Map<TopicPartition, Errors>> move(Map<TopicPartition, String> wanted, MetadataImage image) {
         return moves.begin(wanted, image);
+    }
+
+    /** Moves replicas to the directories that the balancer has chosen. Its next report shows what became of them. */
+    void place(List<ReplicaDirectory> wanted, MetadataImage image) {
+        moves.balance(wanted, image);
+    }
+
+    /** Completes when the files of the replicas that have left are handed to the threads of their disks. */
+    CompletionStage<@Nullable Void> deletionsQueued() {
+        return CompletableFuture.allOf(deleting.values().toArray(CompletableFuture[]::new));
     }
 
     /** The disk of this directory failed: every replica in it is offline, and none moves there. */
@@ -315,7 +327,9 @@ final class LocalReplicas {
         TopicIdPartition id = new TopicIdPartition(topic.id(), new TopicPartition(topic.name(), number));
         PartitionHandle handle = new PartitionHandle(id);
         boolean absent = missing.withholds(id, partition);
-        Disks.Place place = absent ? parts.disks().anyPlace() : parts.disks().place(id);
+        Disks.Place place = absent
+                ? parts.disks().anyPlace()
+                : parts.disks().place(id, parts.settings().get());
         NodePartitionEvents events = new NodePartitionEvents(context.getSelf(), parts.events());
         Behavior<Partition.Command> replica = absent
                 ? PartitionActor.createOffline(nodeId, handle, place.home(), parts.replication(), events, parts.clock())

@@ -7,6 +7,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ottla.actors.controller.BalanceBoard;
+import io.ottla.actors.controller.BrokerLink;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.health.Warnings;
@@ -41,6 +43,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     private final ControllerContact contact;
     private final Registration registration;
     private final LocalReplicas replicas;
+    private final LoadReporter load;
     private final MaintenanceSchedule schedule;
     private final FailedReplicas failedReplicas;
     private final TimerScheduler<Command> timers;
@@ -69,6 +72,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
                 context.messageAdapter(Controller.BrokerRegistration.class, RegistrationAnswered::new),
                 parts.disks());
         this.replicas = new LocalReplicas(context, identity.nodeId(), parts);
+        this.load = new LoadReporter(identity, parts);
         this.schedule = new MaintenanceSchedule(parts, Uptime::ms);
         this.failedReplicas = new FailedReplicas(
                 identity,
@@ -116,6 +120,9 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     /** The controller has asked whether this node lives, and was answered. */
     record HeartbeatSeen(Heartbeat heartbeat) implements Command {}
 
+    /** The balancer of the newest controller wants something of this process. */
+    record BalancerHeard(BrokerLink.FromBalancer message) implements Command {}
+
     /** A replica's log is open. */
     record ReplicaOpened(PartitionHandle partition) implements Command {}
 
@@ -159,6 +166,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         return newReceiveBuilder()
                 .onMessage(MetadataArrived.class, this::onMetadata)
                 .onMessage(HeartbeatSeen.class, this::onHeartbeat)
+                .onMessage(BalancerHeard.class, this::onBalancer)
                 .onMessage(RegistrationAnswered.class, this::onRegistrationAnswered)
                 .onMessage(StoodStill.class, this::onStoodStill)
                 .onMessage(ReplicaOpened.class, this::onReplicaOpened)
@@ -228,6 +236,17 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         return this;
     }
 
+    private Behavior<Command> onBalancer(BalancerHeard heard) {
+        if (heard.message() instanceof BrokerLink.AskLoad question) {
+            BalanceBoard.of(getContext().getSystem()).askedIn(question.controllerEpoch());
+            load.asked(question);
+            load.answerIfDue(image.sequenceNr(), replicas);
+        } else if (heard.message() instanceof BrokerLink.PlaceReplicas place) {
+            replicas.place(place.replicas(), image);
+        }
+        return this;
+    }
+
     /** Told that it is fenced by metadata that it has not got yet, it leads nothing any more (safety rule M7). */
     private void stopLeadingIf(boolean fenced, long sequenceNr) {
         if (fenced && sequenceNr > image.sequenceNr() && serves()) {
@@ -280,6 +299,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         parts.metadata().publish(image);
         replicas.published(image);
         failedReplicas.settle(image);
+        load.answerIfDue(image.sequenceNr(), replicas);
         if (registered().isEmpty()) {
             registration.lost();
             startRetries();
@@ -362,6 +382,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     private Behavior<Command> onMaintain(Maintain maintain) {
         schedule.run(replicas);
         failedReplicas.tell(image);
+        load.answerIfDue(image.sequenceNr(), replicas);
         return this;
     }
 

@@ -3,6 +3,7 @@ package io.ottla.actors.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ottla.actors.controller.BrokerLink.FromBalancer;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.HeartbeatAnswer;
 import io.ottla.actors.controller.BrokerLink.Look;
@@ -24,7 +25,7 @@ final class NodeDoor {
     private final MetadataCache metadata;
     private final PeerProbe probe;
     private final BiConsumer<ActorRef<HeartbeatAnswer>, HeartbeatAnswer> answers;
-    private final Consumer<Heartbeat> heartbeats;
+    private final Consumer<NodeActor.Command> node;
 
     private NodeDoor(
             NodeIdentity identity,
@@ -32,24 +33,24 @@ final class NodeDoor {
             MetadataCache metadata,
             PeerProbe probe,
             BiConsumer<ActorRef<HeartbeatAnswer>, HeartbeatAnswer> answers,
-            Consumer<Heartbeat> heartbeats) {
+            Consumer<NodeActor.Command> node) {
         this.identity = identity;
         this.contact = contact;
         this.metadata = metadata;
         this.probe = probe;
         this.answers = answers;
-        this.heartbeats = heartbeats;
+        this.node = node;
     }
 
-    /** Answers for this node through {@code answers}, and passes the heartbeats that concern its broker on to {@code heartbeats}. */
+    /** Answers for this node through {@code answers}, and passes what concerns its broker on to {@code node}. */
     static Behavior<ToNode> create(
             NodeIdentity identity,
             ControllerContact contact,
             MetadataCache metadata,
             PeerProbe probe,
             BiConsumer<ActorRef<HeartbeatAnswer>, HeartbeatAnswer> answers,
-            Consumer<Heartbeat> heartbeats) {
-        NodeDoor door = new NodeDoor(identity, contact, metadata, probe, answers, heartbeats);
+            Consumer<NodeActor.Command> node) {
+        NodeDoor door = new NodeDoor(identity, contact, metadata, probe, answers, node);
         return Behaviors.receive(ToNode.class)
                 .onMessage(Heartbeat.class, heartbeat -> {
                     door.onHeartbeat(heartbeat);
@@ -57,6 +58,12 @@ final class NodeDoor {
                 })
                 .onMessage(Look.class, look -> {
                     door.onLook(look);
+                    return Behaviors.same();
+                })
+                .onMessage(FromBalancer.class, message -> {
+                    if (contact.accepts(message)) {
+                        node.accept(new NodeActor.BalancerHeard(message));
+                    }
                     return Behaviors.same();
                 })
                 .build();
@@ -81,7 +88,7 @@ final class NodeDoor {
                 .map(to -> accepted && to.brokerId() == identity.nodeId())
                 .orElse(accepted || !heartbeat.incarnation().equals(identity.incarnation()));
         if (concernsThisBroker) {
-            heartbeats.accept(heartbeat);
+            node.accept(new NodeActor.HeartbeatSeen(heartbeat));
         }
     }
 

@@ -3,6 +3,7 @@ package io.ottla.actors.node;
 import akka.actor.typed.ActorSystem;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataCache;
+import io.ottla.actors.partition.MoveRates;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
  * @param metadata tells where the other nodes are
  * @param settings its settings with the dynamic ones applied; ask anew each time
  * @param connectionLost told the number of a node when the connection to it breaks, or cannot be made
+ * @param moveRates limits the copying for the balancer and for decommissions
  * @param steadyMs milliseconds of a clock that does not jump when somebody sets the time: pauses and time-outs are measured by it
  */
 public record OutboundContext(
@@ -25,4 +27,5 @@ public record OutboundContext(
         MetadataCache metadata,
         Supplier<BrokerSettings> settings,
         IntConsumer connectionLost,
+        MoveRates moveRates,
         LongSupplier steadyMs) {}

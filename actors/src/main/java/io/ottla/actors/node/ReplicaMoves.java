@@ -1,14 +1,15 @@
 package io.ottla.actors.node;
 
+import io.ottla.actors.controller.BrokerLink.ReplicaDirectory;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.MovePace;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
-import io.ottla.actors.reply.Reply;
 import io.ottla.storage.FoundFuture;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,18 +21,31 @@ import org.apache.kafka.common.protocol.Errors;
 final class ReplicaMoves {
     private final BrokerParts parts;
     private final MovePace pace;
+    private final MovePace balancerPace;
 
     ReplicaMoves(BrokerParts parts) {
         this.parts = parts;
-        this.pace = new MovePace(
+        this.pace = new MovePace(parts.disks().moves(), this::bytesPerSecond);
+        this.balancerPace = new MovePace(
                 parts.disks().moves(),
-                () -> parts.settings().get().getLong("replica.alter.log.dirs.io.max.bytes.per.second"));
+                () -> Math.min(
+                        bytesPerSecond(),
+                        parts.partitions().moveRates().incoming(parts.settings().get())));
+    }
+
+    private long bytesPerSecond() {
+        return parts.settings().get().getLong("replica.alter.log.dirs.io.max.bytes.per.second");
+    }
+
+    /** Begins moves under the balancer's throttle. */
+    void balance(List<ReplicaDirectory> wanted, MetadataImage image) {
+        wanted.forEach(one -> begin(new TopicPartition(one.topic(), one.partition()), one.path(), image, balancerPace));
     }
 
     /** Begins these moves; completes with what became of each. */
     CompletionStage<Map<TopicPartition, Errors>> begin(Map<TopicPartition, String> wanted, MetadataImage image) {
         Map<TopicPartition, CompletableFuture<Errors>> begun = new HashMap<>();
-        wanted.forEach((partition, path) -> begun.put(partition, begin(partition, path, image)));
+        wanted.forEach((partition, path) -> begun.put(partition, begin(partition, path, image, pace)));
         return CompletableFuture.allOf(begun.values().toArray(CompletableFuture[]::new))
                 .thenApply(all -> {
                     Map<TopicPartition, Errors> outcome = new HashMap<>();
@@ -44,7 +58,8 @@ final class ReplicaMoves {
     void resume(PartitionHandle replica) {
         parts.disks()
                 .unfinishedMove(replica.id())
-                .ifPresent(left -> move(replica, left.getKey(), Optional.of(left.getValue()), unused -> {}));
+                .ifPresent(left -> replica.tell(
+                        new Partition.Move(left.getKey().home(), pace, Optional.of(left.getValue()), unused -> {})));
     }
 
     /** The replica leaves: a copy that it did not go on with must not be taken for one of the replica that may come after it. */
@@ -57,7 +72,8 @@ final class ReplicaMoves {
         disk.threads().disk().execute(disk.directory().futures().discard(left.getValue()));
     }
 
-    private CompletableFuture<Errors> begin(TopicPartition partition, String path, MetadataImage image) {
+    private CompletableFuture<Errors> begin(
+            TopicPartition partition, String path, MetadataImage image, MovePace speed) {
         Optional<Path> wanted = absolute(path);
         Optional<DiskOfNode> disk = wanted.flatMap(parts.disks()::find);
         if (disk.isEmpty()) {
@@ -74,6 +90,10 @@ final class ReplicaMoves {
             return done(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
         PartitionHandle replica = parts.partitions().find(partition);
+        boolean isThere = replica != null && disk.get().directory().path().equals(replica.directory());
+        if (!isThere && disk.get().isCordoned(parts.settings().get())) {
+            return done(Errors.INVALID_REPLICA_ASSIGNMENT);
+        }
         if (replica == null) {
             parts.disks().wish(partition, disk.get());
             return done(Errors.REPLICA_NOT_AVAILABLE);
@@ -84,12 +104,8 @@ final class ReplicaMoves {
                 .filter(left -> left.getKey() != disk.get())
                 .ifPresent(ReplicaMoves::discard);
         CompletableFuture<Errors> begun = new CompletableFuture<>();
-        move(replica, disk.get(), Optional.empty(), begun::complete);
+        replica.tell(new Partition.Move(disk.get().home(), speed, Optional.empty(), begun::complete));
         return begun;
-    }
-
-    private void move(PartitionHandle replica, DiskOfNode to, Optional<FoundFuture> found, Reply<Errors> reply) {
-        replica.tell(new Partition.Move(to.home(), pace, found, reply));
     }
 
     /** As Kafka, no path is taken that is not absolute. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The replicas on this node; written by the node actor, read by everyone. */
 public final class PartitionRegistry {
+    private final MoveRates moveRates = new MoveRates();
     private final ConcurrentMap<TopicPartition, PartitionHandle> handles = new ConcurrentHashMap<>();
     private final LongAdder replicationBytesIn = new LongAdder();
     private final FullDisks fullDisks = new FullDisks(handles.values());
@@ -61,5 +62,10 @@ public final class PartitionRegistry {
     /** Removes a replica if it is the one registered. */
     public void remove(PartitionHandle handle) {
         handles.remove(handle.id().topicPartition(), handle);
+    }
+
+    /** The limits of the throttled moves of these replicas. */
+    public MoveRates moveRates() {
+        return moveRates;
     }
 }

@@ -43,6 +43,14 @@ class CatalogueTest {
                 .extracting(Setting::name)
                 .containsExactlyInAnyOrder(
                         "ottla.advertised.host",
+                        "ottla.balance.bytes.per.second",
+                        "ottla.balance.cooldown.ms",
+                        "ottla.balance.disk.high.percent",
+                        "ottla.balance.disk.low.percent",
+                        "ottla.balance.exclude.topics",
+                        "ottla.balance.mode",
+                        "ottla.balance.moves.per.broker",
+                        "ottla.balance.settle.ms",
                         "allow.everyone.if.no.acl.found",
                         "super.users",
                         "ottla.ssl.engine",

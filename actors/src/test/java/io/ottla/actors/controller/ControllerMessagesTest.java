@@ -97,6 +97,7 @@ class ControllerMessagesTest {
                 new Controller.ReassignPartitions(
                         List.of(new Controller.Reassignment(partition, Optional.of(List.of(2, 3)))), true, ref()),
                 new Controller.UnregisterBroker(1, ref()),
+                new Controller.DescribeBalance(ref()),
                 new Controller.UpdateFeatures(
                         List.of(new Controller.FeatureUpdate(
                                 "group.version", 1, Controller.FeatureMove.SAFE_DOWNGRADE)),
@@ -130,6 +131,34 @@ class ControllerMessagesTest {
                 new Controller.Changed(Errors.FEATURE_UPDATE_FAILED, "no", 9),
                 new BrokerLink.HeartbeatAnswer(
                         1, INCARNATION, 9, true, 2, Optional.of(new BrokerLink.Addressee("cluster", 2, INCARNATION))),
+                new Controller.BalanceDescribed(
+                        Errors.NONE,
+                        "",
+                        Optional.of(new BalanceStatus(
+                                "auto",
+                                true,
+                                List.of("1:/disk"),
+                                new BalanceStatus.Pause("healing", "why"),
+                                1,
+                                2,
+                                3,
+                                4,
+                                5,
+                                List.of(new BalanceStatus.Unmet("disk", "why")),
+                                List.of(new BalanceStatus.BrokerShare(1, null, 2, 3, 4, 5, 6)),
+                                List.of(new BalanceStatus.Move(
+                                        "orders", 0, "replica", "racks", "1", "2", 7, true, "why"))))),
+                new BrokerLink.LoadPiece(
+                        1,
+                        0,
+                        1,
+                        new LoadReport(
+                                1,
+                                INCARNATION,
+                                9,
+                                List.of(new LoadReport.DirectoryLoad("/disk", 100, 40, false, true)),
+                                List.of(new LoadReport.TopicLoad(
+                                        TOPIC, List.of(new LoadReport.ReplicaLoad(3, 0, -1, 50, 7)))))),
                 new BrokerLink.Seen(true));
     }
 
@@ -160,6 +189,9 @@ class ControllerMessagesTest {
                         Optional.of(new BrokerLink.Addressee("cluster", 2, INCARNATION)),
                         ref()),
                 new BrokerLink.Look(new NodeAddress("host", 9092), NODE, ref()),
+                new BrokerLink.AskLoad(3, INCARNATION, 1, 9, new BrokerLink.Allowance(5, 6), ref()),
+                new BrokerLink.PlaceReplicas(
+                        3, INCARNATION, List.of(new BrokerLink.ReplicaDirectory("orders", 1, "/disk"))),
                 new BrokerLink.MetadataPart(3, Content.EVENTS, 9, 0, 1, new byte[] {3}));
     }
 

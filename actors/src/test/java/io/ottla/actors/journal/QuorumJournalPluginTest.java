@@ -11,6 +11,7 @@ import akka.persistence.SnapshotMetadata;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.singleton.ControllerGuardian;
 import io.ottla.actors.controller.singleton.ControllerHost;
@@ -139,7 +140,12 @@ class QuorumJournalPluginTest {
 
             kit.spawn(ControllerGuardian.create(
                     new ControllerHost(
-                            1, new ClusterGate(), new ScriptedProbe(), () -> LivenessTiming.DEFAULT, Set::of),
+                            1,
+                            new ClusterGate(),
+                            new ScriptedProbe(),
+                            () -> LivenessTiming.DEFAULT,
+                            Set::of,
+                            BrokerSettings.defaults()),
                     new ControllerDecisions(DEFAULTS, new Random(1)),
                     refusal::complete));
 

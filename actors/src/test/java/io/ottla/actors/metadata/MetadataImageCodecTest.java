@@ -45,10 +45,12 @@ class MetadataImageCodecTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.of(List.of(2)),
-                        Optional.of(1)))));
+                        Optional.of(1),
+                        Optional.empty(),
+                        Optional.empty()))));
 
         assertThat(new String(MetadataImageCodec.encode(whole), StandardCharsets.ISO_8859_1))
-                .doesNotContain("emptied", "copies");
+                .doesNotContain("emptied", "copies", "mover", "pinned");
         assertThat(MetadataImageCodec.decode(MetadataImageCodec.encode(more))).isEqualTo(more);
         PartitionImage said =
                 more.topics().topic(topic).orElseThrow().partitions().get(0);

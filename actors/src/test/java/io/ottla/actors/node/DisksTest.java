@@ -2,6 +2,7 @@ package io.ottla.actors.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.storage.Disk;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;
@@ -84,7 +85,7 @@ class DisksTest {
     }
 
     private LogDirectory place(int partition) {
-        return disks.place(replica(partition)).home().directory();
+        return disks.place(replica(partition), BrokerSettings.defaults()).home().directory();
     }
 
     private static TopicIdPartition replica(int partition) {

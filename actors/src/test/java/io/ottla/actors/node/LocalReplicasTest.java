@@ -213,6 +213,8 @@ class LocalReplicasTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty())));
     }
 

@@ -35,7 +35,7 @@ class NodeDoorTest {
 
     private final ControllerContact contact = contactOf(IDENTITY);
     private final TestInbox<HeartbeatAnswer> answers = TestInbox.create();
-    private final List<Heartbeat> heard = new ArrayList<>();
+    private final List<NodeActor.Command> heard = new ArrayList<>();
     private final BehaviorTestKit<ToNode> door = BehaviorTestKit.create(
             NodeDoor.create(IDENTITY, contact, new MetadataCache(), new ScriptedProbe(), ActorRef::tell, heard::add));
 

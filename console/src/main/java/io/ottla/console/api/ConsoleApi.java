@@ -30,7 +30,7 @@ public final class ConsoleApi implements AutoCloseable {
         OverviewEndpoints overview = new OverviewEndpoints(backend);
         described = Stream.of(
                         overview.all(),
-                        List.of(new RightsEndpoint(backend).endpoint()),
+                        List.of(new RightsEndpoint(backend).endpoint(), new BalanceEndpoint(backend).endpoint()),
                         new TopicViews(backend).all(),
                         new RecordEndpoints(backend).all(),
                         new GroupViews(backend).all(),

@@ -114,6 +114,18 @@ class RefusedAdminTest {
     }
 
     @Test
+    void rightsOnAllTopicsNeitherShowNorRunTheBalancersPlan() {
+        ConfigResource balancer = new ConfigResource(ConfigResource.Type.TOPIC, "/balance");
+        AlterConfigOp execute = new AlterConfigOp(new ConfigEntry("execute", ""), AlterConfigOp.OpType.SET);
+
+        assertThatThrownBy(carol.describeConfigs(List.of(balancer)).all()::get)
+                .hasCauseInstanceOf(ClusterAuthorizationException.class);
+        assertThatThrownBy(carol.incrementalAlterConfigs(Map.of(balancer, List.of(execute)))
+                        .all()::get)
+                .hasCauseInstanceOf(ClusterAuthorizationException.class);
+    }
+
+    @Test
     void noCallOfTheAdminClientIsLeftOut() {
         List<String> known = new ArrayList<>(AdminRefusals.NOT_REFUSED);
         refusals.all().forEach(refusal -> known.add(refusal.method()));

@@ -309,6 +309,15 @@ class ConsoleApiTest {
     }
 
     @Test
+    void showsTheBalancersPlanToThoseWhoMayDescribeTheCluster() throws Exception {
+        JsonNode plan = get("balance");
+
+        assertThat(plan.path("mode").asText()).isEqualTo("auto");
+        assertThat(plan.at("/brokers/0/replicas_after").asInt()).isGreaterThanOrEqualTo(6);
+        call(403, "bob", API + "balance", "");
+    }
+
+    @Test
     void isDescribedInOpenApi() throws Exception {
         JsonNode document = call(200, "admin", "/openapi.json", "");
         assertThat(List.of(

@@ -77,6 +77,12 @@ public final class Workload implements AutoCloseable {
         return begin(traffic, topic, partitions, Optional.of(new ReplicaLogs(cluster)));
     }
 
+    /** Creates the topic with the default number of copies, which it gets as nodes join, and begins. */
+    public static Workload growing(ClusterOfProcesses cluster, String topic, int partitions, Traffic traffic) {
+        create(cluster.bootstrap(), topic, partitions, -1, 2);
+        return begin(traffic, topic, partitions, Optional.of(new ReplicaLogs(cluster)));
+    }
+
     /** Creates the topic with one copy, and begins. */
     public static Workload single(String bootstrap, String topic, int partitions) {
         create(bootstrap, topic, partitions, 1, 1);

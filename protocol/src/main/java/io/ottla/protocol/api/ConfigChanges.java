@@ -99,6 +99,10 @@ final class ConfigChanges {
                 conclude(asked, SecretRequests.change(cluster, asked));
                 return;
             }
+            if (!replacing && BalanceResource.concerns(asked.resource())) {
+                conclude(asked, BalanceResource.change(cluster, asked));
+                return;
+            }
             Optional<ConfigRefusal> fault = ConfigAccess.fault(cluster, Operation.ALTER_CONFIGS, asked.resource())
                     .or(() -> asked.meansAllTopics()
                             ? Optional.of(ConfigRefusal.invalid("Default topic resources are not allowed."))

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
@@ -39,19 +40,34 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             RequestContext context, DescribeConfigsRequestData request, Reply<DescribeConfigsResponseData> reply) {
         ClusterView cluster = ClusterView.now(broker, access(broker, context));
         List<DescribeConfigsResult> results = new ArrayList<>();
+        CompletionStage<DescribeConfigsResult> balance = null;
         for (DescribeConfigsResource wanted : request.resources()) {
-            results.add(result(cluster, request, wanted));
+            ConfigResource resource =
+                    new ConfigResource(ConfigResource.Type.forId(wanted.resourceType()), wanted.resourceName());
+            DescribeConfigsResult result = new DescribeConfigsResult()
+                    .setResourceType(wanted.resourceType())
+                    .setResourceName(wanted.resourceName());
+            if (!BalanceResource.concerns(resource)) {
+                results.add(filled(cluster, request, wanted, resource, result));
+            } else if (balance == null) {
+                balance = BalanceResource.describe(broker, cluster, result);
+                results.add(result);
+            }
         }
-        reply.complete(new DescribeConfigsResponseData().setResults(results));
+        DescribeConfigsResponseData response = new DescribeConfigsResponseData().setResults(results);
+        if (balance == null) {
+            reply.complete(response);
+        } else {
+            balance.thenRun(() -> reply.complete(response));
+        }
     }
 
-    private DescribeConfigsResult result(
-            ClusterView cluster, DescribeConfigsRequestData request, DescribeConfigsResource wanted) {
-        ConfigResource resource =
-                new ConfigResource(ConfigResource.Type.forId(wanted.resourceType()), wanted.resourceName());
-        DescribeConfigsResult result = new DescribeConfigsResult()
-                .setResourceType(wanted.resourceType())
-                .setResourceName(wanted.resourceName());
+    private DescribeConfigsResult filled(
+            ClusterView cluster,
+            DescribeConfigsRequestData request,
+            DescribeConfigsResource wanted,
+            ConfigResource resource,
+            DescribeConfigsResult result) {
         if (LinkRequests.concerns(resource)) {
             return LinkRequests.describe(cluster, resource.name(), result);
         }

@@ -3,6 +3,7 @@ package io.ottla.protocol.api;
 import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
+import io.ottla.actors.config.Cordon;
 import io.ottla.actors.reply.Reply;
 import java.util.HashSet;
 import java.util.Set;
@@ -35,7 +36,10 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
             reply.complete(refused(Errors.CLUSTER_AUTHORIZATION_FAILED));
             return;
         }
-        LogDirContents contents = new LogDirContents(broker.partitions(), wanted(request.topics()));
+        LogDirContents contents = new LogDirContents(
+                broker.partitions(),
+                wanted(request.topics()),
+                Cordon.of(broker.settings().get()));
         // Asking a volume for its free space may wait for its disk.
         LaterReply.send(
                 ApiKeys.DESCRIBE_LOG_DIRS,

@@ -1,6 +1,7 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.LogDirs;
+import io.ottla.actors.config.Cordon;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.PartitionView;
@@ -20,8 +21,10 @@ import org.apache.kafka.common.protocol.Errors;
 final class LogDirContents {
     private final PartitionRegistry partitions;
     private final Predicate<TopicPartition> wanted;
+    private final Cordon cordon;
 
-    LogDirContents(PartitionRegistry partitions, Predicate<TopicPartition> wanted) {
+    LogDirContents(PartitionRegistry partitions, Predicate<TopicPartition> wanted, Cordon cordon) {
+        this.cordon = cordon;
         this.partitions = partitions;
         this.wanted = wanted;
     }
@@ -38,6 +41,8 @@ final class LogDirContents {
         }
         return result.setErrorCode(Errors.NONE.code())
                 .setTopics(topics(directory))
+                .setIsCordoned(
+                        cordon.covers(Path.of(directory.path()).toAbsolutePath().toString()))
                 .setTotalBytes(directory.totalBytes())
                 .setUsableBytes(directory.usableBytes());
     }

@@ -31,7 +31,12 @@ public final class ReplicaReader {
         this.broker = broker;
         this.replicas = new Replicas(broker.partitions());
         this.throttle = new ReplicationThrottle(
-                ReplicationThrottle.Side.LEADER, broker.nodeId(), broker.metadata(), broker.settings(), Uptime::ms);
+                ReplicationThrottle.Side.LEADER,
+                broker.nodeId(),
+                broker.metadata(),
+                broker.settings(),
+                broker.partitions().moveRates(),
+                Uptime::ms);
     }
 
     /** A follower has named a partition: finds the replica here, and has it told of the follower's progress. */
@@ -101,11 +106,11 @@ public final class ReplicaReader {
             if (place.isUnreported()) {
                 report(place, session, view);
             }
-            boolean counts = throttle.appliesTo(
+            ReplicationThrottle.Limit limit = throttle.limitOf(
                     handle.id().topic(),
                     handle.id().partition(),
                     session.follower().replica());
-            if (counts && throttle.waitMs() > 0) {
+            if (limit != null && limit.waitMs() > 0) {
                 session.defer(place);
                 return Optional.empty();
             }
@@ -120,12 +125,14 @@ public final class ReplicaReader {
     /** These are on their way to the follower. */
     public void sent(ReplicaSession session, List<PartitionRead> reads) {
         for (PartitionRead read : reads) {
-            if (read.bytes() > 0
-                    && throttle.appliesTo(
+            ReplicationThrottle.Limit limit = read.bytes() == 0
+                    ? null
+                    : throttle.limitOf(
                             read.topic(),
                             read.key().partition(),
-                            session.follower().replica())) {
-                throttle.moved(read.bytes());
+                            session.follower().replica());
+            if (limit != null) {
+                limit.moved(read.bytes());
             }
         }
     }

@@ -79,6 +79,11 @@ final class FollowedPartition implements LeaderFeed {
         this.leaderEpoch = leaderEpoch;
     }
 
+    /** Whether the follower's last fetch reached the leader's high watermark. */
+    boolean hasCaughtUp() {
+        return follower.followerLag() == 0;
+    }
+
     @Override
     public void answerReceived() {
         answersReceived.incrementAndGet();

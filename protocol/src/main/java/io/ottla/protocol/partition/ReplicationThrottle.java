@@ -4,15 +4,19 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.Mover;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.MoveRates;
 import io.ottla.actors.partition.state.ByteRate;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds replication back so that moving partitions leaves room for clients (KIP-73): replicas named by a topic, on this node's side, while
- * they are not in sync. Any thread.
+ * Holds replication back so that moving partitions leaves room for clients. It limits replicas that are not in sync: those that a topic
+ * names (KIP-73), and those that the balancer or a decommission adds. Any thread.
  */
 public final class ReplicationThrottle {
     private static final String EVERY_REPLICA = "*";
@@ -20,9 +24,9 @@ public final class ReplicationThrottle {
     private final Side side;
     private final int nodeId;
     private final MetadataCache metadata;
-    private final Supplier<BrokerSettings> settings;
     private final LongSupplier steadyMs;
-    private final ByteRate moved = new ByteRate();
+    private final Limit named;
+    private final Limit moves;
 
     /** Which end of the copying is held back. */
     public enum Side {
@@ -40,32 +44,69 @@ public final class ReplicationThrottle {
         }
     }
 
+    /** A rate that several replicas share. */
+    public final class Limit {
+        private final LongSupplier bytesPerSecond;
+        private final ByteRate moved = new ByteRate();
+
+        private Limit(LongSupplier bytesPerSecond) {
+            this.bytesPerSecond = bytesPerSecond;
+        }
+
+        /** Takes note of bytes that were copied. */
+        public synchronized void moved(long bytes) {
+            moved.moved(bytes, bytesPerSecond.getAsLong(), steadyMs.getAsLong());
+        }
+
+        /** How long to wait before asking again, in milliseconds; 0 when more may be copied. */
+        public synchronized long waitMs() {
+            return moved.waitMs(bytesPerSecond.getAsLong(), steadyMs.getAsLong());
+        }
+    }
+
     /** The throttle of one side of a node; {@code steadyMs} are milliseconds of a clock that does not jump. */
     public ReplicationThrottle(
-            Side side, int nodeId, MetadataCache metadata, Supplier<BrokerSettings> settings, LongSupplier steadyMs) {
+            Side side,
+            int nodeId,
+            MetadataCache metadata,
+            Supplier<BrokerSettings> settings,
+            MoveRates rates,
+            LongSupplier steadyMs) {
         this.side = side;
         this.nodeId = nodeId;
         this.metadata = metadata;
-        this.settings = settings;
         this.steadyMs = steadyMs;
+        named = new Limit(() -> settings.get().getLong(side.rate));
+        moves = new Limit(() -> side == Side.LEADER ? rates.outgoing(settings.get()) : rates.incoming(settings.get()));
     }
 
     /**
-     * Whether copying this partition to a follower counts, and may have to wait.
+     * The limit for copying this partition to a follower; null if there is none.
      *
      * @param follower the node that fetches
      */
-    public boolean appliesTo(String topic, int partition, int follower) {
-        if (bytesPerSecond() == Long.MAX_VALUE) {
-            return false;
-        }
+    public @Nullable Limit limitOf(String topic, int partition, int follower) {
         MetadataImage image = metadata.image();
-        boolean inSync = image.topics()
+        PartitionImage known = image.topics()
                 .topic(topic)
-                .flatMap(known -> known.partition(partition))
-                .filter(known -> known.isr().contains(follower))
-                .isPresent();
-        return !inSync && isNamed(image.config(ConfigResource.topic(topic)).get(side.replicas), partition);
+                .flatMap(one -> one.partition(partition))
+                .orElse(null);
+        if (known == null || known.isr().contains(follower)) {
+            return null;
+        }
+        if (named.bytesPerSecond.getAsLong() != Long.MAX_VALUE
+                && isNamed(image.config(ConfigResource.topic(topic)).get(side.replicas), partition)) {
+            return named;
+        }
+        return known.addingReplicas().contains(follower)
+                        && known.mover().filter(Mover::isThrottled).isPresent()
+                ? moves
+                : null;
+    }
+
+    /** Whether this is the limit of the balancer and of decommissions. */
+    public boolean isOfMoves(Limit limit) {
+        return limit == moves;
     }
 
     private boolean isNamed(@Nullable String replicas, int partition) {
@@ -78,17 +119,11 @@ public final class ReplicationThrottle {
                 .anyMatch(replica -> replica.equals(EVERY_REPLICA) || replica.equals(own));
     }
 
-    /** Takes note of bytes that were copied. */
-    public synchronized void moved(long bytes) {
-        moved.moved(bytes, bytesPerSecond(), steadyMs.getAsLong());
-    }
-
-    /** How long to wait before asking again, in milliseconds; 0 when more may be copied. */
-    public synchronized long waitMs() {
-        return moved.waitMs(bytesPerSecond(), steadyMs.getAsLong());
-    }
-
-    private long bytesPerSecond() {
-        return settings.get().getLong(side.rate);
+    /** How long until a replica that is held back may go on, in milliseconds; 0 if none is held back. */
+    public long waitMs() {
+        return LongStream.of(named.waitMs(), moves.waitMs())
+                .filter(waitMs -> waitMs > 0)
+                .min()
+                .orElse(0);
     }
 }

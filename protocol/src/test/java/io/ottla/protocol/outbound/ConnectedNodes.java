@@ -13,6 +13,7 @@ import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.AppendReply;
+import io.ottla.actors.partition.MoveRates;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.PartitionEvents;
@@ -173,7 +174,14 @@ final class ConnectedNodes implements AutoCloseable {
 
     OutboundContext context(int id, LongSupplier clockMs) {
         return new OutboundContext(
-                system, clusterId, id, metadata, () -> BrokerSettings.of(Map.of()), lost::add, clockMs);
+                system,
+                clusterId,
+                id,
+                metadata,
+                () -> BrokerSettings.of(Map.of()),
+                lost::add,
+                new MoveRates(),
+                clockMs);
     }
 
     /** The fetch streams' clock is behind, so a follower counts as stalled from its first failure. */

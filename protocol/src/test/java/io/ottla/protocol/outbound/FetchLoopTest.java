@@ -19,6 +19,7 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.FetchTrouble;
 import io.ottla.actors.partition.LeaderFeed;
+import io.ottla.actors.partition.MoveRates;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
@@ -79,7 +80,14 @@ class FetchLoopTest {
     private final FrameBuffers buffers = new FrameBuffers(1_000_000);
     private final LeaderStream stream = new LeaderStream(
             new OutboundContext(
-                    kit.system(), "cluster-id", 2, new MetadataCache(), () -> SETTINGS, lost -> {}, clockMs::get),
+                    kit.system(),
+                    "cluster-id",
+                    2,
+                    new MetadataCache(),
+                    () -> SETTINGS,
+                    lost -> {},
+                    new MoveRates(),
+                    clockMs::get),
             NO_SOCKETS,
             LEADER,
             Throttle.NONE,

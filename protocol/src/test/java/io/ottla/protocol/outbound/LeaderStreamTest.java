@@ -9,6 +9,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.LeaderFeed;
+import io.ottla.actors.partition.MoveRates;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
 import java.util.Map;
@@ -26,7 +27,14 @@ class LeaderStreamTest {
                 ConfigFactory.parseString("akka.coordinated-shutdown.run-by-actor-system-terminate = off,"
                         + " akka.logger-startup-timeout = 60s"));
         OutboundContext context = new OutboundContext(
-                system, "cluster-id", 2, new MetadataCache(), () -> BrokerSettings.of(Map.of()), lost -> {}, () -> 0);
+                system,
+                "cluster-id",
+                2,
+                new MetadataCache(),
+                () -> BrokerSettings.of(Map.of()),
+                lost -> {},
+                new MoveRates(),
+                () -> 0);
         LeaderFeed feed = new LeaderStream(
                         context, FetchLoopTest.NO_SOCKETS, 1, Throttle.NONE, new FrameBuffers(1_000_000))
                 .open(0, new PartitionHandle(new TopicIdPartition(new Uuid(5, 5), 0, "orders")));

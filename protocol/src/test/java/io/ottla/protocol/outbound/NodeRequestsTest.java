@@ -13,6 +13,7 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.partition.MoveRates;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.protocol.Sizes;
 import java.io.IOException;
@@ -52,6 +53,7 @@ class NodeRequestsTest {
             metadata,
             () -> BrokerSettings.of(Map.of()),
             lost::add,
+            new MoveRates(),
             () -> System.nanoTime() / 1_000_000);
     private final NodeRequests requests = new NodeRequests(outbound);
 
@@ -102,6 +104,7 @@ class NodeRequestsTest {
                 metadata,
                 () -> BrokerSettings.of(Map.of()),
                 node -> thread.complete(Thread.currentThread().getName()),
+                new MoveRates(),
                 () -> System.nanoTime() / 1_000_000);
         otherListensOn(freePort());
 

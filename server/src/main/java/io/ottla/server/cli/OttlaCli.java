@@ -164,6 +164,7 @@ public final class OttlaCli {
         cluster.addSubcommand(new ClusterInviteCommand(console));
         cluster.addSubcommand(new ClusterSecretCommand(console));
         cluster.addSubcommand(new ClusterLevelCommand(console));
+        cluster.addSubcommand(new ClusterBalanceCommand(console));
         cluster.addSubcommand(new ClusterDecommissionCommand(console));
         root.addSubcommand(new LogCommand());
         Present.in(root.getSubcommands(), "log").addSubcommand(new LogDumpCommand(console));

@@ -62,6 +62,7 @@ public final class NodeStats implements BrokerStats {
                 broker.metadata(),
                 broker.settings(),
                 lost -> {},
+                broker.partitions().moveRates(),
                 Uptime::ms);
         this.groups = new GroupStats(broker, new HighWatermarks(broker, new RemoteHighWatermarks(links)));
     }

@@ -3,6 +3,7 @@ package io.ottla.actors.controller.client;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
+import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.RequestParts;
 import io.ottla.actors.controller.state.ClusterLevel;
@@ -137,6 +138,17 @@ public final class ControllerClient {
                         joined(answers, Controller.PartitionsReassigned::results),
                         last(answers, Controller.PartitionsReassigned::sequenceNr)))
                 .thenCompose(reassigned -> shown(reassigned.sequenceNr(), reassigned, timeout));
+    }
+
+    /** Asks for the balancer's plan and progress. */
+    public CompletionStage<Controller.BalanceDescribed> describeBalance(Duration timeout) {
+        if (!BalanceBoard.of(system).hasBalancer(metadata.image())) {
+            return CompletableFuture.completedFuture(new Controller.BalanceDescribed(
+                    Errors.UNSUPPORTED_VERSION,
+                    "The controller is starting, or its node runs a version without a balancer: upgrade every node.",
+                    Optional.empty()));
+        }
+        return ask(Controller.DescribeBalance::new, timeout);
     }
 
     /** Forgets a broker. */

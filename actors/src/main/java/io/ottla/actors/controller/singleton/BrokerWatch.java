@@ -41,6 +41,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     private final TimerScheduler<Command> timers;
     private final ActorRef<Controller.Command> guardian;
     private final ActorRef<MetadataFeed.Command> feed;
+    private final ActorRef<BalanceKeeper.Command> balancer;
     private final GoneBrokers gone;
     private final ActorRef<HeartbeatAnswer> answers;
     private final Courier courier;
@@ -60,6 +61,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             long epoch,
             ActorRef<Controller.Command> guardian,
             ActorRef<MetadataFeed.Command> feed,
+            ActorRef<BalanceKeeper.Command> balancer,
             Consumer<List<VoterCandidate>> candidates) {
         super(context);
         context.setLoggerName(BrokerWatch.class);
@@ -70,6 +72,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         this.courier = Courier.get(context.getSystem());
         this.guardian = guardian;
         this.feed = feed;
+        this.balancer = balancer;
         this.gone = new GoneBrokers(context, host.nodeId(), host.probe());
         this.voters =
                 new VoterDuty(candidates, QuorumJournal.get(context.getSystem().classicSystem())::decommission);
@@ -91,9 +94,10 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             long epoch,
             ActorRef<Controller.Command> guardian,
             ActorRef<MetadataFeed.Command> feed,
+            ActorRef<BalanceKeeper.Command> balancer,
             Consumer<List<VoterCandidate>> candidates) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new BrokerWatch(context, timers, host, epoch, guardian, feed, candidates)));
+                timers -> new BrokerWatch(context, timers, host, epoch, guardian, feed, balancer, candidates)));
     }
 
     /** What it is told. */
@@ -135,12 +139,17 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
                             .map(BrokerImage::incarnation)
                             .toList());
         }
+        tellBalancer();
         if (first) {
             image.brokers().values().forEach(this::beat);
             gone.lookAtAll(image);
             fenceDowned();
         }
         return this;
+    }
+
+    private void tellBalancer() {
+        balancer.tell(new BalanceKeeper.Advanced(image, Map.copyOf(reads)));
     }
 
     /** A downed node restarts as another incarnation, so its broker gets no new interval (safety rule M2). */
@@ -222,7 +231,9 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         }
         long now = nowMs();
         book.heard(broker.id(), broker.incarnation(), now);
-        reads.put(broker.incarnation(), answer.level());
+        if (reads.put(broker.incarnation(), answer.level()) == null) {
+            tellBalancer();
+        }
         feed.tell(new MetadataFeed.BrokerHas(broker.id(), broker.incarnation(), answer.has()));
         if (answer.ready()
                 && !broker.inControlledShutdown()

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.RequestParts;
 import io.ottla.actors.controller.state.ControllerDecisions;
@@ -89,7 +90,13 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
      */
     public static Behavior<Controller.Command> create(int nodeId, ControllerDecisions decisions, PeerProbe probe) {
         return create(
-                new ControllerHost(nodeId, new ClusterGate(), probe, () -> LivenessTiming.DEFAULT, Set::of),
+                new ControllerHost(
+                        nodeId,
+                        new ClusterGate(),
+                        probe,
+                        () -> LivenessTiming.DEFAULT,
+                        Set::of,
+                        BrokerSettings.defaults()),
                 decisions,
                 newer -> {});
     }
@@ -141,6 +148,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
                 .onMessage(WriterIsFree.class, this::onWriterIsFree)
                 .onMessage(Controller.RequestPart.class, this::onRequestPart)
                 .onMessage(Controller.MetadataMissing.class, this::onMetadataMissing)
+                .onMessage(Controller.DescribeBalance.class, this::onDescribeBalance)
                 .onMessage(Controller.BrokerLooksGone.class, this::onBrokerLooksGone)
                 .onMessage(
                         Controller.RegisterBroker.class,
@@ -282,6 +290,15 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
     private Behavior<Controller.Command> onBrokerLooksGone(Controller.BrokerLooksGone gone) {
         if (session != null) {
             session.watch().tell(new BrokerWatch.LooksGone(gone.brokerId(), gone.incarnation(), gone.witness()));
+        }
+        return this;
+    }
+
+    private Behavior<Controller.Command> onDescribeBalance(Controller.DescribeBalance request) {
+        if (session == null) {
+            request.refuse(Errors.NOT_CONTROLLER, "The controller is starting; try again.");
+        } else {
+            session.balancer().tell(new BalanceKeeper.Describe(request));
         }
         return this;
     }

@@ -1,5 +1,6 @@
 package io.ottla.actors.controller.singleton;
 
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.state.LivenessTiming;
 import io.ottla.actors.membership.PeerProbe;
 import io.ottla.actors.remote.ClusterGate;
@@ -14,10 +15,12 @@ import java.util.function.Supplier;
  * @param probe looks whether a process is gone
  * @param timing when silence means that a broker is gone; it may change while the controller runs
  * @param downed the addresses of the nodes that were just downed
+ * @param settings those that the node was started with
  */
 public record ControllerHost(
         int nodeId,
         ClusterGate cluster,
         PeerProbe probe,
         Supplier<LivenessTiming> timing,
-        Supplier<Set<NodeAddress>> downed) {}
+        Supplier<Set<NodeAddress>> downed,
+        BrokerSettings settings) {}

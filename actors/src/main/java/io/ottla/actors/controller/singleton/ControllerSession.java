@@ -1,6 +1,7 @@
 package io.ottla.actors.controller.singleton;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.ControllerDecisions;
@@ -15,12 +16,14 @@ import java.util.List;
  * @param writer decides and commits
  * @param feed sends the metadata to the brokers
  * @param watch watches the brokers
+ * @param balancer plans the moves of replicas
  */
 record ControllerSession(
         long epoch,
         ActorRef<MetadataWriter.Command> writer,
         ActorRef<MetadataFeed.Command> feed,
-        ActorRef<BrokerWatch.Command> watch) {
+        ActorRef<BrokerWatch.Command> watch,
+        ActorRef<BalanceKeeper.Command> balancer) {
 
     /** Starts them as children of the guardian, which watches each of them: without one the others are of no use. */
     static ControllerSession start(
@@ -32,14 +35,19 @@ record ControllerSession(
         QuorumJournal journal = QuorumJournal.get(guardian.getSystem().classicSystem());
         ActorRef<MetadataFeed.Command> feed =
                 guardian.spawn(MetadataFeed.create(epoch, host.cluster()), "feed-" + epoch);
+        ActorRef<BalanceKeeper.Command> balancer = guardian.spawn(
+                BalanceKeeper.create(host, epoch, guardian.getSelf()),
+                "balancer-" + epoch,
+                DispatcherSelector.blocking());
         ActorRef<BrokerWatch.Command> watch = guardian.spawn(
-                BrokerWatch.create(host, epoch, guardian.getSelf(), feed, journal::candidates), "watch-" + epoch);
+                BrokerWatch.create(host, epoch, guardian.getSelf(), feed, balancer, journal::candidates),
+                "watch-" + epoch);
         int snapshotEvery = guardian.getSystem().settings().config().getInt("ottla.controller.snapshot-every-events");
         MetadataWriter.Term term = new MetadataWriter.Term(
                 host.nodeId(), epoch, snapshotEvery, () -> journal.confirm(taken), guardian.getSelf(), feed, watch);
         ActorRef<MetadataWriter.Command> writer =
                 guardian.spawn(MetadataWriter.create(term, decisions), "writer-" + epoch);
-        ControllerSession session = new ControllerSession(epoch, writer, feed, watch);
+        ControllerSession session = new ControllerSession(epoch, writer, feed, watch, balancer);
         for (ActorRef<?> actor : session.actors()) {
             guardian.watch(actor);
         }
@@ -59,6 +67,6 @@ record ControllerSession(
     }
 
     private List<ActorRef<?>> actors() {
-        return List.of(writer, feed, watch);
+        return List.of(writer, feed, watch, balancer);
     }
 }

@@ -1,8 +1,8 @@
 package io.ottla.actors.controller.singleton;
 
-import io.ottla.actors.controller.state.DrainedBrokers;
 import io.ottla.actors.journal.state.VoterCandidate;
 import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.Comparator;

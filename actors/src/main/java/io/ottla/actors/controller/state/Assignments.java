@@ -1,5 +1,6 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,8 +12,10 @@ import org.apache.kafka.common.protocol.Errors;
 /** Replica assignments against the brokers there are: made by {@link Placement}, or checked when given by hand. */
 final class Assignments {
     private final MetadataImage image;
+    private final BrokerLoads loads;
 
-    Assignments(MetadataImage image) {
+    Assignments(MetadataImage image, BrokerLoads loads) {
+        this.loads = loads;
         this.image = image;
     }
 
@@ -31,7 +34,11 @@ final class Assignments {
         List<Placement.Site> active = sites(true);
         List<Placement.Site> asleep = sites(false);
         if (active.isEmpty()) {
-            throw new CommandRejectedException(Errors.INVALID_REPLICATION_FACTOR, "All brokers are currently fenced.");
+            throw new CommandRejectedException(
+                    Errors.INVALID_REPLICATION_FACTOR,
+                    anyCordoned()
+                            ? "All brokers are currently fenced, or have all their log directories cordoned."
+                            : "All brokers are currently fenced.");
         }
         int known = active.size() + asleep.size();
         if (replicationFactor > known && !clamped) {
@@ -39,9 +46,45 @@ final class Assignments {
                     Errors.INVALID_REPLICATION_FACTOR,
                     "Unable to replicate the partition " + replicationFactor
                             + " time(s): The target replication factor of " + replicationFactor
-                            + " cannot be reached because only " + known + " broker(s) are registered.");
+                            + " cannot be reached because only " + known + " broker(s) are registered"
+                            + (anyCordoned() ? " and have a log directory that is not cordoned." : "."));
         }
-        return new Placement(active, asleep).place(count, Math.min(replicationFactor, known), start);
+        int copies = Math.min(replicationFactor, known);
+        Placement placement = new Placement(withRoom(active, copies), asleep);
+        List<List<Integer>> placed =
+                placement.place(count, copies, placement.emptiestStart(count, copies, start, loads));
+        placed.forEach(loads::placed);
+        return placed;
+    }
+
+    /** Leaves out the brokers whose disks are full, as long as the others give as many replicas and racks. */
+    private List<Placement.Site> withRoom(List<Placement.Site> active, int copies) {
+        List<Placement.Site> roomy = active.stream()
+                .filter(site -> !loads.disks().isFull(image, site.brokerId()))
+                .toList();
+        return roomy.size() >= copies && racks(roomy) >= Math.min(copies, racks(active)) ? roomy : active;
+    }
+
+    private static long racks(List<Placement.Site> sites) {
+        return sites.stream().map(Placement.Site::failureDomain).distinct().count();
+    }
+
+    private boolean anyCordoned() {
+        return image.brokers().keySet().stream().anyMatch(this::isCordoned);
+    }
+
+    private boolean isCordoned(int broker) {
+        return loads.disks().isCordoned(image, broker);
+    }
+
+    /** Refuses new replicas on a broker whose directories are all cordoned (KIP-1066). */
+    void checkOpen(List<Integer> added) {
+        added.stream().filter(this::isCordoned).findFirst().ifPresent(id -> {
+            throw new CommandRejectedException(
+                    Errors.INVALID_REPLICA_ASSIGNMENT,
+                    "The manual partition assignment includes broker " + id
+                            + ", but all its log directories are cordoned.");
+        });
     }
 
     /** The brokers that may be given replicas: those that can take them now, or those that will when they are back. */
@@ -50,6 +93,7 @@ final class Assignments {
         Set<Integer> drained = DrainedBrokers.of(image);
         return image.brokers().values().stream()
                 .filter(broker -> brokers.isActive(broker.id()) == active && !drained.contains(broker.id()))
+                .filter(broker -> !isCordoned(broker.id()))
                 .map(broker -> new Placement.Site(broker.id(), broker.rack()))
                 .toList();
     }
@@ -84,6 +128,7 @@ final class Assignments {
 
     private void check(List<Integer> replicas, int replicationFactor) {
         check(replicas);
+        checkOpen(replicas);
         if (replicas.size() != replicationFactor) {
             throw new CommandRejectedException(
                     Errors.INVALID_REPLICA_ASSIGNMENT,

@@ -1,9 +1,11 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.Mover;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,17 +35,16 @@ public final class ClusterLevel {
      * level, and {@link FirstLevel} decides when all of them are there.
      */
     static List<MetadataEvent> begin(int nodes) {
-        return List.of(
-                nodes <= 1
-                        ? new MetadataEvent.ClusterLevelRaised(NEWEST)
-                        : new MetadataEvent.FeatureChanged(KEY, -nodes));
+        return nodes <= 1 ? settleAt(NEWEST) : List.of(new MetadataEvent.FeatureChanged(KEY, -nodes));
     }
 
-    /** The event that gives a new cluster this level. The first release cannot read the event of the higher ones. */
-    static MetadataEvent settleAt(int level) {
-        return level > FIRST
-                ? new MetadataEvent.ClusterLevelRaised(level)
-                : new MetadataEvent.FeatureChanged(KEY, FIRST);
+    /** The events that give a new cluster this level. The first release cannot read the event of the higher ones. */
+    static List<MetadataEvent> settleAt(int level) {
+        if (level == FIRST) {
+            return List.of(new MetadataEvent.FeatureChanged(KEY, FIRST));
+        }
+        MetadataEvent raised = new MetadataEvent.ClusterLevelRaised(level);
+        return level < Mover.LEVEL ? List.of(raised) : List.of(raised, BalanceRun.ofNewCluster());
     }
 
     /** How many nodes begin a cluster whose level is not decided. */

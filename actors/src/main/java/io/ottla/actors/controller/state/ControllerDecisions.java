@@ -1,6 +1,7 @@
 package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MetadataEvent;
@@ -32,6 +33,9 @@ public final class ControllerDecisions {
     private final SecurityDecisions security = new SecurityDecisions();
     private final FirstLevel firstLevel = new FirstLevel();
     private final Upkeep upkeep;
+    private final BrokerLoads loads = new BrokerLoads();
+    private final BalanceDecisions balance;
+    private final BalanceRequests balanceRequests;
     private final int firstNodes;
 
     /** What the living processes read, as of the last look at them. */
@@ -50,14 +54,16 @@ public final class ControllerDecisions {
     public ControllerDecisions(ControllerDefaults defaults, RandomGenerator random, int firstNodes) {
         this.firstNodes = firstNodes;
         PartitionRules rules = defaults.rules();
-        topics = new TopicDecisions(defaults, random);
+        topics = new TopicDecisions(defaults, random, loads);
         configs = new ConfigDecisions(rules);
         brokers = new BrokerDecisions(rules);
         registrations = new RegistrationDecisions(brokers);
         isrs = new IsrDecisions(rules);
         elections = new ElectionDecisions(rules);
-        reassignments = new ReassignmentDecisions(rules);
-        upkeep = new Upkeep(defaults.upkeep(), rules);
+        reassignments = new ReassignmentDecisions(rules, loads);
+        upkeep = new Upkeep(defaults.upkeep(), rules, loads);
+        balance = new BalanceDecisions(rules);
+        balanceRequests = new BalanceRequests(rules, loads);
     }
 
     /** What the first controller of a new cluster writes. */
@@ -147,6 +153,11 @@ public final class ControllerDecisions {
             return changed(new Decision<>(events, decision.answer()), update.replyTo()::tell);
         } else if (command instanceof Controller.Tend tend) {
             return silent(tend(image, tend));
+        } else if (command instanceof BalanceDecisions.Rebalance rebalance) {
+            return balance.rebalance(image, rebalance);
+        } else if (command instanceof KnownDisks disks) {
+            loads.know(disks);
+            return silent(List.of());
         }
         throw new IllegalStateException("command without a rule: " + command);
     }
@@ -161,6 +172,7 @@ public final class ControllerDecisions {
 
     private List<MetadataEvent> tend(MetadataImage image, Controller.Tend tend) {
         reads = tend.reads();
+        loads.count(image);
 
         List<MetadataEvent> events = new ArrayList<>(firstLevel.tend(image, tend));
         events.addAll(upkeep.tend(MetadataReplay.replay(image, events), tend.answering(), tend.nowMs()));
@@ -172,6 +184,9 @@ public final class ControllerDecisions {
         ConfigResource resource = change.resource();
         if (resource.equals(NodeSecret.PLACE)) {
             return SecretDecisions.alter(image, change, reads);
+        }
+        if (resource.equals(BalanceRun.PLACE)) {
+            return balanceRequests.alter(image, change);
         }
         return resource.type() == ConfigResource.Type.TOPIC && Links.isPath(resource.name())
                 ? LinkDecisions.alter(image, change, topics)

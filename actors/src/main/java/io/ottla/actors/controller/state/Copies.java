@@ -9,17 +9,12 @@ import java.util.stream.IntStream;
 final class Copies {
     private Copies() {}
 
-    /** As many as an operator gave this partition; else as many as were asked for its topic. */
-    static int wanted(TopicImage topic, PartitionImage partition) {
-        return partition.copies() > 0 ? partition.copies() : topic.replicationFactor();
-    }
-
     /**
-     * As many of them as are assigned, those on their way included. In a small cluster that is fewer. One more that was made in the
+     * As many of the wanted replicas as are assigned, those on their way included. In a small cluster that is fewer. One more that was made in the
      * place of a replica that is gone does not count.
      */
     static int present(TopicImage topic, PartitionImage partition) {
-        return Math.min(wanted(topic, partition), Moves.target(partition).size());
+        return Math.min(topic.wantedReplicas(partition), Moves.target(partition).size());
     }
 
     /** Whether its own number equals its topic's, and it still lists a replica that healing has replaced. */

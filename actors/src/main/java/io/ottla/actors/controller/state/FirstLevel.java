@@ -55,6 +55,6 @@ final class FirstLevel {
         int level = nodes.stream()
                 .map(id -> ClusterLevel.read(readsById.getOrDefault(id, 0)))
                 .reduce(Feature.OTTLA_VERSION.max(), Math::min);
-        return List.of(ClusterLevel.settleAt(level));
+        return ClusterLevel.settleAt(level);
     }
 }

@@ -60,7 +60,7 @@ public final class HealingPause {
             for (PartitionImage partition : topic.partitions()) {
                 List<Integer> holders = Moves.holders(partition);
                 List<Integer> away = absent.stream().filter(holders::contains).toList();
-                int count = Copies.wanted(topic, partition) - (holders.size() - away.size());
+                int count = topic.wantedReplicas(partition) - (holders.size() - away.size());
                 if (count > 0) {
                     result.add(new Shortfall(away, count));
                 }

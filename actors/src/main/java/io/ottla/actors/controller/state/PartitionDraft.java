@@ -3,6 +3,7 @@ package io.ottla.actors.controller.state;
 import io.ottla.actors.controller.state.LeaderElection.Elected;
 import io.ottla.actors.controller.state.LeaderElection.Ground;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
+import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -38,6 +39,8 @@ final class PartitionDraft {
     private int leader;
     private int lastKnownLeader;
     private int copies;
+    private Optional<Mover> mover;
+    private boolean pinned;
     private boolean elrCleared;
     private boolean preferred;
     private boolean unclean;
@@ -63,6 +66,8 @@ final class PartitionDraft {
         unclean = rules.unclean();
         emptied = new LinkedHashSet<>(before.emptied());
         copies = before.copies();
+        mover = before.mover();
+        pinned = before.pinned();
     }
 
     /** Which partition it is. */
@@ -87,6 +92,18 @@ final class PartitionDraft {
     /** An operator gives the partition another number of replicas. Where older nodes would not read that, its topic gets it. */
     PartitionDraft meantToHave(int replicasOfItsOwn) {
         copies = brokers.read(SAYS_MORE) ? replicasOfItsOwn : 0;
+        return this;
+    }
+
+    /** Names who begins the reassignment, where all nodes read that. */
+    PartitionDraft movedBy(Mover who) {
+        mover = Optional.of(who).filter(unused -> brokers.read(Mover.LEVEL));
+        return this;
+    }
+
+    /** An operator places the partition, or hands it back to the balancer. Older nodes would not read that. */
+    PartitionDraft pinned(boolean byOperator) {
+        pinned = byOperator && brokers.read(Mover.LEVEL);
         return this;
     }
 
@@ -314,7 +331,9 @@ final class PartitionDraft {
                 changed(adding, before.addingReplicas()),
                 changed(removing, before.removingReplicas()),
                 changed(List.copyOf(emptied), before.emptied()),
-                changed(copies, before.copies()));
+                changed(copies, before.copies()),
+                mover.filter(who -> !before.isMovedBy(who) && !(adding.isEmpty() && removing.isEmpty())),
+                changed(pinned, before.pinned()));
         boolean same = !newEpoch
                 && isr.equals(before.isr())
                 && change.elr().isEmpty()
@@ -323,7 +342,9 @@ final class PartitionDraft {
                 && change.addingReplicas().isEmpty()
                 && change.removingReplicas().isEmpty()
                 && change.emptied().isEmpty()
-                && change.copies().isEmpty();
+                && change.copies().isEmpty()
+                && change.mover().isEmpty()
+                && change.pinned().isEmpty();
         return same ? Optional.empty() : Optional.of(change);
     }
 

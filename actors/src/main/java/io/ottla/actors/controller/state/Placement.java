@@ -25,7 +25,12 @@ final class Placement {
     private final Map<Integer, String> racks = new HashMap<>();
 
     /** Where a broker stands. */
-    record Site(int brokerId, Optional<String> rack) {}
+    record Site(int brokerId, Optional<String> rack) {
+        /** A broker that does not tell its rack shares one with nobody. */
+        String failureDomain() {
+            return rack.orElse("\0" + brokerId);
+        }
+    }
 
     /** A placement over these brokers, which are all awake; there must be at least one. */
     Placement(List<Site> sites) {
@@ -39,9 +44,8 @@ final class Placement {
      * @param asleep those that can hold a copy when they are back
      */
     Placement(List<Site> awake, List<Site> asleep) {
-        // A broker that does not tell its rack shares one with nobody.
         Stream.concat(awake.stream(), asleep.stream())
-                .forEach(site -> racks.put(site.brokerId(), site.rack().orElse("\0" + site.brokerId())));
+                .forEach(site -> racks.put(site.brokerId(), site.failureDomain()));
         ring = alternateRacks(awake);
         this.asleep = alternateRacks(asleep);
     }
@@ -63,6 +67,37 @@ final class Placement {
             result.add(replicas(leader, replicationFactor, partition / ring.size()));
         }
         return result;
+    }
+
+    /**
+     * The start at which the partitions beyond whole rounds of the ring go to the brokers with the fewest replicas, then the fewest leaders.
+     *
+     * @param drawn decides between equal starts; any number
+     */
+    int emptiestStart(int count, int replicationFactor, int drawn, BrokerLoads loads) {
+        int size = ring.size();
+        int rest = count % size;
+        long[] replicas = new long[size];
+        long[] leaders = new long[size];
+        for (int leader = 0; leader < size && rest > 0; leader++) {
+            int load = replicas(leader, replicationFactor, count / size).stream()
+                    .mapToInt(loads::replicas)
+                    .sum();
+            for (int partition = 0; partition < rest; partition++) {
+                int start = Math.floorMod(leader - partition, size);
+                replicas[start] += load;
+                leaders[start] += loads.leaders(ring.get(leader));
+            }
+        }
+        int best = Math.floorMod(drawn, size);
+        for (int step = 1, first = best; step < size; step++) {
+            int start = (first + step) % size;
+            if (replicas[start] < replicas[best]
+                    || (replicas[start] == replicas[best] && leaders[start] < leaders[best])) {
+                best = start;
+            }
+        }
+        return best;
     }
 
     private List<Integer> replicas(int leader, int replicationFactor, int round) {

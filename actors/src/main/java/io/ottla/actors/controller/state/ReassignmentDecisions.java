@@ -5,6 +5,7 @@ import io.ottla.actors.controller.Controller.PartitionResult;
 import io.ottla.actors.controller.Controller.Reassignment;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import java.util.ArrayList;
@@ -15,8 +16,10 @@ import org.apache.kafka.common.protocol.Errors;
 /** Decides about reassignments that an operator asks for (KIP-455): each partition for itself. */
 final class ReassignmentDecisions {
     private final PartitionRules defaults;
+    private final BrokerLoads loads;
 
-    ReassignmentDecisions(PartitionRules defaults) {
+    ReassignmentDecisions(PartitionRules defaults, BrokerLoads loads) {
+        this.loads = loads;
         this.defaults = defaults;
     }
 
@@ -47,7 +50,10 @@ final class ReassignmentDecisions {
             PartitionImage partition,
             List<Integer> target,
             boolean factorMayChange) {
-        new Assignments(image).check(target);
+        Assignments assignments = new Assignments(image, loads);
+        assignments.check(target);
+        assignments.checkOpen(
+                target.stream().filter(id -> !partition.replicas().contains(id)).toList());
         int copies = Copies.present(topic, partition);
         if (!factorMayChange && target.size() != copies) {
             throw new CommandRejectedException(
@@ -55,7 +61,9 @@ final class ReassignmentDecisions {
                     "The replication factor is changed from " + copies + " to " + target.size()
                             + ", but the request does not allow that.");
         }
-        PartitionDraft draft = Moves.begin(draft(image, topic, partition), partition, target);
+        PartitionDraft draft = Moves.begin(draft(image, topic, partition), partition, target)
+                .movedBy(Mover.OPERATOR)
+                .pinned(true);
         if (Copies.isHealedAtTopicFactor(topic, partition)) {
             // Zero also means the topic's factor, and tells a later cancel that this move did not change it.
             draft.meantToHave(0);
@@ -87,7 +95,7 @@ final class ReassignmentDecisions {
 
     /** Each partition has the number that it was given; the topic follows when all agree. */
     private static int commonSize(TopicImage topic, PartitionImage changed, int size) {
-        return others(topic, changed).allMatch(other -> Copies.wanted(topic, other) == size)
+        return others(topic, changed).allMatch(other -> topic.wantedReplicas(other) == size)
                 ? size
                 : topic.replicationFactor();
     }

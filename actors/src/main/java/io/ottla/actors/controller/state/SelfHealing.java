@@ -1,8 +1,10 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import java.util.ArrayList;
@@ -51,27 +53,29 @@ final class SelfHealing {
 
         static Purpose of(TopicImage topic, PartitionImage partition, List<Integer> target) {
             boolean adds = !Moves.original(partition).containsAll(target);
-            return adds && target.size() <= Copies.wanted(topic, partition) ? GROWTH : REPAIR;
+            return adds && target.size() <= topic.wantedReplicas(partition) ? GROWTH : REPAIR;
         }
     }
 
     /** The reassignments to begin now. */
-    List<MetadataEvent> plan(MetadataImage image, Brokers known) {
+    List<MetadataEvent> plan(MetadataImage image, Brokers known, KnownDisks disks) {
         BrokerStates states = new BrokerStates(image);
         Set<Integer> drained = DrainedBrokers.of(image);
-        ReplicaSites sites = new ReplicaSites(image, drained);
+        ReplicaSites sites = new ReplicaSites(image, drained, disks);
         Map<Purpose, Integer> running = underWay(image);
         List<PartitionChange> changes = new ArrayList<>();
         for (TopicImage topic : image.topics().all()) {
             PartitionRules rules = defaults.of(image, topic.name());
             for (PartitionImage partition : topic.partitions()) {
                 // A running move is changed despite the limit: giving up its target may be what makes room.
-                new Patient(image, partition, Copies.wanted(topic, partition), known, drained)
-                        .target(sites)
+                Patient patient = new Patient(image, partition, topic.wantedReplicas(partition), known, drained);
+                patient.target(sites)
                         .filter(target ->
                                 partition.isReassigning() || takeSlot(running, Purpose.of(topic, partition, target)))
+                        .map(target -> patient.ordered(target, sites))
                         .flatMap(target -> Moves.begin(
                                         new PartitionDraft(topic.id(), partition, rules, states), partition, target)
+                                .movedBy(patient.mover())
                                 .change())
                         .ifPresent(changes::add);
             }
@@ -105,7 +109,13 @@ final class SelfHealing {
                 return Optional.empty();
             }
             if (partition.isReassigning()) {
-                return Moves.onlyAdds(partition) ? withoutLostTargets() : aroundTheLost(sites);
+                if (Moves.onlyAdds(partition)) {
+                    return withoutLostTargets();
+                }
+                // The balancer's move is taken back when its target is gone (safety rule B7).
+                return withoutLostTargets()
+                        .filter(original -> partition.isMovedBy(Mover.BALANCER))
+                        .or(() -> aroundTheLost(sites));
             }
             List<Integer> kept = staying(partition.replicas());
             if (kept.size() < wanted) {
@@ -115,6 +125,25 @@ final class SelfHealing {
                 }
             }
             return withoutSurplus(kept, sites);
+        }
+
+        /** Healing spreads the preferred leaders when a partition grows, and when its first replica leaves. */
+        List<Integer> ordered(List<Integer> target, ReplicaSites sites) {
+            boolean grows = target.size() > partition.replicas().size() && target.size() <= wanted;
+            boolean losesFirst = !target.contains(partition.replicas().get(0));
+            return !partition.isReassigning() && !partition.pinned() && (grows || losesFirst)
+                    ? sites.withLeader(partition.replicas(), target)
+                    : target;
+        }
+
+        /** A partition that only has to leave a decommissioned broker lacks nothing, so its copying may be throttled. */
+        Mover mover() {
+            if (partition.isMovedBy(Mover.OPERATOR)) {
+                return Mover.OPERATOR;
+            }
+            boolean decommission =
+                    partition.isr().size() >= wanted && partition.isr().stream().anyMatch(drained::contains);
+            return decommission ? Mover.DECOMMISSION : Mover.HEALING;
         }
 
         /** A replica is not waited for on a broker that went away for good before it had it. */

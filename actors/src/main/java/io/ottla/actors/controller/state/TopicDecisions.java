@@ -22,6 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
 public final class TopicDecisions {
     private final ControllerDefaults defaults;
     private final RandomGenerator random;
+    private final BrokerLoads loads;
 
     /**
      * Decides with these defaults.
@@ -29,6 +30,11 @@ public final class TopicDecisions {
      * @param random draws topic ids and where the first leader of a topic stands
      */
     public TopicDecisions(ControllerDefaults defaults, RandomGenerator random) {
+        this(defaults, random, new BrokerLoads());
+    }
+
+    TopicDecisions(ControllerDefaults defaults, RandomGenerator random, BrokerLoads loads) {
+        this.loads = loads;
         this.defaults = defaults;
         this.random = random;
     }
@@ -73,7 +79,7 @@ public final class TopicDecisions {
     /** With {@code mayClamp}, fewer replicas do while fewer brokers are registered (safety rule C7). */
     List<MetadataEvent> creation(MetadataImage image, NewTopic wanted, boolean mayClamp) {
         checkName(image, wanted.name());
-        Assignments assignments = new Assignments(image);
+        Assignments assignments = new Assignments(image, loads);
         boolean internal = Topic.isInternal(wanted.name());
         List<List<Integer>> placed;
         int replicationFactor;
@@ -95,6 +101,9 @@ public final class TopicDecisions {
                 .forEach((name, value) -> events.add(new MetadataEvent.ConfigChanged(
                         ConfigResource.topic(wanted.name()), name, Optional.of(value))));
         events.addAll(withoutSleepers(MetadataReplay.replay(image, events), id, 0));
+        if (!wanted.assignments().isEmpty()) {
+            events.addAll(pinned(MetadataReplay.replay(image, events), id, 0));
+        }
         return events;
     }
 
@@ -107,6 +116,15 @@ public final class TopicDecisions {
                         partition -> partition.partition() >= firstNew
                                 && partition.isr().stream().anyMatch(one -> !brokers.isActive(one)),
                         PartitionDraft::forgetInactive);
+    }
+
+    /** The balancer leaves partitions that were placed by hand alone (safety rule B4). */
+    private List<MetadataEvent> pinned(MetadataImage image, Uuid id, int firstNew) {
+        return new PartitionSweep(image, defaults.rules())
+                .of(
+                        image.topics().topic(id).stream().toList(),
+                        partition -> partition.partition() >= firstNew,
+                        draft -> draft.pinned(true));
     }
 
     List<MetadataEvent> growth(MetadataImage image, MorePartitions wanted) {
@@ -128,7 +146,7 @@ public final class TopicDecisions {
                     Errors.INVALID_PARTITIONS, "Topic already has " + present + " partition(s).");
         }
         checkPartitionCount(wanted.total());
-        Assignments assignments = new Assignments(image);
+        Assignments assignments = new Assignments(image, loads);
         List<List<Integer>> placed = wanted.assignments().isEmpty()
                 ? assignments.place(more, topic.replicationFactor(), true, random.nextInt())
                 : assignments.manual(
@@ -138,6 +156,9 @@ public final class TopicDecisions {
         List<MetadataEvent> events = new ArrayList<>();
         events.add(new MetadataEvent.PartitionsAdded(topic.id(), placed));
         events.addAll(withoutSleepers(MetadataReplay.replay(image, events), topic.id(), present));
+        if (!wanted.assignments().isEmpty()) {
+            events.addAll(pinned(MetadataReplay.replay(image, events), topic.id(), present));
+        }
         return events;
     }
 

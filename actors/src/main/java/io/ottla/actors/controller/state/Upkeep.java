@@ -19,6 +19,7 @@ final class Upkeep {
 
     private final UpkeepSettings settings;
     private final PartitionRules defaults;
+    private final BrokerLoads loads;
     private final SelfHealing healing;
     private final LeaderBalance balance;
     private final AbsenceBook absences = new AbsenceBook();
@@ -27,9 +28,10 @@ final class Upkeep {
     private Optional<String> blockedDecommission = Optional.empty();
 
     /** What healing was decided on: the same once more gives nothing new. */
-    private record Look(long sequenceNr, Brokers brokers) {}
+    private record Look(long sequenceNr, Brokers brokers, KnownDisks disks) {}
 
-    Upkeep(UpkeepSettings settings, PartitionRules defaults) {
+    Upkeep(UpkeepSettings settings, PartitionRules defaults, BrokerLoads loads) {
+        this.loads = loads;
         this.settings = settings;
         this.defaults = defaults;
         healing = new SelfHealing(defaults);
@@ -44,7 +46,7 @@ final class Upkeep {
      */
     List<MetadataEvent> tend(MetadataImage image, Set<Integer> answering, long nowMs) {
         absences.observe(image, answering, nowMs);
-        blockedDecommission = DrainedBrokers.whyBlocked(image, absences.goneFor(TELL_AFTER_MS));
+        blockedDecommission = BlockedDecommission.why(image, absences.goneFor(TELL_AFTER_MS), loads.disks());
         List<MetadataEvent> events = new ArrayList<>(heal(image));
         if (settings.balanceLeaders() && isTimeToBalance(nowMs)) {
             events.addAll(balance.round(MetadataReplay.replay(image, events)));
@@ -68,13 +70,13 @@ final class Upkeep {
         boolean healsLost = afterMs > 0 && !absences.isPaused();
         Brokers brokers = new Brokers(
                 healsLost ? absences.goneFor(afterMs) : Set.of(), healsLost ? absences.backFor(afterMs) : Set.of());
-        Look look = new Look(image.sequenceNr(), brokers);
+        Look look = new Look(image.sequenceNr(), brokers, loads.disks());
         if (lastHealing.equals(Optional.of(look))) {
             return List.of();
         }
         lastHealing = Optional.of(look);
         List<MetadataEvent> events = new ArrayList<>(settleEligible(image));
-        events.addAll(healing.plan(MetadataReplay.replay(image, events), brokers));
+        events.addAll(healing.plan(MetadataReplay.replay(image, events), brokers, loads.disks()));
         return events;
     }
 

@@ -1,7 +1,7 @@
 package io.ottla.actors.health.state;
 
-import io.ottla.actors.controller.state.DrainedBrokers;
 import io.ottla.actors.journal.state.VoterPlan;
+import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.RestartSafety;
 import java.util.ArrayList;

@@ -8,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.serialization.SerializationExtension;
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.BrokerLink.Content;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.client.ControllerClient;
@@ -75,7 +76,7 @@ class ControllerOverNodesTest {
         gate.belongTo("cluster");
         return first.spawn(
                 ControllerGuardian.create(
-                        new ControllerHost(1, gate, probe, timing::get, downed::get),
+                        new ControllerHost(1, gate, probe, timing::get, downed::get, BrokerSettings.defaults()),
                         new ControllerDecisions(new ControllerDefaults(1, 1, 20_000), new Random(1)),
                         newer -> {}),
                 name);

@@ -87,7 +87,9 @@ class CopiesTest {
         MetadataImage three = Clusters.inSync(applied(two, 0, Optional.of(List.of(1, 2, 3))), "orders", 1, 2, 3);
         MetadataImage lost = Clusters.fenced(three, 3);
         MetadataImage healing = MetadataReplay.replay(
-                lost, new SelfHealing(PartitionRules.DEFAULT).plan(lost, new SelfHealing.Brokers(Set.of(3), Set.of())));
+                lost,
+                new SelfHealing(PartitionRules.DEFAULT)
+                        .plan(lost, new SelfHealing.Brokers(Set.of(3), Set.of()), KnownDisks.NONE));
         MetadataImage healed = Clusters.inSync(healing, "orders", 1, 2, 4);
         assertThat(Clusters.partition(healed, "orders", 0).replicas()).containsExactly(1, 2, 3, 4);
 
@@ -103,7 +105,7 @@ class CopiesTest {
 
     private static int wantedAfterCancelledMove(MetadataImage image, List<Integer> target) {
         MetadataImage cancelled = applied(applied(image, 0, Optional.of(target)), 0, Optional.empty());
-        return Copies.wanted(Clusters.topic(cancelled, "orders"), Clusters.partition(cancelled, "orders", 0));
+        return Clusters.topic(cancelled, "orders").wantedReplicas(Clusters.partition(cancelled, "orders", 0));
     }
 
     /** A topic that is to have three copies, with these partitions, on five brokers. */
@@ -114,7 +116,7 @@ class CopiesTest {
     private static MetadataImage applied(MetadataImage image, int partition, Optional<List<Integer>> target) {
         Reassignment wanted = new Reassignment(new PartitionName("orders", partition), target);
         Decision<PartitionResult> decision =
-                new ReassignmentDecisions(PartitionRules.DEFAULT).reassign(image, wanted, true);
+                new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads()).reassign(image, wanted, true);
         assertThat(decision.answer().error()).isEqualTo(Errors.NONE);
         return MetadataReplay.replay(image, decision.events());
     }
@@ -122,11 +124,13 @@ class CopiesTest {
     private static Decision<PartitionResult> reassign(
             MetadataImage image, Optional<List<Integer>> target, boolean factorMayChange) {
         Reassignment wanted = new Reassignment(new PartitionName("orders", 0), target);
-        return new ReassignmentDecisions(PartitionRules.DEFAULT).reassign(image, wanted, factorMayChange);
+        return new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads())
+                .reassign(image, wanted, factorMayChange);
     }
 
     /** What the controller would do by itself. */
     private static List<MetadataEvent> upkeep(MetadataImage image) {
-        return new Upkeep(new UpkeepSettings(10_000, false, 1_000), PartitionRules.DEFAULT).tend(image, Set.of(), 0);
+        return new Upkeep(new UpkeepSettings(10_000, false, 1_000), PartitionRules.DEFAULT, new BrokerLoads())
+                .tend(image, Set.of(), 0);
     }
 }

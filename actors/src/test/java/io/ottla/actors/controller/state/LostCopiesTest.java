@@ -79,7 +79,7 @@ class LostCopiesTest {
         Reassignment away = new Reassignment(new PartitionName("orders", 0), Optional.of(List.of(4, 2, 3)));
         MetadataImage moving = MetadataReplay.replay(
                 alone,
-                new ReassignmentDecisions(PartitionRules.DEFAULT)
+                new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads())
                         .reassign(alone, away, true)
                         .events());
         assertThat(orders(moving).replicas()).containsExactly(4, 2, 3, 1);

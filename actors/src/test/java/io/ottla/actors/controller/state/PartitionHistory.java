@@ -15,6 +15,7 @@ import io.ottla.actors.controller.Controller.ReplicaState;
 import io.ottla.actors.controller.state.PartitionInvariants.Step;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;

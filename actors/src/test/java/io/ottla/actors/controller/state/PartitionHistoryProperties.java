@@ -77,7 +77,9 @@ class PartitionHistoryProperties {
                                 change.addingReplicas(),
                                 change.removingReplicas(),
                                 change.emptied(),
-                                change.copies())),
+                                change.copies(),
+                                Optional.empty(),
+                                Optional.empty())),
                 broken(
                         "an epoch has one leader",
                         (partition, change) -> with(change, change.leader(), false, change.isr(), change.elr())),
@@ -181,7 +183,9 @@ class PartitionHistoryProperties {
                 change.addingReplicas(),
                 change.removingReplicas(),
                 change.emptied(),
-                change.copies());
+                change.copies(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Everybody assigned counts as eligible. */
@@ -208,7 +212,9 @@ class PartitionHistoryProperties {
                 change.addingReplicas(),
                 Optional.of(List.of()),
                 change.emptied(),
-                change.copies());
+                change.copies(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static List<Integer> without(List<Integer> all, List<Integer> some) {
@@ -233,6 +239,8 @@ class PartitionHistoryProperties {
                 change.addingReplicas(),
                 change.removingReplicas(),
                 change.emptied(),
-                change.copies());
+                change.copies(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
@@ -136,7 +137,7 @@ final class PartitionInvariants {
                             || !wasNeeded
                             || leaves
                             || (allInSync && !old.removingReplicas().isEmpty())
-                            || now.isr().size() >= Copies.wanted(topic, now),
+                            || now.isr().size() >= topic.wantedReplicas(now),
                     old + " -> " + now);
         }
     }

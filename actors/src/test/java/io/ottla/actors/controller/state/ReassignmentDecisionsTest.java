@@ -124,7 +124,8 @@ class ReassignmentDecisionsTest {
         assertThat(error(decide(image, true))).isEqualTo(Errors.INVALID_REPLICA_ASSIGNMENT);
         assertThat(error(decide(image, false, 1, 2, 3))).isEqualTo(Errors.INVALID_REPLICATION_FACTOR);
         Reassignment unknown = new Reassignment(new PartitionName("orders", 7), Optional.of(List.of(1)));
-        assertThat(error(new ReassignmentDecisions(PartitionRules.DEFAULT).reassign(image, unknown, true)))
+        assertThat(error(new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads())
+                        .reassign(image, unknown, true)))
                 .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
@@ -167,7 +168,8 @@ class ReassignmentDecisionsTest {
 
     private static Decision<PartitionResult> decide(MetadataImage image, boolean factorMayChange, Integer... target) {
         Reassignment wanted = new Reassignment(new PartitionName("orders", 0), Optional.of(List.of(target)));
-        return new ReassignmentDecisions(PartitionRules.DEFAULT).reassign(image, wanted, factorMayChange);
+        return new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads())
+                .reassign(image, wanted, factorMayChange);
     }
 
     private static MetadataImage reassigned(MetadataImage image, Integer... target) {
@@ -177,7 +179,7 @@ class ReassignmentDecisionsTest {
     }
 
     private static Decision<PartitionResult> cancel(MetadataImage image) {
-        return new ReassignmentDecisions(PartitionRules.DEFAULT)
+        return new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads())
                 .reassign(image, new Reassignment(new PartitionName("orders", 0), Optional.empty()), true);
     }
 

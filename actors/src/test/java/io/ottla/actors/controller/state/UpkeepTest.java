@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.Controller.PartitionName;
 import io.ottla.actors.controller.Controller.Reassignment;
+import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -343,7 +344,7 @@ class UpkeepTest {
         Reassignment wanted = new Reassignment(new PartitionName("orders", partition), Optional.of(List.of(target)));
         return MetadataReplay.replay(
                 image,
-                new ReassignmentDecisions(PartitionRules.DEFAULT)
+                new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads())
                         .reassign(image, wanted, true)
                         .events());
     }
@@ -368,6 +369,6 @@ class UpkeepTest {
     }
 
     private static Upkeep newController() {
-        return new Upkeep(new UpkeepSettings(HEAL_AFTER_MS, false, 1_000), PartitionRules.DEFAULT);
+        return new Upkeep(new UpkeepSettings(HEAL_AFTER_MS, false, 1_000), PartitionRules.DEFAULT, new BrokerLoads());
     }
 }

@@ -2,8 +2,8 @@ package io.ottla.actors.health.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.controller.state.DrainedBrokers;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;

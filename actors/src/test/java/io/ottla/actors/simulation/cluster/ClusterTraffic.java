@@ -121,7 +121,7 @@ final class ClusterTraffic {
                 List.of(node.logDir()),
                 node.cleanEpoch(),
                 0,
-                2,
+                3,
                 logs,
                 Optional.of(new Controller.LogChanges(List.of(), List.of())),
                 Optional.empty(),

@@ -243,7 +243,9 @@ final class SimulatedController {
                 change.addingReplicas(),
                 atOnce ? Optional.of(List.of()) : change.removingReplicas(),
                 change.emptied(),
-                change.copies());
+                change.copies(),
+                change.mover(),
+                change.pinned());
     }
 
     private static List<Integer> without(List<Integer> all, List<Integer> removed) {

@@ -41,7 +41,7 @@ final class SimulatedWorld {
                 .mapToObj(id -> new SimulatedNode(id, rules, invariants, random))
                 .toList();
         damages = new Damages(this);
-        controller = new SimulatedController(rules, invariants, this::onCommit, 1 + (int) (seed & 1), random);
+        controller = new SimulatedController(rules, invariants, this::onCommit, 1 + Math.floorMod(seed, 3), random);
     }
 
     private static boolean isAboutForcing(Set<Rule> broken) {

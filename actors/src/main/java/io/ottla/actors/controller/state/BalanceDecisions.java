@@ -1,0 +1,140 @@
+package io.ottla.actors.controller.state;
+
+import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.state.balance.BalanceOrders;
+import io.ottla.actors.controller.state.balance.BalanceRun;
+import io.ottla.actors.controller.state.balance.Cancels;
+import io.ottla.actors.controller.state.balance.Move;
+import io.ottla.actors.controller.state.balance.ReplicaKey;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.Feature;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.actors.metadata.Mover;
+import io.ottla.actors.metadata.PartitionImage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+
+/** Turns an operator's orders and the balancer's rounds into events. A round was planned on older metadata, so each move is checked again. */
+public final class BalanceDecisions {
+    private final PartitionRules defaults;
+
+    /** The metadata on which moves last began. A round that has not seen them would begin too many (safety rule B3). */
+    private long lastStartAt = -1;
+
+    /**
+     * A round's orders. Never leaves the controller's node.
+     *
+     * @param begun is told the moves that began, once they are committed
+     */
+    public record Rebalance(BalanceOrders orders, Consumer<List<Move>> begun) implements Controller.Internal {}
+
+    BalanceDecisions(PartitionRules defaults) {
+        this.defaults = defaults;
+    }
+
+    Verdict rebalance(MetadataImage image, Rebalance command) {
+        BalanceOrders orders = command.orders();
+        MetadataImage basis = orders.basis();
+        if (basis.controllerEpoch() != image.controllerEpoch()
+                || basis.sequenceNr() <= lastStartAt
+                || Feature.OTTLA_VERSION.level(image) < Mover.LEVEL) {
+            return new Verdict(List.of(), unused -> {});
+        }
+        List<PartitionChange> changes = new ArrayList<>();
+        orders.cancel().forEach(key -> cancel(image, key).ifPresent(changes::add));
+        List<Move> begun = new ArrayList<>();
+        List<MetadataEvent> ofRun = new ArrayList<>();
+        if (isAsPlanned(image, basis)) {
+            for (Move move : orders.start()) {
+                begin(image, orders, move).ifPresent(change -> {
+                    changes.add(change);
+                    begun.add(move);
+                });
+            }
+            ofRun.addAll(orders.run().storedIn(image));
+        }
+        if (!begun.isEmpty()) {
+            lastStartAt = image.sequenceNr();
+        }
+        List<MetadataEvent> events = new ArrayList<>(PartitionSweep.event(changes));
+        events.addAll(ofRun);
+        if (BalanceRun.of(image).executing() && !orders.run().executing() && !ofRun.isEmpty()) {
+            events.addAll(new LeaderBalance(defaults).round(MetadataReplay.replay(image, events)));
+        }
+        return new Verdict(events, unused -> command.begun().accept(begun));
+    }
+
+    /** Whether no broker, no setting of a broker, no order and no level has changed since the basis (safety rule B2). */
+    public static boolean isAsPlanned(MetadataImage image, MetadataImage basis) {
+        Stream<ConfigResource> ofBrokers = Stream.concat(
+                        Stream.of(""), image.brokers().keySet().stream().map(String::valueOf))
+                .map(name -> new ConfigResource(ConfigResource.Type.BROKER, name));
+        return image.brokers().equals(basis.brokers())
+                && image.features().equals(basis.features())
+                && Stream.concat(ofBrokers, Stream.of(BalanceRun.PLACE))
+                        .allMatch(resource -> image.config(resource).equals(basis.config(resource)));
+    }
+
+    private Optional<PartitionChange> begin(MetadataImage image, BalanceOrders orders, Move move) {
+        List<Integer> planned = find(orders.basis(), move.topicId(), move.partition())
+                .map(PartitionImage::replicas)
+                .orElse(List.of());
+        return find(image, move.topicId(), move.partition())
+                .filter(now -> now.replicas().equals(planned)
+                        && !now.isReassigning()
+                        && !now.pinned()
+                        && planned.contains(move.from())
+                        && planned.contains(move.to()) == (move.kind() == Move.Kind.LEADER)
+                        && now.isr().containsAll(planned))
+                .flatMap(now -> {
+                    PartitionDraft draft = draft(image, move.topicId(), now);
+                    return move.kind() == Move.Kind.LEADER
+                            ? lead(draft, planned, move, orders.electsLeaders())
+                            : copy(draft, planned, move);
+                });
+    }
+
+    private static Optional<PartitionChange> lead(
+            PartitionDraft draft, List<Integer> replicas, Move move, boolean elects) {
+        List<Integer> order = new ArrayList<>(replicas);
+        Collections.swap(order, 0, order.indexOf(move.to()));
+        draft.assigned(order, List.of(), List.of());
+        return (elects ? draft.preferFirst() : draft).change();
+    }
+
+    /** The new replica stands just before the one that it replaces. So the order stays, whether the move ends or is cancelled. */
+    private static Optional<PartitionChange> copy(PartitionDraft draft, List<Integer> replicas, Move move) {
+        List<Integer> all = new ArrayList<>(replicas);
+        all.add(all.indexOf(move.from()), move.to());
+        return draft.assigned(all, List.of(move.to()), List.of(move.from()))
+                .movedBy(Mover.BALANCER)
+                .change();
+    }
+
+    private Optional<PartitionChange> cancel(MetadataImage image, ReplicaKey key) {
+        return find(image, key.topicId(), key.partition())
+                .filter(now -> now.isMovedBy(Mover.BALANCER)
+                        && now.addingReplicas().contains(key.broker())
+                        && Cancels.isSafe(now))
+                .flatMap(now -> draft(image, key.topicId(), now)
+                        .assigned(Moves.original(now), List.of(), List.of())
+                        .change());
+    }
+
+    private static Optional<PartitionImage> find(MetadataImage image, Uuid topicId, int partition) {
+        return image.topics().topic(topicId).flatMap(topic -> topic.partition(partition));
+    }
+
+    private PartitionDraft draft(MetadataImage image, Uuid topicId, PartitionImage partition) {
+        String topic = image.topics().name(topicId).orElseThrow();
+        return new PartitionDraft(topicId, partition, defaults.of(image, topic), new BrokerStates(image));
+    }
+}

@@ -1,0 +1,104 @@
+package io.ottla.actors.controller.state.balance;
+
+import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the balancer is working on. It is stored as settings of a reserved topic name, so a new controller goes on with it (safety rule B6).
+ *
+ * @param executing whether an operator has asked to run the plan once
+ * @param started the goals whose moves have begun; they go on until they are fully met
+ * @param draining the log directories that an operator empties
+ * @param orderedAt the sequence number of the operator's last order, which ends the waiting times
+ */
+public record BalanceRun(boolean executing, Set<Goal> started, Set<DirectoryName> draining, long orderedAt) {
+    /** Where it is stored, and the resource through which clients describe and order a run. */
+    public static final ConfigResource PLACE = ConfigResource.topic("/balance");
+
+    /** The order to run the plan once. */
+    public static final String EXECUTE = "execute";
+
+    /** The order to end the run. */
+    public static final String CANCEL = "cancel";
+
+    /** The order to empty the directory {@code BROKER:PATH}. */
+    public static final String DRAIN = "drain";
+
+    /** The order to unpin a list of {@code TOPIC} or {@code TOPIC:PARTITION}. */
+    public static final String UNPIN = "unpin";
+
+    /** Why a cluster below level 3 only plans, and the way out. */
+    public static final String LEVEL_TOO_LOW =
+            "moves need level 3 of ottla.version: upgrade every node, then run 'ottla cluster level --raise'";
+
+    private static final String STARTED = "started";
+    private static final String ORDERED_AT = "ordered.at";
+    private static final String DEFAULT_MODE = "default.mode";
+
+    /** A path may hold any other character. */
+    private static final String SEPARATOR = "\0";
+
+    public BalanceRun {
+        started = Set.copyOf(started);
+        draining = Set.copyOf(draining);
+    }
+
+    /** The run that this image stores. */
+    public static BalanceRun of(MetadataImage image) {
+        Map<String, String> stored = image.config(PLACE);
+        List<String> goals = items(stored, STARTED).toList();
+        return new BalanceRun(
+                stored.containsKey(EXECUTE),
+                Stream.of(Goal.values())
+                        .filter(goal -> goals.contains(goal.label()))
+                        .collect(Collectors.toSet()),
+                items(stored, DRAIN)
+                        .flatMap(text -> DirectoryName.parse(text).stream())
+                        .collect(Collectors.toSet()),
+                Long.parseLong(stored.getOrDefault(ORDERED_AT, "0")));
+    }
+
+    private static Stream<String> items(Map<String, String> stored, String name) {
+        return Stream.of(stored.getOrDefault(name, "").split(SEPARATOR, -1));
+    }
+
+    /** Marks a cluster that begins at level 3. All its placements by hand are pinned, so the balancer may move the others. */
+    public static MetadataEvent ofNewCluster() {
+        return new MetadataEvent.ConfigChanged(PLACE, DEFAULT_MODE, Optional.of(Mode.AUTO.label()));
+    }
+
+    static Mode defaultMode(MetadataImage image) {
+        return image.config(PLACE).containsKey(DEFAULT_MODE) ? Mode.AUTO : Mode.PLAN;
+    }
+
+    /** The events that store this run in place of the image's. */
+    public List<MetadataEvent> storedIn(MetadataImage image) {
+        Map<String, String> wanted = new TreeMap<>();
+        wanted.put(EXECUTE, executing ? "true" : "");
+        wanted.put(STARTED, joined(started.stream().map(Goal::label)));
+        wanted.put(DRAIN, joined(draining.stream().map(DirectoryName::toString)));
+        wanted.put(ORDERED_AT, orderedAt == 0 ? "" : Long.toString(orderedAt));
+        List<MetadataEvent> events = new ArrayList<>();
+        wanted.forEach((name, value) -> {
+            if (!image.config(PLACE).getOrDefault(name, "").equals(value)) {
+                events.add(new MetadataEvent.ConfigChanged(
+                        PLACE, name, Optional.of(value).filter(text -> !text.isEmpty())));
+            }
+        });
+        return events;
+    }
+
+    private static String joined(Stream<String> items) {
+        return items.sorted().collect(Collectors.joining(SEPARATOR));
+    }
+}

@@ -1,0 +1,86 @@
+package io.ottla.actors.controller.state.balance;
+
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.MetadataImage;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The settings {@code ottla.balance.*}.
+ *
+ * @param settleMs how long no broker must have joined, left or restarted
+ * @param bytesPerSecond in and out, for each broker
+ * @param cooldownMs how long a moved replica stays
+ * @param highPercent a directory above it is relieved
+ * @param lowPercent relief ends there, and no move fills its target beyond it; at most {@code highPercent}
+ * @param excludedTopics names, or prefixes that end in {@code *}
+ * @param electsLeaders {@code auto.leader.rebalance.enable}
+ */
+public record BalanceSettings(
+        Mode mode,
+        long settleMs,
+        int movesPerBroker,
+        long bytesPerSecond,
+        long cooldownMs,
+        int highPercent,
+        int lowPercent,
+        List<String> excludedTopics,
+        boolean electsLeaders) {
+    /** The setting that holds the {@link Mode}. */
+    public static final String MODE = "ottla.balance.mode";
+
+    /** The setting that limits the copying of the balancer and of decommissions. */
+    public static final String BYTES_PER_SECOND = "ottla.balance.bytes.per.second";
+
+    /** The setting above which a directory counts as full. */
+    public static final String HIGH_PERCENT = "ottla.balance.disk.high.percent";
+
+    /** What the balancer does by itself. */
+    public enum Mode {
+        /** Nothing. */
+        OFF,
+        /** It plans, and moves only when an operator says so. */
+        PLAN,
+        /** It plans and moves. */
+        AUTO;
+
+        /** The value of the setting. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public BalanceSettings {
+        lowPercent = Math.min(lowPercent, highPercent);
+        excludedTopics = List.copyOf(excludedTopics);
+    }
+
+    /** The settings of the controller's node, overridden by the cluster-wide ones of this image. */
+    public static BalanceSettings of(BrokerSettings started, MetadataImage image) {
+        BrokerSettings now =
+                started.withDynamic(image.config(new ConfigResource(ConfigResource.Type.BROKER, "")), Map.of());
+        return new BalanceSettings(
+                now.findString(MODE)
+                        .map(mode -> Mode.valueOf(mode.toUpperCase(Locale.ROOT)))
+                        .orElse(BalanceRun.defaultMode(image)),
+                now.getLong("ottla.balance.settle.ms"),
+                now.getInt("ottla.balance.moves.per.broker"),
+                now.getLong(BYTES_PER_SECOND),
+                now.getLong("ottla.balance.cooldown.ms"),
+                now.getInt(HIGH_PERCENT),
+                now.getInt("ottla.balance.disk.low.percent"),
+                now.getList("ottla.balance.exclude.topics"),
+                now.getBoolean("auto.leader.rebalance.enable"));
+    }
+
+    boolean excludes(String topic) {
+        for (String name : excludedTopics) {
+            if (name.endsWith("*") ? topic.startsWith(name.substring(0, name.length() - 1)) : topic.equals(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

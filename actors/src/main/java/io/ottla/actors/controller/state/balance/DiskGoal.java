@@ -1,0 +1,116 @@
+package io.ottla.actors.controller.state.balance;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Empties the directories that an operator drains, and relieves those that are too full. A move within the broker comes first. */
+final class DiskGoal {
+    /** More directories are not named, so that the status fits a message. */
+    private static final int MAX_NAMED = 10;
+
+    private final Plan plan;
+    private final List<BrokerModel> brokers;
+    private int named;
+
+    DiskGoal(Plan plan) {
+        this.plan = plan;
+        brokers = plan.cluster.usableBrokers();
+    }
+
+    /** The operator has named the directory, so pins do not keep a replica from another directory of its broker. */
+    void drain(DirectoryModel directory) {
+        String reason = "the directory " + directory.name() + " is drained";
+        List<ReplicaModel> stuck = new ArrayList<>();
+        for (ReplicaModel replica : bySize(directory)) {
+            DirectoryModel target = within(replica).or(() -> elsewhere(replica)).orElse(null);
+            if (target == null) {
+                stuck.add(replica);
+            } else {
+                plan.move(Goal.DRAIN, replica, target, reason);
+            }
+        }
+        if (!stuck.isEmpty()) {
+            cannotMeet(Goal.DRAIN, "replicas that stay in " + directory.name() + ": " + stuck.size(), stuck);
+        }
+    }
+
+    /** Brings a directory down to the lower mark. */
+    void relieve(DirectoryModel directory) {
+        String reason = "the directory " + directory.name() + " is " + directory.percent() + " % full";
+        List<ReplicaModel> held = bySize(directory);
+        held.removeIf(replica -> replica.localBytes == 0);
+        relieve(directory, held, reason, replica -> plan.mayLeave(replica) ? within(replica) : Optional.empty());
+        relieve(directory, held, reason, this::elsewhere);
+        double highBytes = directory.load.totalBytes() / 100.0 * plan.cluster.settings.highPercent();
+        if (directory.usedBytes > highBytes) {
+            held.removeIf(replica -> replica.moved);
+            cannotMeet(Goal.DISK, reason, held);
+        }
+    }
+
+    /** Takes the smallest replica that suffices, else the largest that fits. */
+    private void relieve(
+            DirectoryModel directory,
+            List<ReplicaModel> held,
+            String reason,
+            Function<ReplicaModel, Optional<DirectoryModel>> targets) {
+        NavigableMap<Long, Deque<ReplicaModel>> candidates = new TreeMap<>();
+        held.stream()
+                .filter(replica -> !replica.moved)
+                .forEach(replica -> candidates
+                        .computeIfAbsent(replica.localBytes, unused -> new ArrayDeque<>())
+                        .add(replica));
+        while (directory.excess() > 0 && !candidates.isEmpty()) {
+            Map.Entry<Long, Deque<ReplicaModel>> size =
+                    Objects.requireNonNullElse(candidates.ceilingEntry(directory.excess()), candidates.lastEntry());
+            ReplicaModel replica = size.getValue().remove();
+            if (size.getValue().isEmpty()) {
+                candidates.remove(size.getKey());
+            }
+            targets.apply(replica).ifPresent(target -> plan.move(Goal.DISK, replica, target, reason));
+        }
+    }
+
+    /** The replicas that stay there so far, the largest first. */
+    private static List<ReplicaModel> bySize(DirectoryModel directory) {
+        return directory.replicas.stream()
+                .filter(replica -> !replica.moved)
+                .sorted(Comparator.comparingLong(replica -> -replica.localBytes))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static Optional<DirectoryModel> within(ReplicaModel replica) {
+        return Optional.ofNullable(replica.broker.emptiest())
+                .filter(target -> target != replica.directory && replica.partition.bytes <= target.room());
+    }
+
+    private Optional<DirectoryModel> elsewhere(ReplicaModel replica) {
+        if (!plan.mayLeave(replica)) {
+            return Optional.empty();
+        }
+        BrokerModel best = null;
+        for (BrokerModel broker : brokers) {
+            if ((best == null || broker.room() > best.room()) && plan.fits(replica, broker)) {
+                best = broker;
+            }
+        }
+        return Optional.ofNullable(best).map(BrokerModel::emptiest);
+    }
+
+    private void cannotMeet(Goal goal, String what, List<ReplicaModel> stuck) {
+        if (named++ < MAX_NAMED) {
+            plan.cannotMeet(
+                    goal, what + "; " + (stuck.isEmpty() ? "other files fill its disk" : Obstacles.of(plan, stuck)));
+        }
+    }
+}

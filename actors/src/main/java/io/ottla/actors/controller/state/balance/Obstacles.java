@@ -1,0 +1,22 @@
+package io.ottla.actors.controller.state.balance;
+
+import java.util.List;
+
+/** The words for what keeps a goal from being met. */
+final class Obstacles {
+    static final String HELD = "the partitions are pinned, excluded or out of sync";
+
+    private Obstacles() {}
+
+    /** Why these replicas, of which there is at least one, stay where they are. */
+    static String of(Plan plan, List<ReplicaModel> replicas) {
+        if (replicas.stream().noneMatch(replica -> replica.partition.free)) {
+            return HELD;
+        }
+        if (replicas.stream().noneMatch(plan::mayLeave)) {
+            return "the replicas that may move were moved within ottla.balance.cooldown.ms";
+        }
+        return "no other place may take a replica: it has the partition already, shares a rack with it, is cordoned,"
+                + " or would pass " + plan.cluster.settings.lowPercent() + " % of its disk";
+    }
+}

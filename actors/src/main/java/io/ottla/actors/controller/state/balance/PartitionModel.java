@@ -1,0 +1,62 @@
+package io.ottla.actors.controller.state.balance;
+
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A partition while a plan is made. */
+final class PartitionModel {
+    final TopicImage topic;
+    final PartitionImage image;
+
+    /** Its replicas once the moves are complete, the preferred leader first. */
+    final List<ReplicaModel> replicas;
+
+    /** Whether the balancer may change its replicas. */
+    final boolean free;
+
+    /** The size of its largest replica. */
+    long bytes;
+
+    /** How fast its leader's log grows. */
+    long bytesPerSecond;
+
+    /** The bytes that a reassignment under way has copied. */
+    long copiedBytes;
+
+    PartitionModel(TopicImage topic, PartitionImage image, boolean free) {
+        this.topic = topic;
+        this.image = image;
+        this.free = free;
+        replicas = new ArrayList<>(image.replicas().size());
+    }
+
+    @Nullable
+    ReplicaModel on(BrokerModel broker) {
+        for (ReplicaModel replica : replicas) {
+            if (replica.broker == broker) {
+                return replica;
+            }
+        }
+        return null;
+    }
+
+    int replicasIn(int rack) {
+        int count = 0;
+        for (ReplicaModel replica : replicas) {
+            count += replica.broker.rack == rack ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Whether a replica may go from one rack to another without narrowing the spread (safety rule B1). */
+    boolean racksAllow(int from, int to) {
+        return from == to || replicasIn(to) < replicasIn(from);
+    }
+
+    ReplicaKey keyOn(int broker) {
+        return new ReplicaKey(topic.id(), image.partition(), broker);
+    }
+}

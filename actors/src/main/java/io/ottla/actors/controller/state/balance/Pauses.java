@@ -1,0 +1,76 @@
+package io.ottla.actors.controller.state.balance;
+
+import io.ottla.actors.controller.BalanceStatus.Pause;
+import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
+import io.ottla.actors.metadata.DrainedBrokers;
+import io.ottla.actors.metadata.Feature;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.Mover;
+import io.ottla.actors.metadata.PartitionImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds what holds back the moves that wait for the whole cluster (safety rule B2). */
+final class Pauses {
+    private Pauses() {}
+
+    /** What holds back every move. */
+    static Optional<Pause> ofAll(MetadataImage image, BalanceSettings settings) {
+        if (settings.mode() == Mode.OFF) {
+            return Optional.of(PauseReason.OFF.because(BalanceSettings.MODE + " is off"));
+        }
+        return Feature.OTTLA_VERSION.level(image) < Mover.LEVEL
+                ? Optional.of(PauseReason.LEVEL.because(BalanceRun.LEVEL_TOO_LOW))
+                : Optional.empty();
+    }
+
+    /** What makes the plan incomplete, because a broker or a partition is not as it will be. */
+    static Optional<Pause> ofCluster(ClusterModel cluster) {
+        MetadataImage image = cluster.image;
+        Set<Integer> drained = DrainedBrokers.of(image);
+        List<Integer> down = new ArrayList<>();
+        List<Integer> silent = new ArrayList<>();
+        for (BrokerModel broker : cluster.brokers) {
+            if (!broker.usable && !drained.contains(broker.id)) {
+                boolean active = image.liveBroker(broker.id)
+                        .filter(live -> !live.inControlledShutdown())
+                        .isPresent();
+                (active ? silent : down).add(broker.id);
+            }
+        }
+        if (!down.isEmpty()) {
+            return Optional.of(PauseReason.BROKER_DOWN.because("the brokers " + down
+                    + " are down: start them, or remove them with 'ottla cluster decommission ID'"));
+        }
+        if (isHealing(cluster, drained)) {
+            return Optional.of(PauseReason.HEALING.because("healing or a decommission is moving replicas"));
+        }
+        return silent.isEmpty()
+                ? Optional.empty()
+                : Optional.of(PauseReason.NO_REPORT.because("the brokers " + silent
+                        + " have not reported their disks; they may be busy, or run an older version"));
+    }
+
+    private static boolean isHealing(ClusterModel cluster, Set<Integer> drained) {
+        if (cluster.brokers.stream().anyMatch(broker -> drained.contains(broker.id) && broker.replicas > 0)) {
+            return true;
+        }
+        List<BrokerModel> open = cluster.brokers.stream()
+                .filter(broker -> broker.usable && broker.directories.stream().anyMatch(DirectoryModel::isOpen))
+                .toList();
+        for (PartitionModel partition : cluster.partitions) {
+            PartitionImage image = partition.image;
+            boolean healed = image.isReassigning()
+                    ? !image.isMovedBy(Mover.BALANCER) && !image.isMovedBy(Mover.OPERATOR)
+                    : image.hasLeader()
+                            && partition.replicas.size() < partition.topic.wantedReplicas(image)
+                            && open.stream().anyMatch(broker -> partition.on(broker) == null);
+            if (healed) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

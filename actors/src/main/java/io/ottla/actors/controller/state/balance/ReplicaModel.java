@@ -1,0 +1,24 @@
+package io.ottla.actors.controller.state.balance;
+
+import org.jspecify.annotations.Nullable;
+
+/** A replica while a plan is made, at the place that it has once the moves are complete. */
+final class ReplicaModel {
+    final PartitionModel partition;
+    BrokerModel broker;
+
+    /** Null if no report names it. */
+    @Nullable
+    DirectoryModel directory;
+
+    /** The bytes that it takes now, at the place that it had when the plan began. */
+    long localBytes;
+
+    /** Whether a move of it runs or is planned. A plan moves a replica once. */
+    boolean moved;
+
+    ReplicaModel(PartitionModel partition, BrokerModel broker) {
+        this.partition = partition;
+        this.broker = broker;
+    }
+}

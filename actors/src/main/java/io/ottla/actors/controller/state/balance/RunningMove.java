@@ -1,0 +1,43 @@
+package io.ottla.actors.controller.state.balance;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A copy that is under way, whoever began it.
+ *
+ * @param target the directory that receives it; null if no report names it yet
+ * @param fromPath the directory that it leaves within its broker; empty for a copy from another broker
+ */
+record RunningMove(
+        PartitionModel partition,
+        int from,
+        int to,
+        String fromPath,
+        @Nullable DirectoryModel target) {
+    boolean isWithinBroker() {
+        return !fromPath.isEmpty();
+    }
+
+    ReplicaKey key() {
+        return partition.keyOn(to);
+    }
+
+    long bytesLeft() {
+        return isWithinBroker() ? partition.bytes : Math.max(0, partition.bytes - partition.copiedBytes);
+    }
+
+    /** As the step of a plan, for a move whose plan is not known any more. */
+    Move asMove() {
+        return new Move(
+                Goal.REPLICAS,
+                partition.topic.id(),
+                partition.topic.name(),
+                partition.image.partition(),
+                from,
+                to,
+                fromPath,
+                target == null ? "" : target.load.path(),
+                partition.bytes,
+                "begun by an earlier controller");
+    }
+}

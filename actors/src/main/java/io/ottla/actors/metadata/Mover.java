@@ -1,0 +1,21 @@
+package io.ottla.actors.metadata;
+
+/** Who began a reassignment. The names are stored, from level 3 of {@code ottla.version} on. */
+public enum Mover {
+    /** An operator, whose own throttle settings apply. */
+    OPERATOR,
+    /** Healing, for a partition that lacks replicas. */
+    HEALING,
+    /** Healing, for a replica that must leave a decommissioned broker. */
+    DECOMMISSION,
+    /** The balancer. */
+    BALANCER;
+
+    /** The level from which partitions store their mover and their pin. */
+    public static final int LEVEL = 3;
+
+    /** Whether {@code ottla.balance.bytes.per.second} limits the copying. */
+    public boolean isThrottled() {
+        return this == DECOMMISSION || this == BALANCER;
+    }
+}

@@ -1,0 +1,124 @@
+package io.ottla.actors.node;
+
+import io.ottla.actors.LogDirs;
+import io.ottla.actors.config.Cordon;
+import io.ottla.actors.controller.BrokerLink.AskLoad;
+import io.ottla.actors.controller.BrokerLink.LoadPiece;
+import io.ottla.actors.controller.LoadReport;
+import io.ottla.actors.controller.LoadReport.DirectoryLoad;
+import io.ottla.actors.controller.LoadReport.ReplicaLoad;
+import io.ottla.actors.controller.LoadReport.TopicLoad;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionView;
+import io.ottla.actors.time.Uptime;
+import io.ottla.storage.LogView;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the balancer's question for this node's load. Part of {@link NodeActor}, on its thread; the disks are asked on their own. */
+final class LoadReporter {
+    /** A write rate over a shorter time says little. */
+    private static final long SHORTEST_SAMPLE_MS = 900;
+
+    private final NodeIdentity identity;
+    private final BrokerParts parts;
+    private final AtomicBoolean measuring = new AtomicBoolean();
+    private Map<PartitionHandle, Growth> growth = Map.of();
+    private @Nullable AskLoad waiting;
+
+    /** Where a log ended at one time, and how fast it had grown until then. */
+    private record Growth(long endOffset, long atMs, long bytesPerSecond) {
+        Growth until(LogView log, long nowMs) {
+            return nowMs - atMs < SHORTEST_SAMPLE_MS
+                    ? this
+                    : new Growth(log.logEndOffset(), nowMs, log.estimateBytesFrom(endOffset) * 1_000 / (nowMs - atMs));
+        }
+    }
+
+    LoadReporter(NodeIdentity identity, BrokerParts parts) {
+        this.identity = identity;
+        this.parts = parts;
+    }
+
+    /** Keeps the newest question until {@link #answerIfDue} finds its metadata applied. */
+    void asked(AskLoad question) {
+        parts.partitions().moveRates().allow(question.allowance());
+        waiting = question;
+    }
+
+    /** While a disk hangs, no further question is queued for it, and the balancer misses the report. */
+    void answerIfDue(long sequenceNr, LocalReplicas replicas) {
+        AskLoad question = waiting;
+        if (question == null || question.sequenceNr() > sequenceNr || !measuring.compareAndSet(false, true)) {
+            return;
+        }
+        waiting = null;
+        Cordon cordon = Cordon.of(parts.settings().started());
+        List<TopicLoad> topics = topics();
+        // A replica that has left must not count as used space, or the balancer would move another in its place.
+        replicas.deletionsQueued()
+                .thenCompose(queued -> parts.disks().measure())
+                .thenApply(directories -> new LoadReport(
+                        identity.nodeId(),
+                        identity.incarnation(),
+                        sequenceNr,
+                        directories.stream().map(one -> load(one, cordon)).toList(),
+                        topics))
+                .whenComplete((report, failure) -> {
+                    measuring.set(false);
+                    if (report != null) {
+                        send(question, report.pieces());
+                    }
+                });
+    }
+
+    private static DirectoryLoad load(LogDirs.Description directory, Cordon cordon) {
+        String path = Path.of(directory.path()).toAbsolutePath().normalize().toString();
+        return new DirectoryLoad(
+                path, directory.totalBytes(), directory.usableBytes(), directory.failed(), cordon.covers(path));
+    }
+
+    private static void send(AskLoad question, List<LoadReport> pieces) {
+        for (int number = 0; number < pieces.size(); number++) {
+            question.replyTo().tell(new LoadPiece(question.round(), number, pieces.size(), pieces.get(number)));
+        }
+    }
+
+    private List<TopicLoad> topics() {
+        long nowMs = Uptime.ms();
+        Map<PartitionHandle, Growth> next = new HashMap<>();
+        Map<Uuid, List<ReplicaLoad>> byTopic = new HashMap<>();
+        for (PartitionHandle replica : parts.partitions().all()) {
+            int directory = parts.disks().numberOf(replica.directory());
+            if (directory != LoadReport.NO_DIRECTORY) {
+                PartitionView view = replica.view();
+                long rate = 0;
+                if (view != null) {
+                    Growth now = growth.getOrDefault(
+                                    replica, new Growth(view.log().logEndOffset(), nowMs, 0))
+                            .until(view.log(), nowMs);
+                    next.put(replica, now);
+                    rate = now.bytesPerSecond();
+                }
+                PartitionHandle.Future future = replica.future();
+                byTopic.computeIfAbsent(replica.id().topicId(), unused -> new ArrayList<>())
+                        .add(new ReplicaLoad(
+                                replica.id().partition(),
+                                directory,
+                                parts.disks().numberOf(future == null ? null : future.directory()),
+                                view == null ? 0 : view.log().sizeInBytes(),
+                                rate));
+            }
+        }
+        growth = next;
+        return byTopic.entrySet().stream()
+                .map(topic -> new TopicLoad(topic.getKey(), topic.getValue()))
+                .toList();
+    }
+}

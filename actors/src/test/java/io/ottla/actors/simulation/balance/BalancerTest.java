@@ -1,0 +1,347 @@
+package io.ottla.actors.simulation.balance;
+
+import static io.ottla.actors.simulation.balance.BalancedCluster.GB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.actors.config.Cordon;
+import io.ottla.actors.controller.Controller.NewTopic;
+import io.ottla.actors.controller.state.balance.BalanceRun;
+import io.ottla.actors.controller.state.balance.BalanceSettings;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.DrainedBrokers;
+import io.ottla.actors.metadata.Mover;
+import java.util.List;
+import java.util.Map;
+import java.util.PrimitiveIterator;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What an operator sees of the balancer in single situations. The invariants of the simulation hold in each. */
+class BalancerTest {
+    private final BalancedCluster cluster = new BalancedCluster();
+
+    @Test
+    void aFourthBrokerGetsAQuarterOfEachTopicAndThenNothingMoves() {
+        cluster.join(1, 2, 3);
+        cluster.create("large", 200, 3, GB);
+        cluster.create("small", 100, 3, 1_000);
+
+        cluster.join(4).runUntilQuiet();
+
+        assertThat(cluster.replicas().values()).containsOnly(225);
+        assertThat(cluster.leaders().values()).containsOnly(75);
+        assertThat(cluster.copies()).hasSize(225).allMatch(move -> move.to() == 4);
+        assertThat(cluster.copies())
+                .filteredOn(move -> move.topic().equals("small"))
+                .hasSize(75);
+        assertThat(cluster.sizes.keySet())
+                .filteredOn(id ->
+                        id.topic().equals("small") && cluster.partition(id).leader() == 4)
+                .hasSizeBetween(23, 27);
+    }
+
+    @Test
+    void aClusterThatGrowsFromOneToFiveSpreadsReplicasAndLeaders() {
+        cluster.join(1);
+        cluster.create("orders", 100, -1, 1_000);
+        cluster.set(BalanceSettings.MODE, "off");
+        cluster.join(2).run(5);
+        cluster.join(3).runUntilQuiet();
+        assertThat(cluster.leaders().values()).as("by healing alone").containsOnly(33, 34);
+
+        cluster.set(BalanceSettings.MODE, "auto");
+        cluster.join(4).runUntilQuiet();
+        cluster.join(5).runUntilQuiet();
+
+        assertThat(cluster.replicas().values()).containsOnly(60);
+        assertThat(cluster.leaders().values()).containsOnly(20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void healingSpreadsLeadersAtEveryLevel(int level) {
+        BalancedCluster old = new BalancedCluster(1, level, Set.of()).join(1);
+        old.set(BalanceSettings.MODE, "off");
+        old.create("orders", 10, -1, 1_000);
+        old.join(2, 3).runUntilQuiet();
+        assertThat(old.leaders().values()).containsOnly(3, 4);
+
+        old.join(4).set(DrainedBrokers.SETTING, 1);
+        old.runUntilQuiet();
+
+        assertThat(old.leaders())
+                .containsEntry(1, 0)
+                .allSatisfy((id, count) -> assertThat(count).isLessThan(5));
+    }
+
+    @Test
+    void movesWaitUntilTheClusterHasSettled() {
+        threeThenFour();
+        cluster.run(50);
+        assertThat(cluster.round().paused().message()).contains("moves begin in 10 s");
+        assertThat(cluster.begun).isEmpty();
+
+        cluster.run(31);
+
+        assertThat(cluster.begun).isNotEmpty();
+        assertThat(cluster.status.runningMoves()).isEqualTo(4);
+    }
+
+    @Test
+    void aRollingRestartMovesNothing() {
+        threeThenFour();
+        for (int id = 1; id <= 4; id++) {
+            cluster.stop(cluster.brokers.get(id));
+            cluster.run(200);
+            assertThat(cluster.status.paused().reason()).isEqualTo("broker_down");
+            cluster.start(cluster.brokers.get(id));
+            cluster.changeController();
+            cluster.run(45);
+        }
+
+        assertThat(cluster.begun).isEmpty();
+    }
+
+    @Test
+    void aBrokerWithinATenthOfItsShareIsLeftAlone() {
+        cluster.join(1, 2, 3);
+        cluster.create("even", 300, 1, 1_000);
+        placeByHand("some", 12, List.of(1));
+        cluster.runUntilQuiet();
+        assertThat(cluster.begun).isEmpty();
+
+        placeByHand("more", 12, List.of(1));
+        cluster.runUntilQuiet();
+
+        assertThat(cluster.replicas().values()).containsOnly(108);
+    }
+
+    @Test
+    void anUpgradedClusterOnlyPlansUntilAnOperatorRunsThePlan() {
+        BalancedCluster upgraded = new BalancedCluster(1, 2, Set.of()).join(1, 2, 3);
+        upgraded.create("orders", 12, 3, GB);
+        upgraded.join(4).runUntilQuiet();
+        assertThat(upgraded.status.plannedMoves()).isGreaterThanOrEqualTo(9);
+        assertThat(upgraded.status.paused().reason()).isEqualTo("level");
+        assertThat(upgraded.alter(BalanceRun.PLACE, BalanceRun.EXECUTE, "").message())
+                .contains("ottla cluster level --raise");
+
+        upgraded.raiseLevel();
+        upgraded.runUntilQuiet();
+        assertThat(upgraded.status.mode()).isEqualTo("plan");
+        assertThat(upgraded.begun).isEmpty();
+        upgraded.order(BalanceRun.EXECUTE, "");
+        upgraded.runUntil(() -> !upgraded.round().executing());
+
+        assertThat(upgraded.replicas().values()).containsOnly(9);
+        assertThat(upgraded.leaders().values()).containsOnly(3);
+    }
+
+    @Test
+    void aNewControllerFinishesTheRun() {
+        threeThenFour();
+        cluster.set(BalanceSettings.MODE, "plan");
+        cluster.order(BalanceRun.EXECUTE, "");
+        cluster.runUntil(() -> cluster.replicas().get(4) >= 28);
+
+        cluster.changeController();
+        cluster.runUntilQuiet();
+
+        assertThat(cluster.replicas().values()).containsOnly(30);
+        assertThat(cluster.status.executing()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dies", "fills", "is decommissioned", "is no longer wanted"})
+    void theOriginalReplicasStayWhenTheTarget(String fate) {
+        cluster.join(1, 2, 3);
+        cluster.create("orders", 12, 3, 100 * GB);
+        Map<Integer, Integer> before = cluster.replicas();
+        DiskBroker target = cluster.join(4, null, 10_000 * GB);
+        cluster.runUntil(() -> cluster.begun.size() == 4);
+
+        switch (fate) {
+            case "dies" -> cluster.stop(target);
+            case "fills" -> target.disks.get(0).otherBytes = 9_000 * GB;
+            case "is decommissioned" -> cluster.set(DrainedBrokers.SETTING, 4);
+            default -> cluster.set(BalanceSettings.MODE, "plan");
+        }
+        cluster.runUntilQuiet();
+
+        assertThat(cluster.replicas()).containsAllEntriesOf(before).containsEntry(4, 0);
+        assertThat(cluster.begun).hasSize(4);
+    }
+
+    @Test
+    void whatAnOperatorPlacedStaysUntilItIsUnpinned() {
+        cluster.join(1, 2, 3, 4);
+        placeByHand("orders", 12, List.of(1, 2));
+        cluster.runUntilQuiet();
+        assertThat(cluster.begun).isEmpty();
+        assertThat(cluster.status.pinnedPartitions()).isEqualTo(12);
+        assertThat(cluster.status.unmet().get(0).message()).contains("keeps 12 replicas", "pinned");
+
+        cluster.order(BalanceRun.UNPIN, "orders:3, orders:4");
+        cluster.runUntilQuiet();
+        assertThat(cluster.begun).isNotEmpty().allMatch(move -> move.partition() == 3 || move.partition() == 4);
+
+        cluster.order(BalanceRun.UNPIN, "orders");
+        cluster.order(BalanceRun.EXECUTE, "");
+        cluster.runUntilQuiet();
+        assertThat(cluster.replicas().values()).containsOnly(6);
+    }
+
+    @Test
+    void excludedTopicsStay() {
+        cluster.join(1, 2).set("ottla.balance.exclude.topics", "audit,logs.*");
+        Stream.of("audit", "audit2", "logs.web").forEach(topic -> cluster.create(topic, 10, 1, 1_000));
+
+        cluster.join(3).runUntilQuiet();
+
+        assertThat(cluster.begun).isNotEmpty().allMatch(move -> move.topic().equals("audit2"));
+    }
+
+    @Test
+    void aNewRackGetsAReplicaOfEveryPartitionAndThePlanSaysWhyItHasMost() {
+        IntStream.rangeClosed(1, 4).forEach(id -> cluster.join(id, id <= 2 ? "a" : "b", 1_000 * GB));
+        cluster.create("orders", 20, 3, GB);
+
+        cluster.join(5, "c", 1_000 * GB);
+        cluster.runUntilQuiet();
+
+        assertThat(cluster.replicas()).isEqualTo(Map.of(1, 10, 2, 10, 3, 10, 4, 10, 5, 20));
+        assertThat(cluster.copies()).hasSize(20);
+        assertThat(cluster.status.unmet()).singleElement().asString().contains("broker 5 keeps 20", "rack");
+    }
+
+    @Test
+    void aFullDiskIsRelievedWithinItsBrokerFirstAndByOneReplicaThatSuffices() {
+        DiskBroker broker = cluster.join(1, null, 100 * GB, 100 * GB);
+        PrimitiveIterator.OfLong sizes =
+                LongStream.of(40, 1, 25, 1, 15, 1, 2, 1).map(size -> size * GB).iterator();
+        cluster.create(new NewTopic("orders", 8, 1, Map.of(), Map.of()), sizes::nextLong);
+        assertThat(broker.disks.get(0).percent()).isEqualTo(82);
+
+        cluster.runUntilQuiet();
+
+        assertThat(broker.disks).extracting(DiskBroker.Disk::percent).containsExactly(67.0, 19.0);
+        assertThat(cluster.begun).isEmpty();
+    }
+
+    @Test
+    void aFullDiskIsRelievedWhileAnotherBrokerIsDown() {
+        DiskBroker full = cluster.join(1, null, 100 * GB);
+        cluster.join(2, null, 100 * GB);
+        cluster.join(3, null, 100 * GB);
+        cluster.create("orders", 30, 1, 4 * GB);
+        cluster.stop(cluster.brokers.get(3));
+
+        full.disks.get(0).otherBytes = 45 * GB;
+        cluster.runUntilQuiet();
+
+        assertThat(full.disks.get(0).percent()).isEqualTo(69);
+        assertThat(cluster.copies()).hasSize(4);
+    }
+
+    @Test
+    void noMoveFillsItsTargetAndThePlanSaysSo() {
+        cluster.join(1, 2, 3);
+        cluster.create("orders", 40, 3, 10 * GB);
+
+        DiskBroker small = cluster.join(4, null, 100 * GB);
+        cluster.runUntilQuiet();
+
+        assertThat(small.disks.get(0).percent()).isEqualTo(70);
+        assertThat(cluster.status.unmet().get(0).message()).contains("broker 4 gets 7", "70 %");
+    }
+
+    @Test
+    void aDrainEmptiesAndCordonsTheDirectoryAndMovesNothingElse() {
+        DiskBroker broker = cluster.join(1, null, 100 * GB, 100 * GB);
+        cluster.create("orders", 10, 1, 10 * GB);
+        cluster.join(2).set(BalanceSettings.MODE, "plan");
+        cluster.round();
+
+        cluster.order(BalanceRun.DRAIN, "1:/disk0/");
+        cluster.runUntil(() -> cluster.round().draining().isEmpty());
+
+        assertThat(broker.disks).extracting(DiskBroker.Disk::percent).containsExactly(0.0, 70.0);
+        assertThat(cluster.replicas()).containsEntry(2, 3);
+        assertThat(Cordon.dynamic(cluster.image, 1)).contains(new Cordon(List.of("/disk0")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "drain, /disk0, BROKER:PATH",
+        "drain, 7:/disk0, no broker 7",
+        "drain, 1:/other, 'log directories of broker 1: /disk0'",
+        "unpin, nothing, no topic or partition 'nothing'",
+        "unpin, orders:40, no topic or partition 'orders:40'",
+        "dance, now, no such order"
+    })
+    void aWrongOrderIsRefusedWithItsCause(String order, String argument, String cause) {
+        threeThenFour();
+        cluster.round();
+
+        assertThat(cluster.alter(BalanceRun.PLACE, order, argument).message()).contains(cause);
+    }
+
+    @Test
+    void newPartitionsPreferEmptyBrokersAndAvoidFullAndCordonedOnes() {
+        cluster.join(1, 2, 3).set(BalanceSettings.MODE, "off");
+        cluster.create("old", 30, 1, 1_000);
+        cluster.join(4).step();
+        IntStream.range(0, 10).forEach(number -> cluster.create("new" + number, 1, 1, 1_000));
+        assertThat(cluster.replicas().values()).containsOnly(10);
+
+        cluster.alter(new ConfigResource(ConfigResource.Type.BROKER, "1"), Cordon.SETTING, "/disk0");
+        cluster.brokers.get(2).disks.get(0).otherBytes = 90_000 * GB;
+        cluster.round();
+        cluster.create("two", 10, 2, 1_000);
+        cluster.create("three", 10, 3, 1_000);
+        cluster.create("four", 10, 4, 1_000);
+        placeByHand("forced", 1, List.of(1));
+
+        assertThat(cluster.replicas()).isEqualTo(Map.of(1, 10, 2, 20, 3, 30, 4, 30));
+    }
+
+    @Test
+    void aDecommissionIsThrottledAndARepairIsNot() {
+        cluster.join(1, 2, 3, 4).set(BalanceSettings.MODE, "off");
+        cluster.create("orders", 8, 2, 50 * GB);
+        cluster.set(DrainedBrokers.SETTING, 4);
+        cluster.step();
+        assertThat(movers()).containsExactly(Mover.DECOMMISSION);
+        cluster.runUntilQuiet();
+
+        cluster.stop(cluster.brokers.get(3));
+        cluster.runUntil(() -> !movers().isEmpty());
+
+        assertThat(movers()).containsExactly(Mover.HEALING);
+    }
+
+    private Set<Mover> movers() {
+        return cluster.sizes.keySet().stream()
+                .flatMap(id -> cluster.partition(id).mover().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private void threeThenFour() {
+        cluster.join(1, 2, 3);
+        cluster.create("orders", 40, 3, 30 * GB);
+        cluster.join(4);
+    }
+
+    private void placeByHand(String topic, int partitions, List<Integer> brokers) {
+        Map<Integer, List<Integer>> assignments =
+                IntStream.range(0, partitions).boxed().collect(Collectors.toMap(number -> number, number -> brokers));
+        cluster.create(new NewTopic(topic, -1, -1, assignments, Map.of()), () -> 1_000);
+    }
+}

@@ -1,0 +1,66 @@
+import { consoleApi } from '../core/api.js';
+import { formatBytes, formatCount, formatDuration } from '../core/format.js';
+import { usePolling } from '../core/polling.js';
+import { h } from '../core/view.js';
+import { badge, card, figures, linkTo, loaded, notice, pageHeader } from '../widgets/blocks.js';
+import { column, numberColumn, proseColumn, table } from '../widgets/table.js';
+
+const change = (now, after) => (now === after ? formatCount(now) : `${formatCount(now)} → ${formatCount(after)}`);
+
+const BROKERS = [
+  column('Node', (broker) => h('strong', null, broker.id)),
+  column('Rack', (broker) => broker.rack ?? '–'),
+  column('Fullest disk', ({ disk_percent: percent }) => (percent == null ? '–' : `${percent} %`)),
+  { ...column('Replicas', (broker) => change(broker.replicas, broker.replicas_after)), kind: 'number' },
+  { ...column('Preferred leaders', (broker) => change(broker.leaders, broker.leaders_after)), kind: 'number' },
+];
+
+const MOVES = [
+  proseColumn('Topic', (move) => linkTo('topics', move.topic)),
+  numberColumn('Partition', 'partition'),
+  column('Move', (move) => move.kind),
+  proseColumn('From', (move) => move.from),
+  proseColumn('To', (move) => move.to),
+  numberColumn('Left to copy', 'bytes', formatBytes),
+  column('State', (move) => badge(move.running ? 'running' : 'planned')),
+  proseColumn('Reason', (move) => move.reason),
+];
+
+function notices(plan, moves) {
+  const { mode, executing, paused, unmet, draining } = plan;
+  return [
+    paused && notice('warning', 'Moves are paused.', `Because ${paused.message}.`),
+    unmet.map(({ goal, message }) => notice('warning', `The goal “${goal}” is unreachable.`, `${message}.`)),
+    draining.map((directory) => notice(null, `The directory ${directory} is being drained.`)),
+    moves === 0 && !paused && unmet.length === 0 && notice('good', 'The cluster is balanced.'),
+    moves > 0 &&
+      mode === 'plan' &&
+      !executing &&
+      notice(null, 'This plan waits for an operator.', h('code', null, 'ottla cluster balance --execute')),
+  ];
+}
+
+export function BalancePage() {
+  return [
+    pageHeader('Balance', 'The moves that spread replicas over racks, disks and nodes.'),
+    loaded(usePolling(consoleApi('balance'), 3000), (plan) => {
+      const moves = plan.planned_moves + plan.running_moves;
+      return [
+        notices(plan, moves),
+        figures({
+          Mode: plan.mode,
+          'Moves left': formatCount(moves),
+          'Left to copy': formatBytes(plan.bytes_remaining),
+          'Shortest duration': moves ? formatDuration(plan.seconds_remaining * 1000) : '–',
+          'Pinned partitions': formatCount(plan.pinned_partitions),
+        }),
+        card('Nodes', null, table('Nodes', BROKERS, plan.brokers)),
+        card(
+          moves > plan.moves.length ? `The first ${plan.moves.length} moves` : 'Moves',
+          null,
+          table('Moves', MOVES, plan.moves, 'No move is planned.'),
+        ),
+      ];
+    }),
+  ];
+}

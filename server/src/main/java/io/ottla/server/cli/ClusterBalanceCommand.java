@@ -1,0 +1,211 @@
+package io.ottla.server.cli;
+
+import io.ottla.actors.controller.BalanceStatus;
+import io.ottla.actors.controller.state.balance.BalanceRun;
+import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
+import io.ottla.actors.controller.state.balance.Goal;
+import io.ottla.actors.controller.state.balance.PauseReason;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code ottla cluster balance}. The controller makes the moves; this command asks for them and waits, so it can be interrupted at any time. */
+@Command(
+        name = "balance",
+        description = "Show the plan that spreads replicas over racks, disks and brokers, or run it.")
+final class ClusterBalanceCommand implements Callable<Integer> {
+    private static final Duration CANCEL_WITHIN = Duration.ofSeconds(30);
+
+    private final Console console;
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private OutputOptions output;
+
+    @ArgGroup
+    private Action action = new Action();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            defaultValue = "3600",
+            description = "How long to wait for the moves (default: ${DEFAULT-VALUE}). With 0, start them and return.")
+    private long timeoutSeconds = 3600;
+
+    /** At most one of these is given. */
+    private static final class Action {
+        @Option(names = "--execute", description = "Run the plan now, and wait for its end.")
+        boolean execute;
+
+        @Option(names = "--cancel", description = "Take back the running moves. The mode auto becomes plan.")
+        boolean cancel;
+
+        @Option(
+                names = "--drain-dir",
+                paramLabel = "BROKER:PATH",
+                description = "Cordon a log directory, move its replicas away, and wait until it is empty.")
+        @Nullable
+        String drain;
+
+        @Option(
+                names = "--unpin",
+                paramLabel = "TOPIC[:PARTITION]",
+                description = "Let the balancer move partitions that were placed by hand. Separate several by commas.")
+        @Nullable
+        String unpin;
+
+        @Option(names = "--mode", paramLabel = "MODE", description = "Set ottla.balance.mode: auto, plan or off.")
+        @Nullable
+        String mode;
+    }
+
+    ClusterBalanceCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        if (timeoutSeconds < 0) {
+            throw new UsageError("--timeout must not be negative");
+        }
+        Optional<Mode> mode = Optional.ofNullable(action.mode).map(ClusterBalanceCommand::mode);
+        try (Admin admin = cluster.admin()) {
+            ClusterBalance balance = new ClusterBalance(admin);
+            mode.ifPresent(balance::setMode);
+            BalanceStatus status = act(balance);
+            output.print(console.out(), status, out -> print(out, status));
+        } catch (InvalidTopicException | UnknownTopicOrPartitionException | TopicAuthorizationException unknown) {
+            throw new CommandFailure(
+                    "a node has no balancer: upgrade all nodes first, or check that --bootstrap names an Ottla cluster",
+                    unknown);
+        }
+        return 0;
+    }
+
+    private static Mode mode(String text) {
+        return Stream.of(Mode.values())
+                .filter(mode -> mode.label().equalsIgnoreCase(text))
+                .findAny()
+                .orElseThrow(() -> new UsageError("--mode must be auto, plan or off"));
+    }
+
+    private BalanceStatus act(ClusterBalance balance) {
+        if (action.unpin != null) {
+            balance.order(BalanceRun.UNPIN, action.unpin);
+        }
+        BalanceStatus before = balance.status();
+        if (action.cancel) {
+            return cancel(balance, before);
+        }
+        if (!action.execute && action.drain == null) {
+            return before;
+        }
+        if (before.mode().equals(Mode.OFF.label())) {
+            throw new CommandFailure(
+                    "the balancer is off; turn it on with: " + cluster.command("cluster", "balance", "--mode", "plan"));
+        }
+        return action.drain == null ? execute(balance, before) : drain(balance, action.drain);
+    }
+
+    private BalanceStatus execute(ClusterBalance balance, BalanceStatus before) {
+        balance.order(BalanceRun.EXECUTE, "");
+        BalanceStatus after = follow(balance, before, BalanceStatus::executing);
+        if (!after.executing() && BalanceTables.left(after) > 0 && !after.mode().equals(Mode.AUTO.label())) {
+            throw new CommandFailure(
+                    "the run was cancelled, with " + Words.count(BalanceTables.left(after), "move") + " left");
+        }
+        return after;
+    }
+
+    private BalanceStatus drain(ClusterBalance balance, String directory) {
+        balance.order(BalanceRun.DRAIN, directory);
+        BalanceStatus after = follow(
+                balance,
+                balance.status(),
+                status ->
+                        !status.draining().isEmpty() && whyDrainIsStuck(status).isEmpty());
+        whyDrainIsStuck(after).ifPresent(why -> {
+            throw new CommandFailure(why + ". The drain goes on when that changes; --cancel ends it");
+        });
+        return after;
+    }
+
+    private static Optional<String> whyDrainIsStuck(BalanceStatus status) {
+        return status.unmet().stream()
+                .filter(goal -> goal.goal().equals(Goal.DRAIN.label()))
+                .filter(goal -> status.runningMoves() == 0
+                        && status.moves().stream().noneMatch(move -> move.goal().equals(goal.goal())))
+                .map(BalanceStatus.Unmet::message)
+                .findFirst();
+    }
+
+    private BalanceStatus follow(ClusterBalance balance, BalanceStatus before, Predicate<BalanceStatus> goesOn) {
+        BalanceStatus status = balance.status();
+        if (timeoutSeconds == 0) {
+            return status;
+        }
+        long began = System.nanoTime();
+        BalanceProgress progress = new BalanceProgress(console);
+        try {
+            progress.show(before.paused() == null ? before : status);
+            while (goesOn.test(status)) {
+                if (Duration.ofNanos(System.nanoTime() - began).toSeconds() >= timeoutSeconds) {
+                    throw new CommandFailure("the balancer has not finished within " + timeoutSeconds
+                            + " s and goes on;" + " follow it with: " + cluster.command("cluster", "balance"));
+                }
+                ClusterBalance.pause();
+                status = balance.status();
+                progress.show(status);
+            }
+        } finally {
+            progress.end();
+        }
+        return status;
+    }
+
+    /** In the mode auto the moves would begin again, so the mode changes first. */
+    private BalanceStatus cancel(ClusterBalance balance, BalanceStatus before) {
+        if (before.mode().equals(Mode.AUTO.label())) {
+            balance.setMode(Mode.PLAN);
+            console.err()
+                    .println("the mode is plan now; to balance automatically again, run: "
+                            + cluster.command("cluster", "balance", "--mode", "auto"));
+        }
+        balance.order(BalanceRun.CANCEL, "");
+        long deadline = System.nanoTime() + CANCEL_WITHIN.toNanos();
+        BalanceStatus status = balance.status();
+        while (status.runningMoves() > 0) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new CommandFailure("no move begins any more, but " + Words.count(status.runningMoves(), "move")
+                        + " cannot be taken back while replicas are out of sync; those end when the replicas catch up");
+            }
+            ClusterBalance.pause();
+            status = balance.status();
+        }
+        return status;
+    }
+
+    private void print(PrintStream out, BalanceStatus status) {
+        BalanceTables.print(out, status);
+        boolean waits = status.paused() == null
+                ? status.mode().equals(Mode.PLAN.label())
+                : status.paused().reason().equals(PauseReason.SETTLING.label());
+        if (waits && status.plannedMoves() > 0 && !status.executing()) {
+            out.println("To run the plan now: " + cluster.command("cluster", "balance", "--execute"));
+        }
+    }
+}
