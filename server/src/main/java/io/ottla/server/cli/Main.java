@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import io.ottla.parts.worker.NameCache;
 import io.ottla.server.StartFailure;
 
 /** The entry point: runs the command line and exits with its code. */

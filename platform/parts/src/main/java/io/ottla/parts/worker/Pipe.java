@@ -61,8 +61,12 @@ public final class Pipe {
         this.onBroken = onBroken;
     }
 
-    /** The child's end. Call it first in {@code main}: it takes standard input and output away from users' code. */
+    /**
+     * The child's end. Call it first in {@code main}: it takes standard input and output away from users' code, and shortens the
+     * {@link NameCache}.
+     */
     public static Pipe toNode() {
+        NameCache.shorten();
         InputStream in = System.in;
         System.setIn(InputStream.nullInputStream());
         System.setOut(System.err);

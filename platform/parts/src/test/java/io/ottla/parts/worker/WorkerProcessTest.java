@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -56,6 +57,18 @@ class WorkerProcessTest {
         public void stop() {}
     }
 
+    /** Reports for how many seconds its JVM caches a name, and a failed look-up. */
+    public static final class Caching implements Worker {
+        @Override
+        public String start(Map<String, String> settings) {
+            return Security.getProperty("networkaddress.cache.ttl") + " "
+                    + Security.getProperty("networkaddress.cache.negative.ttl");
+        }
+
+        @Override
+        public void stop() {}
+    }
+
     /** Plays the node: a process that has a worker and never closes it. */
     public static final class Parent implements Worker {
         @Override
@@ -66,6 +79,13 @@ class WorkerProcessTest {
 
         @Override
         public void stop() {}
+    }
+
+    @Test
+    void aWorkerForgetsTheAddressesOfBrokersAsSoonAsItsNode() {
+        try (WorkerProcess worker = worker(Caching.class)) {
+            assertThat(address(worker)).isEqualTo("2 1");
+        }
     }
 
     @Test
