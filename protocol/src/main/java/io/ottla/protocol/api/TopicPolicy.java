@@ -77,9 +77,8 @@ record TopicPolicy(MetadataImage image, BrokerSettings settings) {
     }
 
     private static int present(TopicImage topic, PartitionImage partition) {
-        int wanted = partition.copies() > 0 ? partition.copies() : topic.replicationFactor();
         return Math.min(
-                wanted,
+                topic.wantedReplicas(partition),
                 partition.replicas().size() - partition.removingReplicas().size());
     }
 
