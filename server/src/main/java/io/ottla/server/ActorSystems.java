@@ -13,6 +13,7 @@ import io.ottla.actors.remote.NodeActors;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.protocol.outbound.IncarnationKey;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -30,18 +31,20 @@ final class ActorSystems {
      * Starts one on a thread of its own; it fails when the address for other nodes is in use.
      *
      * @param withKey whether it gets an {@link IncarnationKey}
+     * @param brokerless whether it lacks the role that lets a member run the controller
      */
     static CompletableFuture<ActorSystem<Void>> start(
             NodeOptions options,
             FoundFolders folders,
             Optional<ClusterTls> tls,
             RequestMetrics metrics,
-            boolean withKey) {
+            boolean withKey,
+            boolean brokerless) {
         CompletableFuture<ActorSystem<Void>> result = new CompletableFuture<>();
         Thread starter = new Thread(
                 () -> {
                     try {
-                        result.complete(create(options, folders, tls, metrics, withKey));
+                        result.complete(create(options, folders, tls, metrics, withKey, brokerless));
                     } catch (Throwable failure) {
                         result.completeExceptionally(failure);
                     }
@@ -56,7 +59,8 @@ final class ActorSystems {
             FoundFolders folders,
             Optional<ClusterTls> tls,
             RequestMetrics metrics,
-            boolean withKey) {
+            boolean withKey,
+            boolean brokerless) {
         try {
             Config config = NodeConfig.of(
                             options.reachedAt().nodeAddress().host(),
@@ -66,6 +70,9 @@ final class ActorSystems {
                             folders.logDirs().size())
                     // The node formats its folders itself, when it knows what cluster they are for.
                     .withValue("ottla.journal.format-alone", ConfigValueFactory.fromAnyRef(false));
+            if (brokerless) {
+                config = config.withValue("akka.cluster.roles", ConfigValueFactory.fromIterable(List.of()));
+            }
             if (tls.isPresent()) {
                 config = config.withValue("akka.remote.artery.transport", ConfigValueFactory.fromAnyRef("tls-tcp"));
             }

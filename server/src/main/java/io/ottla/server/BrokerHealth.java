@@ -20,6 +20,7 @@ final class BrokerHealth implements HealthCheck {
     private static final Logger log = LoggerFactory.getLogger(BrokerHealth.class);
 
     private final Broker broker;
+    private final String name;
     private volatile Phase phase = Phase.STARTING;
     private List<TopicPartition> catchingUp = List.of();
 
@@ -29,7 +30,8 @@ final class BrokerHealth implements HealthCheck {
         STOPPING
     }
 
-    BrokerHealth(Broker broker) {
+    BrokerHealth(Broker broker, String name) {
+        this.name = name;
         this.broker = broker;
     }
 
@@ -51,7 +53,7 @@ final class BrokerHealth implements HealthCheck {
 
     @Override
     public String name() {
-        return "broker";
+        return name;
     }
 
     @Override
@@ -60,7 +62,7 @@ final class BrokerHealth implements HealthCheck {
             return Health.notReady("the node is shutting down");
         }
         if (phase == Phase.STARTING
-                || broker.metadata().image().liveBroker(broker.nodeId()).isEmpty()) {
+                || broker.metadata().image().liveNode(broker.nodeId()).isEmpty()) {
             return Health.notReady("waiting for the controller");
         }
         int behind = stillCatchingUp();

@@ -119,7 +119,7 @@ final class ClusterPeers implements PeerNodes {
         }
         return broker.metadata()
                 .image()
-                .liveBroker(nodeId)
+                .liveNode(nodeId)
                 .map(this::ask)
                 .orElseGet(() -> CompletableFuture.failedFuture(
                         new ConnectException("node " + nodeId + " does not serve at the moment")));
@@ -168,7 +168,7 @@ final class ClusterPeers implements PeerNodes {
                     .flatMap(Found::callKey)
                     .orElseGet(this::key);
         }
-        boolean allHaveKeys = broker.metadata().image().brokers().values().stream()
+        boolean allHaveKeys = broker.metadata().image().nodes().values().stream()
                 .allMatch(node -> IncarnationKey.belongsTo(node.incarnation()));
         return callSecret
                 .map(NodeKey::of)

@@ -64,7 +64,9 @@ record FoundFolders(
         return new MembershipSettings(
                 journal,
                 options.join().addresses(),
-                journalIsLost ? 0 : options.join().expected(options.reachedAt()),
+                journalIsLost || Roles.withoutBroker(settings.broker()).isPresent()
+                        ? 0
+                        : options.join().expected(options.reachedAt()),
                 settings.nodeId(),
                 owner.filter(unused -> !journalIsLost),
                 owner.filter(unused -> journalIsLost));
@@ -83,6 +85,8 @@ record FoundFolders(
         logDirs.forEach(KafkaFolders::refuse);
         List<Path> folders = new ArrayList<>(logDirs);
         if (MetaProperties.load(journal).isEmpty()) {
+            Roles.withoutBroker(settings.broker())
+                    .ifPresent(roles -> options.join().checkWithoutBroker(options.reachedAt()));
             KafkaFolders.refuse(dataDir);
             folders.add(dataDir);
             folders.forEach(FoundFolders::checkCreatable);

@@ -59,7 +59,7 @@ final class InternalClients {
 
     /** Throws a {@link StartFailure} if a controller of the first release dropped the internal listener. */
     void requireRegistered() {
-        BrokerImage self = broker.metadata().image().brokers().get(broker.nodeId());
+        BrokerImage self = broker.metadata().image().node(broker.nodeId()).orElse(null);
         if (needsTickets()
                 && self != null
                 && self.endpoints().flatMap(Endpoints::internal).isEmpty()) {

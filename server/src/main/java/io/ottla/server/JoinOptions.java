@@ -31,6 +31,18 @@ public record JoinOptions(List<HostAndPort> join, Optional<Integer> bootstrapExp
     }
 
     /**
+     * Refuses options with which a new node without a broker could find no cluster, or would keep the brokers from forming one.
+     *
+     * @param own where this node is reached
+     */
+    void checkWithoutBroker(HostAndPort own) {
+        if (join.isEmpty() || addresses().contains(own.nodeAddress())) {
+            throw StartFailure.failed("a node without the role broker cannot form a cluster: name nodes with a broker"
+                    + " in --join, but not this one, or add broker to --roles");
+        }
+    }
+
+    /**
      * How many nodes begin the cluster: what was told, or as many as {@code --join} names if this node is one of them. 0 if
      * the node only joins.
      *

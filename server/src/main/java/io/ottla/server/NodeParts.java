@@ -205,8 +205,8 @@ final class NodeParts {
         @Override
         public List<Integer> liveNodes() {
             var image = broker.metadata().image();
-            return image.brokers().keySet().stream()
-                    .filter(id -> image.liveBroker(id).isPresent())
+            return image.nodes().keySet().stream()
+                    .filter(id -> image.liveNode(id).isPresent())
                     .toList();
         }
 

@@ -1,6 +1,7 @@
 package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
+import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.membership.Membership;
 import io.ottla.actors.metadata.Endpoints;
@@ -15,6 +16,7 @@ import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.protocol.outbound.IncarnationKey;
 import io.ottla.protocol.outbound.TcpOutbound;
 import io.ottla.server.address.HostAndPort;
+import io.ottla.web.health.HealthCheck;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +86,7 @@ final class NodeStartup {
         PortSecurity security = resources.add(PortSecurity.load(settings.broker()));
         // The actor system and the folders are the two slow parts, and need nothing of each other.
         CompletableFuture<ActorSystem<Void>> starting =
-                ActorSystems.start(options, found, tls, metrics, checksCallers());
+                ActorSystems.start(options, found, tls, metrics, checksCallers(), isBrokerless());
         resources.add(() -> ActorSystems.stop(starting, last.get()));
         KafkaPort port = resources.add(
                 KafkaPorts.bind(settings.broker(), InternalListener.of(options, settings.broker()), metrics));
@@ -106,6 +108,10 @@ final class NodeStartup {
     private boolean checksCallers() {
         return InternalListener.of(options, settings.broker()).isPresent()
                 || HttpAccess.authenticates(settings.broker());
+    }
+
+    private boolean isBrokerless() {
+        return Roles.withoutBroker(settings.broker()).isPresent();
     }
 
     private OpenDisks open(FoundFolders found) {
@@ -134,10 +140,13 @@ final class NodeStartup {
             // The HTTP port must not open with users or authorities that dynamic settings have removed.
             security.start(broker.broker());
         }
-        BrokerHealth health = new BrokerHealth(broker.broker());
+        BrokerHealth health = new BrokerHealth(broker.broker(), isBrokerless() ? "node" : "broker");
+        List<HealthCheck> checks = isBrokerless()
+                ? List.of(health, new BrokerlessHealth(broker.broker(), Warnings.of(system)))
+                : List.of(health);
         NodeResources http = resources.add(new NodeResources());
         NodeHttp.Started started = new NodeHttp(options, settings, advertised, clients)
-                .start(system, broker, security, List.of(health), metrics, http);
+                .start(system, broker, security, checks, metrics, http);
         Awaits.doneUnlessEnded(serving, system.getWhenTerminated());
         if (!secured) {
             security.start(broker.broker());
@@ -224,6 +233,7 @@ final class NodeStartup {
                 node.folders().logDirIds(),
                 node.disks().cleanShutdownEpoch(),
                 endpoints,
-                options.firstUser());
+                options.firstUser(),
+                Roles.withoutBroker(settings.broker()));
     }
 }

@@ -29,7 +29,7 @@ public final class PartSettings implements SettingsProvider {
                             LIST,
                             null,
                             MEDIUM,
-                            "What the node runs; by default everything. `broker` is required, `http` is the"
+                            "What the node runs; by default everything. `broker` holds replicas, `http` is the"
                                     + " REST proxy, `console` the console, `registry` the schema registry, `connect` Connect and `mirror` the flows."
                                     + " `streams` serves the status and stores of Streams applications. Health and metrics are always served."
                                     + " `--roles` overrides it.")

@@ -4,6 +4,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.parts.Part;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
@@ -24,7 +25,7 @@ final class Roles {
     /**
      * The parts to start.
      *
-     * @throws StartFailure for an unknown role, a missing broker, or a setting of a part that is left out
+     * @throws StartFailure for an unknown role, or a setting of a part that is left out
      */
     static List<Part> select(BrokerSettings settings) {
         List<String> known = Stream.concat(PLATFORM.stream(), INSTALLED.stream().map(Part::role))
@@ -36,12 +37,18 @@ final class Roles {
                 throw StartFailure.failed("unknown role '" + role + "': choose from " + String.join(", ", known));
             }
         }
-        if (!roles.contains(BROKER)) {
-            throw StartFailure.failed(
-                    "every node needs the role broker: use --roles broker," + String.join(",", roles));
+        if (roles.isEmpty()) {
+            throw StartFailure.failed("a node needs a role: choose from " + String.join(", ", known));
         }
         INSTALLED.stream().filter(part -> !roles.contains(part.role())).forEach(part -> refuseSettings(part, settings));
         return INSTALLED.stream().filter(part -> roles.contains(part.role())).toList();
+    }
+
+    /** The roles of a node without a broker; empty for a node with one. */
+    static Optional<List<String>> withoutBroker(BrokerSettings settings) {
+        return settings.findList(PartSettings.ROLES)
+                .filter(roles -> !roles.contains(BROKER))
+                .map(roles -> roles.stream().distinct().sorted().toList());
     }
 
     /** Lets the selected parts check their settings. Throws StartFailure. */

@@ -30,11 +30,14 @@ final class StopCheck implements HealthCheck {
     public Health check() {
         Broker broker = node.broker();
         MetadataImage image = broker.metadata().image();
+        if (image.brokerless().containsKey(broker.nodeId())) {
+            return Health.ready();
+        }
         if (image.brokers().isEmpty()) {
             return Health.notReady("waiting for the controller");
         }
         // Without a controller nobody is fenced, so the metadata may count on nodes that are gone.
-        if (image.brokers().size() > 1 && hearsNoController()) {
+        if (image.brokers().size() > 1 && hearsNoController(warnings)) {
             return Health.notReady("no controller is heard, so the state of the other nodes is unknown");
         }
         PartitionRules defaults = new PartitionRules(broker.settings().get().getInt("min.insync.replicas"), false);
@@ -52,7 +55,7 @@ final class StopCheck implements HealthCheck {
                 : Health.ready();
     }
 
-    private boolean hearsNoController() {
+    static boolean hearsNoController(Warnings warnings) {
         return warnings.current().stream().anyMatch(warning -> warning.kind() == WarningKind.NO_CONTROLLER);
     }
 }

@@ -34,7 +34,7 @@ class PartSettingsTest {
             delimiter = '|',
             value = {
                 "ottla.roles=broker,regsitry|1|unknown role",
-                "ottla.roles=http|1|needs the role broker",
+                "ottla.roles=http|1|without the role broker cannot form a cluster",
                 "ottla.roles=broker ottla.registry.timeout.ms=2000|1|does not have the role registry",
                 "ottla.roles=broker ottla.http.produce.max.bytes.per.sec=1|1|does not have the role http",
                 "listeners=PLAINTEXT://:8081 ottla.http.conventional-ports=true|1|both want port 8081",

@@ -205,6 +205,7 @@ public final class Controller {
      * @param endpoints all its advertised addresses, if it has several
      * @param firstUser the user that its {@code --first-user} names
      * @param clusterId the cluster of its folders; empty from an older version
+     * @param brokerless the roles of a node without a broker; empty for a broker
      */
     public record RegisterBroker(
             int id,
@@ -223,6 +224,7 @@ public final class Controller {
             Optional<Endpoints> endpoints,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FirstUser> firstUser,
             Optional<String> clusterId,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> brokerless,
             ActorRef<BrokerRegistration> replyTo)
             implements Request {
         /** A process with one listener that does not say which logs it has found. */
@@ -251,6 +253,7 @@ public final class Controller {
                     cleanShutdownEpoch,
                     has,
                     level,
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),

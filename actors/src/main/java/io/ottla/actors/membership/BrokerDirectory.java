@@ -1,5 +1,6 @@
 package io.ottla.actors.membership;
 
+import io.ottla.actors.membership.state.BrokerlessEntry;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.Collection;
 import java.util.List;
@@ -11,8 +12,13 @@ public interface BrokerDirectory {
     /** Before the metadata is known. */
     BrokerDirectory EMPTY = List::of;
 
-    /** Every registered broker. */
+    /** Every registered node, also those without a broker. */
     Collection<Entry> brokers();
+
+    /** The cluster's level, once this node serves. */
+    default int level() {
+        return BrokerlessEntry.LEVEL_UNKNOWN;
+    }
 
     /**
      * A registered broker.

@@ -29,7 +29,7 @@ final class Dependants {
     /** The most urgent thing that waits for this member. */
     Waiting of(MemberAt subject) {
         List<Member> members = members();
-        Optional<Member> oldest = members.stream().min(Member.ageOrdering());
+        Optional<Member> oldest = members.stream().filter(Wire::hasBroker).min(Member.ageOrdering());
         if (oldest.filter(member -> is(member, subject)).isPresent()) {
             return Waiting.CONTROLLER;
         }

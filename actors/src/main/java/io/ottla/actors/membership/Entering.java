@@ -5,6 +5,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.cluster.typed.Join;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.MembershipProtocol.Command;
+import io.ottla.actors.membership.state.BrokerlessEntry;
 import io.ottla.actors.membership.state.Foreigners;
 import io.ottla.actors.membership.state.Heard;
 import io.ottla.actors.membership.state.JoinAttempts;
@@ -87,7 +88,10 @@ final class Entering extends MembershipBehavior {
         if (theirs.equals(own)) {
             foreigners.heardOwn();
             attempts.heard(new MemberAt(from.address(), from.uid()), from.members());
-            joining.heard(from.address(), Heard.answer(from.standing(), from.voters(), core.nowMs()));
+            if (core.isBrokerless()) {
+                BrokerlessEntry.refusal(from.standing(), from.level()).ifPresent(core.outcome()::refuse);
+            }
+            joining.heard(from.address(), news(from));
             return step();
         }
         if (core.gate().isForeign(from.clusterId())) {
@@ -98,6 +102,16 @@ final class Entering extends MembershipBehavior {
         return this;
     }
 
+    /** Nobody waits for a node without a broker to begin the membership. */
+    private Heard news(NodeStatus from) {
+        if (from.brokerless() && from.standing() == Standing.OUTSIDE) {
+            return Heard.refusal(core.nowMs());
+        }
+        Standing standing =
+                core.isBrokerless() ? BrokerlessEntry.standing(from.standing(), from.level()) : from.standing();
+        return Heard.answer(standing, from.voters(), core.nowMs());
+    }
+
     private Behavior<Command> step() {
         long now = core.nowMs();
         if (suspendDetector.isOver(now, System.currentTimeMillis())) {
@@ -106,6 +120,10 @@ final class Entering extends MembershipBehavior {
         if (leavesStrangers()
                 || core.journal().isEmpty()
                 || core.outcome().entered().isCompletedExceptionally()) {
+            return this;
+        }
+        if (core.isBrokerless() && votes()) {
+            core.outcome().refuse(BrokerlessEntry.whyNotOf(core.nodeId()));
             return this;
         }
         if (foreigners.blockStart(core.remembered(), votesAlone())) {
@@ -124,7 +142,9 @@ final class Entering extends MembershipBehavior {
             return this;
         }
         core.standing(Standing.OUTSIDE);
-        if (next instanceof JoinStep.Begin) {
+        if (core.isBrokerless()) {
+            core.waitsFor("this node has no broker, and none serves at " + core.contacts());
+        } else if (next instanceof JoinStep.Begin) {
             begin();
         } else if (next instanceof JoinStep.AskFor ask) {
             return askVoters(ask);
@@ -135,8 +155,12 @@ final class Entering extends MembershipBehavior {
     }
 
     private boolean votesAlone() {
+        return votes() && core.voters().filter(known -> known.majority() == 1).isPresent();
+    }
+
+    private boolean votes() {
         return core.voters()
-                .filter(known -> known.majority() == 1 && known.include(core.nodeId(), core.directoryId()))
+                .filter(known -> known.include(core.nodeId(), core.directoryId()))
                 .isPresent();
     }
 

@@ -216,6 +216,10 @@ final class MembershipCore {
         return belonging.map(MembershipSettings.Belonging::nodeId).orElse(-1);
     }
 
+    boolean isBrokerless() {
+        return !Wire.hasBroker(cluster.selfMember());
+    }
+
     UUID directoryId() {
         return journal.map(JournalView::directoryId).orElse(bootstrapped.directoryId());
     }
@@ -280,7 +284,9 @@ final class MembershipCore {
                 clusterId.isPresent() ? Optional.empty() : bootstrapped.proposal(),
                 standing,
                 voters(),
-                standing == Standing.UP ? membersWithSelf() : List.of());
+                standing == Standing.UP ? membersWithSelf() : List.of(),
+                directory.level(),
+                isBrokerless());
     }
 
     /** Akka's view may still lack a node that has just become a member. */

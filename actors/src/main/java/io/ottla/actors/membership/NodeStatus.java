@@ -2,6 +2,7 @@ package io.ottla.actors.membership;
 
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.membership.state.BootstrapView;
+import io.ottla.actors.membership.state.BrokerlessEntry;
 import io.ottla.actors.membership.state.Candidate;
 import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.membership.state.Proposal;
@@ -22,6 +23,8 @@ import java.util.UUID;
  * @param standing where it stands
  * @param voters the newest voters it knows of
  * @param members the members of the cluster it is in, itself included; empty unless it is up
+ * @param level the cluster's level, or {@link BrokerlessEntry#LEVEL_UNKNOWN}; 0 from the releases that read at most level 2
+ * @param brokerless whether it has no broker, and so never begins a membership
  */
 public record NodeStatus(
         Candidate self,
@@ -31,7 +34,9 @@ public record NodeStatus(
         Optional<Proposal> pending,
         Standing standing,
         Optional<KnownVoters> voters,
-        List<MemberAt> members) {
+        List<MemberAt> members,
+        int level,
+        boolean brokerless) {
     public NodeStatus {
         members = List.copyOf(members);
     }

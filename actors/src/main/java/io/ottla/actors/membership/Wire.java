@@ -3,6 +3,7 @@ package io.ottla.actors.membership;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.Address;
+import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
 import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.remote.NodeActors;
@@ -42,6 +43,11 @@ final class Wire {
     /** A member as ours. */
     static MemberAt member(akka.cluster.UniqueAddress address) {
         return new MemberAt(nodeAddress(address.address()), address.longUid());
+    }
+
+    /** Whether a member has a broker, and so may run the controller. Every release has given its members this role. */
+    static boolean hasBroker(Member member) {
+        return member.hasRole("broker");
     }
 
     /** The members of the cluster as Akka knows them now. */

@@ -20,6 +20,7 @@ import org.apache.kafka.common.Uuid;
 @JsonSubTypes({
     @JsonSubTypes.Type(value = MetadataEvent.ControllerElected.class, name = "controller"),
     @JsonSubTypes.Type(value = MetadataEvent.BrokerRegistered.class, name = "registered"),
+    @JsonSubTypes.Type(value = MetadataEvent.BrokerlessRegistered.class, name = "brokerless"),
     @JsonSubTypes.Type(value = MetadataEvent.BrokerUnfenced.class, name = "unfenced"),
     @JsonSubTypes.Type(value = MetadataEvent.BrokerFenced.class, name = "fenced"),
     @JsonSubTypes.Type(value = MetadataEvent.BrokerInControlledShutdown.class, name = "shutting-down"),
@@ -81,6 +82,9 @@ public sealed interface MetadataEvent {
             this(id, incarnation, host, port, rack, control, quorumDirectoryId, logDirs, Optional.empty());
         }
     }
+
+    /** A process of a node without a broker registered. The events about brokers apply to it too. Written only at level 3. */
+    record BrokerlessRegistered(BrokerRegistered process, List<String> roles) implements MetadataEvent {}
 
     /** A broker has caught up and serves. */
     record BrokerUnfenced(int id) implements MetadataEvent {}

@@ -14,6 +14,7 @@ import org.pcollections.PMap;
  * @param controllerId the node whose controller wrote it, -1 before the first
  * @param controllerEpoch the epoch of that controller
  * @param brokers the registered brokers by id
+ * @param brokerless the registered nodes without a broker; no id is in both
  * @param topics all topics
  * @param configs dynamic settings by resource
  * @param nextProducerId the first producer id not yet handed out
@@ -25,6 +26,7 @@ public record MetadataImage(
         int controllerId,
         long controllerEpoch,
         PMap<Integer, BrokerImage> brokers,
+        PMap<Integer, BrokerlessNode> brokerless,
         TopicsImage topics,
         PMap<ConfigResource, PMap<String, String>> configs,
         long nextProducerId,
@@ -37,6 +39,7 @@ public record MetadataImage(
             -1,
             0,
             HashTreePMap.empty(),
+            HashTreePMap.empty(),
             TopicsImage.EMPTY,
             HashTreePMap.empty(),
             0,
@@ -46,6 +49,26 @@ public record MetadataImage(
     /** A broker that is registered and not fenced. */
     public Optional<BrokerImage> liveBroker(int id) {
         return Optional.ofNullable(brokers.get(id)).filter(broker -> !broker.fenced());
+    }
+
+    /** All registered nodes by id, with or without a broker. Whatever concerns replicas, votes or clients uses {@link #brokers}. */
+    public Map<Integer, BrokerImage> nodes() {
+        PMap<Integer, BrokerImage> all = brokers;
+        for (BrokerlessNode node : brokerless.values()) {
+            all = all.plus(node.process().id(), node.process());
+        }
+        return all;
+    }
+
+    /** One of the {@link #nodes}. */
+    public Optional<BrokerImage> node(int id) {
+        BrokerlessNode other = brokerless.get(id);
+        return Optional.ofNullable(other == null ? brokers.get(id) : other.process());
+    }
+
+    /** One of the {@link #nodes} that is not fenced. */
+    public Optional<BrokerImage> liveNode(int id) {
+        return node(id).filter(node -> !node.fenced());
     }
 
     /** The dynamic settings of a resource, empty when it has none. */

@@ -38,7 +38,10 @@ public final class MetadataImageCodec {
             Map<String, Integer> features,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
-            List<SecurityEvent> security) {}
+            List<SecurityEvent> security,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            List<BrokerlessNode> brokerless) {}
 
     private record Settings(ConfigResource resource, Map<String, String> values) {}
 
@@ -56,7 +59,8 @@ public final class MetadataImageCodec {
                         .toList(),
                 image.nextProducerId(),
                 image.features(),
-                SecurityReplay.snapshot(image.security()));
+                SecurityReplay.snapshot(image.security()),
+                List.copyOf(image.brokerless().values()));
         try {
             return MAPPER.writeValueAsBytes(stored);
         } catch (JacksonException e) {
@@ -98,6 +102,10 @@ public final class MetadataImageCodec {
         for (BrokerImage broker : stored.brokers()) {
             brokers = brokers.plus(broker.id(), broker);
         }
+        PMap<Integer, BrokerlessNode> brokerless = HashTreePMap.empty();
+        for (BrokerlessNode node : Objects.requireNonNullElse(stored.brokerless(), List.<BrokerlessNode>of())) {
+            brokerless = brokerless.plus(node.process().id(), node);
+        }
         TopicsImage topics = TopicsImage.EMPTY;
         for (TopicImage topic : stored.topics()) {
             topics = topics.with(topic);
@@ -111,6 +119,7 @@ public final class MetadataImageCodec {
                 stored.controllerId(),
                 stored.controllerEpoch(),
                 brokers,
+                brokerless,
                 topics,
                 configs,
                 stored.nextProducerId(),

@@ -36,7 +36,9 @@ public final class MetadataReplay {
             draft.controllerId = elected.nodeId();
             draft.controllerEpoch = elected.epoch();
         } else if (event instanceof MetadataEvent.BrokerRegistered registered) {
-            draft.brokers = draft.brokers.plus(registered.id(), BrokerImage.registered(draft.sequenceNr, registered));
+            draft.register(registered);
+        } else if (event instanceof MetadataEvent.BrokerlessRegistered registered) {
+            draft.register(registered);
         } else if (event instanceof MetadataEvent.BrokerUnfenced unfenced) {
             draft.broker(unfenced.id(), broker -> broker.withFenced(false));
         } else if (event instanceof MetadataEvent.BrokerFenced fenced) {
@@ -44,7 +46,7 @@ public final class MetadataReplay {
         } else if (event instanceof MetadataEvent.BrokerInControlledShutdown leaving) {
             draft.broker(leaving.id(), BrokerImage::leaving);
         } else if (event instanceof MetadataEvent.BrokerUnregistered unregistered) {
-            draft.brokers = draft.brokers.minus(unregistered.id());
+            draft.unregister(unregistered.id());
         } else if (event instanceof MetadataEvent.TopicCreated created) {
             draft.topics = draft.topics.with(created(created));
         } else if (event instanceof MetadataEvent.TopicDeleted deleted) {
@@ -114,6 +116,7 @@ public final class MetadataReplay {
         int controllerId;
         long controllerEpoch;
         PMap<Integer, BrokerImage> brokers;
+        PMap<Integer, BrokerlessNode> brokerless;
         TopicsImage topics;
         PMap<ConfigResource, PMap<String, String>> configs;
         long nextProducerId;
@@ -125,6 +128,7 @@ public final class MetadataReplay {
             controllerId = before.controllerId();
             controllerEpoch = before.controllerEpoch();
             brokers = before.brokers();
+            brokerless = before.brokerless();
             topics = before.topics();
             configs = before.configs();
             nextProducerId = before.nextProducerId();
@@ -132,10 +136,30 @@ public final class MetadataReplay {
             security = before.security();
         }
 
+        void register(MetadataEvent.BrokerRegistered event) {
+            unregister(event.id());
+            brokers = brokers.plus(event.id(), BrokerImage.registered(sequenceNr, event));
+        }
+
+        void register(MetadataEvent.BrokerlessRegistered event) {
+            BrokerImage process = BrokerImage.registered(sequenceNr, event.process());
+            unregister(process.id());
+            brokerless = brokerless.plus(process.id(), new BrokerlessNode(process, event.roles()));
+        }
+
+        void unregister(int id) {
+            brokers = brokers.minus(id);
+            brokerless = brokerless.minus(id);
+        }
+
         void broker(int id, UnaryOperator<BrokerImage> change) {
             BrokerImage broker = brokers.get(id);
             if (broker != null) {
                 brokers = brokers.plus(id, change.apply(broker));
+            }
+            BrokerlessNode node = brokerless.get(id);
+            if (node != null) {
+                brokerless = brokerless.plus(id, new BrokerlessNode(change.apply(node.process()), node.roles()));
             }
         }
 
@@ -165,6 +189,7 @@ public final class MetadataReplay {
                     controllerId,
                     controllerEpoch,
                     brokers,
+                    brokerless,
                     topics,
                     configs,
                     nextProducerId,

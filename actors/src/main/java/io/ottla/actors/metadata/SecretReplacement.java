@@ -69,7 +69,7 @@ public final class SecretReplacement {
     public List<Integer> awaited() {
         return phase() == Phase.IDLE
                 ? List.of()
-                : image.brokers().keySet().stream()
+                : image.nodes().keySet().stream()
                         .filter(node -> !Long.toString(step()).equals(stored.get(CONFIRMED + node)))
                         .sorted()
                         .toList();

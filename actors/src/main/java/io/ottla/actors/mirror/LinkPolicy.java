@@ -53,7 +53,7 @@ public final class LinkPolicy {
     /** Whether the address is of a node's machine. As a last resort it resolves the nodes' host names. */
     public static boolean isNode(InetAddress address, MetadataImage image) {
         return isLocal(address)
-                || image.brokers().values().stream()
+                || image.nodes().values().stream()
                         .anyMatch(broker -> resolvesTo(broker.control().host(), address));
     }
 

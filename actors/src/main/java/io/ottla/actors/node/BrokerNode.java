@@ -100,7 +100,7 @@ public final class BrokerNode {
                 new VersionRefusal(serving, system::terminate));
 
         MetadataCache metadata = new MetadataCache();
-        serve(membership, identity, metadata, controller, settings);
+        serve(membership, identity, new KnownAddresses(metadata, serving), controller, settings);
         Courier.get(system).bundleWhile(() -> Feature.OTTLA_VERSION.level(metadata.image()) >= Courier.LEVEL);
         PartitionRegistry partitions = new PartitionRegistry();
 
@@ -167,11 +167,11 @@ public final class BrokerNode {
     private static void serve(
             Membership membership,
             NodeIdentity identity,
-            MetadataCache metadata,
+            KnownAddresses nodes,
             ActorRef<Controller.Command> controller,
             LiveSettings settings) {
         membership.serve(
-                new KnownAddresses(metadata),
+                nodes,
                 (broker, incarnation) ->
                         controller.tell(new Controller.BrokerLooksGone(broker, incarnation, identity.nodeId())),
                 settings::silenceMs);
@@ -240,11 +240,11 @@ public final class BrokerNode {
 
     /** Asks every node: those that are no voters count as observers. */
     private static CompletionStage<QuorumDescription> described(QuorumJournal journal, MetadataCache metadata) {
-        journal.peers(metadata.image().brokers().values().stream()
+        journal.peers(metadata.image().nodes().values().stream()
                 .map(BrokerImage::control)
                 .filter(address -> !address.equals(NodeAddress.UNKNOWN))
                 .toList());
-        return journal.describe(metadata.image().brokers().values().stream()
+        return journal.describe(metadata.image().nodes().values().stream()
                 .filter(broker -> !broker.fenced())
                 .map(BrokerImage::id)
                 .collect(Collectors.toSet()));

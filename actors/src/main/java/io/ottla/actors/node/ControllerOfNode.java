@@ -21,7 +21,7 @@ import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A node's part in the cluster's controller: it runs here while this is the oldest node, and is reached from here anywhere. */
+/** A node's part in the cluster's controller: it runs here while this is the oldest node with a broker, and is reached from here anywhere. */
 final class ControllerOfNode {
     private ControllerOfNode() {}
 

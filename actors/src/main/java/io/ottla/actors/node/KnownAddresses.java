@@ -1,20 +1,33 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.membership.BrokerDirectory;
+import io.ottla.actors.membership.state.BrokerlessEntry;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataCache;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 
-/** Where the brokers of this node's metadata are. Any thread. */
+/** Where the nodes of this node's metadata are. Any thread. */
 final class KnownAddresses implements BrokerDirectory {
     private final MetadataCache metadata;
+    private final CompletableFuture<?> serving;
 
-    KnownAddresses(MetadataCache metadata) {
+    KnownAddresses(MetadataCache metadata, CompletableFuture<?> serving) {
         this.metadata = metadata;
+        this.serving = serving;
+    }
+
+    /** Until the node serves, its metadata may be from before the level was raised or decided. */
+    @Override
+    public int level() {
+        return serving.isDone() && !serving.isCompletedExceptionally()
+                ? Feature.OTTLA_VERSION.level(metadata.image())
+                : BrokerlessEntry.LEVEL_UNKNOWN;
     }
 
     @Override
     public Collection<Entry> brokers() {
-        return metadata.image().brokers().values().stream()
+        return metadata.image().nodes().values().stream()
                 .map(broker -> new Entry(
                         broker.id(),
                         broker.incarnation(),

@@ -26,7 +26,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -149,7 +148,7 @@ final class LocalReplicas {
                 }
             }
         }
-        disks.hold(Objects.requireNonNull(image.brokers().get(nodeId)).epoch(), missing.all());
+        disks.hold(image.node(nodeId).orElseThrow().epoch(), missing.all());
         if (!lost.isEmpty()) {
             disks.logsAreLost();
             context.getLog()

@@ -371,7 +371,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     }
 
     private Optional<BrokerImage> registered() {
-        return Optional.ofNullable(image.brokers().get(identity.nodeId()))
+        return image.node(identity.nodeId())
                 .filter(broker -> broker.incarnation().equals(identity.incarnation()));
     }
 

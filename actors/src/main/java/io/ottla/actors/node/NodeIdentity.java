@@ -21,6 +21,7 @@ import org.apache.kafka.common.Uuid;
  * @param cleanShutdownEpoch the broker epoch of its last clean shutdown, -1 if that was not clean
  * @param endpoints all its advertised addresses, if it has several
  * @param firstUser the user that a new cluster starts with, if one is named
+ * @param brokerless the roles of a node without a broker; empty for a broker
  */
 public record NodeIdentity(
         int nodeId,
@@ -33,4 +34,5 @@ public record NodeIdentity(
         List<Uuid> logDirIds,
         long cleanShutdownEpoch,
         Optional<Endpoints> endpoints,
-        Optional<FirstUser> firstUser) {}
+        Optional<FirstUser> firstUser,
+        Optional<List<String>> brokerless) {}

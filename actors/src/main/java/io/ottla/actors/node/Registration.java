@@ -77,6 +77,7 @@ final class Registration {
                 identity.endpoints(),
                 identity.firstUser(),
                 Optional.of(identity.clusterId()),
+                identity.brokerless(),
                 answers));
     }
 

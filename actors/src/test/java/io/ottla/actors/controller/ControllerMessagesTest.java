@@ -85,6 +85,7 @@ class ControllerMessagesTest {
                         Optional.of(new Endpoints(Map.of("EXTERNAL", NODE), NODE)),
                         Optional.of(FirstUser.of("admin", "secret")),
                         Optional.of("cluster"),
+                        Optional.empty(),
                         ref()),
                 new Controller.AlterSecurity(List.of(List.of(new SecurityEvent.TokenRenewed("id", 7))), false, ref()),
                 new Controller.ShutDownBroker(1, INCARNATION, ref()),

@@ -34,6 +34,8 @@ class NodeStatusTest {
                 Optional.empty(),
                 Standing.UP,
                 Optional.empty(),
-                members);
+                members,
+                3,
+                false);
     }
 }

@@ -266,7 +266,9 @@ class StrangersTest {
                 Optional.empty(),
                 Standing.OUTSIDE,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                3,
+                false);
     }
 
     /** The stranger is the only voter of a later set, and up in a cluster of its own. */
@@ -284,7 +286,9 @@ class StrangersTest {
                 Optional.empty(),
                 Standing.UP,
                 Optional.of(new KnownVoters(9, 9, List.of(new VoterAt(STRANGERS_NUMBER, folder, address)))),
-                List.of(new MemberAt(address, uid)));
+                List.of(new MemberAt(address, uid)),
+                3,
+                false);
     }
 
     /** A node of the cluster "cluster" that is no voter, so it can only join. */

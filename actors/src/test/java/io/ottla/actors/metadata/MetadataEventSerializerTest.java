@@ -43,6 +43,17 @@ class MetadataEventSerializerTest {
                         NodeAddress.UNKNOWN,
                         new UUID(0, 0),
                         List.of()),
+                new MetadataEvent.BrokerlessRegistered(
+                        new MetadataEvent.BrokerRegistered(
+                                4,
+                                UUID.randomUUID(),
+                                "host",
+                                9092,
+                                Optional.empty(),
+                                NodeAddress.UNKNOWN,
+                                new UUID(0, 4),
+                                List.of()),
+                        List.of("connect", "http")),
                 new MetadataEvent.BrokerUnfenced(1),
                 new MetadataEvent.BrokerFenced(1),
                 new MetadataEvent.BrokerInControlledShutdown(1),

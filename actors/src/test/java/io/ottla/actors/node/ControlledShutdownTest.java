@@ -31,6 +31,7 @@ class ControlledShutdownTest {
             List.of(),
             -1,
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     private final ControlledShutdown shutdown = new ControlledShutdown(
             identity,

@@ -49,6 +49,7 @@ class FailedReplicasTest {
             List.of(),
             -1,
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     private final PartitionRegistry replicas = new PartitionRegistry();
     private final FailedReplicas failed = new FailedReplicas(identity, replicas, told::add, NOBODY);

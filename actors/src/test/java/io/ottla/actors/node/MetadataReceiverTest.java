@@ -41,6 +41,7 @@ class MetadataReceiverTest {
             List.of(),
             -1,
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
 
     private final List<MetadataUpdate> updates = new ArrayList<>();

@@ -31,6 +31,7 @@ class NodeDoorTest {
             List.of(),
             -1,
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
 
     private final ControllerContact contact = contactOf(IDENTITY);

@@ -120,7 +120,7 @@ record OverviewEndpoints(Backend backend) {
                 .flatMap(one -> one.disks().stream())
                 .filter(one -> !one.failed())
                 .min(Comparator.comparingLong(ClusterFacts.Disk::freeBytes));
-        String unfenced = known.isPresent() ? "up" : "not_answering";
+        String unfenced = known.isPresent() || !node.hasBroker() ? "up" : "not_answering";
         return new NodeRow(
                 node.id(),
                 node.address(),

@@ -52,17 +52,17 @@ public final class Diagnosis {
             NodeSample sample = samples.get(node.id());
             if (!node.up()) {
                 problems.add(new Problem(
-                        CRITICAL,
+                        node.hasBroker() ? CRITICAL : WARNING,
                         "Node " + node.id() + " is down",
                         "Start it again. If it is lost for good, decommission it.",
                         null,
                         node.downSinceMs()));
-            } else if (sample == null) {
+            } else if (sample == null && node.hasBroker()) {
                 problems.add(new Problem(
                         WARNING,
                         "Node " + node.id() + " sends no figures, so sizes, rates and lag are incomplete",
                         "Check that it runs, has the role console, and that this node reaches its HTTP port."));
-            } else {
+            } else if (sample != null) {
                 sample.disks().forEach(disk -> ofDisk(node.id(), disk).ifPresent(problems::add));
             }
         }

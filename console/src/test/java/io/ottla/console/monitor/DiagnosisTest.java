@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class DiagnosisTest {
     private static final List<ClusterFacts.Node> NODES =
-            List.of(new ClusterFacts.Node(2, "b", true, null), new ClusterFacts.Node(3, "c", false, 77L));
+            List.of(new ClusterFacts.Node(2, "b", true, null, true), new ClusterFacts.Node(3, "c", false, 77L, true));
 
     @Test
     void reportsALostMajority() {

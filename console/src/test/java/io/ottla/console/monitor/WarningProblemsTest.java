@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class WarningProblemsTest {
     private static final List<ClusterFacts.Node> NODES =
-            List.of(new ClusterFacts.Node(1, "a", true, null), new ClusterFacts.Node(2, "b", false, null));
+            List.of(new ClusterFacts.Node(1, "a", true, null, true), new ClusterFacts.Node(2, "b", false, null, true));
 
     @Test
     void namesTheOldestWarningOfAKindAndCountsTheRest() throws IOException {

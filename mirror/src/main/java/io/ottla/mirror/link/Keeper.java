@@ -76,7 +76,8 @@ final class Keeper extends Job {
         List<Integer> live = result(target.admin().describeCluster().nodes()).stream()
                 .map(Node::id)
                 .toList();
-        if (!owns(node.peers().ownId(), name, live)) {
+        List<Integer> dedicated = node.mirrors().dedicatedNodes();
+        if (!owns(node.peers().ownId(), name, dedicated.isEmpty() ? live : dedicated)) {
             sync = null;
             stalls.clear();
             clients.disconnect(name);

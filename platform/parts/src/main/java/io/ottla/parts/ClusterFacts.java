@@ -30,7 +30,8 @@ public interface ClusterFacts {
             int id,
             String address,
             boolean controller,
-            @Nullable Long downSinceMs) {
+            @Nullable Long downSinceMs,
+            boolean hasBroker) {
         /** Whether it serves. */
         public boolean up() {
             return downSinceMs == null;

@@ -71,6 +71,9 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         if (LinkRequests.concerns(resource)) {
             return LinkRequests.describe(cluster, resource.name(), result);
         }
+        if (BrokerlessResource.concerns(resource)) {
+            return BrokerlessResource.describe(cluster, result);
+        }
         if (SecretRequests.concerns(resource)) {
             return SecretRequests.describe(cluster, result);
         }

@@ -59,7 +59,7 @@ public final class Tickets {
     /** A ticket; empty until the metadata holds the issuer's registration and the secret. */
     public static Optional<String> issue(
             MetadataImage image, int issuer, Optional<IncarnationKey> key, KafkaPrincipal principal) {
-        BrokerImage broker = image.brokers().get(issuer);
+        BrokerImage broker = image.node(issuer).orElse(null);
         if (broker == null
                 || key.filter(own -> !own.incarnation().equals(broker.incarnation()))
                         .isPresent()) {
@@ -85,7 +85,7 @@ public final class Tickets {
             return new Verdict.Invalid();
         }
         try {
-            BrokerImage issuer = image.brokers().get(Integer.parseInt(fields.get(0)));
+            BrokerImage issuer = image.node(Integer.parseInt(fields.get(0))).orElse(null);
             UUID incarnation = UUID.fromString(fields.get(2));
             if (issuer == null || !issuer.incarnation().equals(incarnation)) {
                 return Long.parseLong(fields.get(1)) > image.sequenceNr()

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import io.ottla.actors.metadata.BrokerlessListing;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -65,6 +66,11 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
                 console.out().println("broker " + id + " stays");
                 return 0;
             }
+            BrokerlessListing brokerless = BrokerlessNodes.of(admin).get(id);
+            if (brokerless != null) {
+                removeWithoutBroker(admin, brokerless);
+                return 0;
+            }
             Node broker = broker(admin);
             if (!drained.ids().contains(id)) {
                 drained.add(id);
@@ -81,6 +87,18 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    /** A running node would register again. */
+    private void removeWithoutBroker(Admin admin, BrokerlessListing node) {
+        if (node.up()) {
+            console.out()
+                    .println("node " + id + " at " + node.host()
+                            + " has no broker: stop its process, then run this again");
+        } else {
+            Await.result(admin.unregisterBroker(id).all());
+            console.out().println("node " + id + " is no longer part of the cluster");
+        }
     }
 
     /** A broker that has never registered is empty too. */

@@ -1,6 +1,7 @@
 package io.ottla.server.cli;
 
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code ottla cluster describe}. */
-@Command(name = "describe", description = "Show the cluster's brokers and its controller.")
+@Command(name = "describe", description = "Show the cluster's nodes and its controller.")
 final class ClusterDescribeCommand implements Callable<Integer> {
     private final Console console;
 
@@ -29,7 +30,14 @@ final class ClusterDescribeCommand implements Callable<Integer> {
     }
 
     /** The cluster; the controller is absent while there is none. */
-    record Cluster(String clusterId, @Nullable Integer controller, List<Broker> brokers) {}
+    record Cluster(
+            String clusterId,
+            @Nullable Integer controller,
+            List<Broker> brokers,
+            List<Brokerless> nodesWithoutBroker) {}
+
+    /** A registered node without a broker; its state is up or down. */
+    record Brokerless(int id, String host, List<String> roles, String state) {}
 
     /**
      * A registered broker at its advertised address.
@@ -50,10 +58,18 @@ final class ClusterDescribeCommand implements Callable<Integer> {
                     .map(node -> new Broker(node.id(), node.host(), node.port(), node.rack(), state(node, drained)))
                     .toList();
             Integer controllerId = controller == null || controller.isEmpty() ? null : controller.id();
-            Cluster found = new Cluster(Await.result(result.clusterId()), controllerId, brokers);
+            Cluster found = new Cluster(Await.result(result.clusterId()), controllerId, brokers, brokerless(admin));
             output.print(console.out(), found, out -> print(out, found));
         }
         return 0;
+    }
+
+    private static List<Brokerless> brokerless(Admin admin) {
+        List<Brokerless> nodes = new ArrayList<>();
+        BrokerlessNodes.of(admin)
+                .forEach((id, node) ->
+                        nodes.add(new Brokerless(id, node.host(), node.roles(), node.up() ? "up" : "down")));
+        return nodes;
     }
 
     private static String state(Node node, Set<Integer> drained) {
@@ -70,5 +86,12 @@ final class ClusterDescribeCommand implements Callable<Integer> {
                 .forEach(broker -> table.row(
                         broker.id(), broker.host() + ":" + broker.port(), Words.orDash(broker.rack()), broker.state()));
         table.print(out);
+        if (!cluster.nodesWithoutBroker().isEmpty()) {
+            Table others = new Table("NODE", "HOST", "ROLES", "STATE");
+            cluster.nodesWithoutBroker()
+                    .forEach(node -> others.row(node.id(), node.host(), String.join(",", node.roles()), node.state()));
+            out.println();
+            others.print(out);
+        }
     }
 }

@@ -44,8 +44,8 @@ final class NodeArguments {
             names = "--roles",
             paramLabel = "ROLE,...",
             description =
-                    "What the node runs: broker (required), http (the REST proxy), registry, connect, mirror, streams, console"
-                            + " (default: all).")
+                    "What the node runs: broker, http (the REST proxy), registry, connect, mirror, streams, console"
+                            + " (default: all). A node without broker needs --join.")
     private @Nullable String roles;
 
     @Option(

@@ -45,7 +45,7 @@ public final class NodeFacts implements ClusterFacts {
 
     private void noteFences() {
         MetadataImage image = broker.metadata().image();
-        List<Integer> fenced = image.brokers().values().stream()
+        List<Integer> fenced = image.nodes().values().stream()
                 .filter(BrokerImage::fenced)
                 .map(BrokerImage::id)
                 .toList();
@@ -57,12 +57,13 @@ public final class NodeFacts implements ClusterFacts {
     @Override
     public List<Node> nodes() {
         MetadataImage image = broker.metadata().image();
-        return image.brokers().values().stream()
+        return image.nodes().values().stream()
                 .map(one -> new Node(
                         one.id(),
                         Utils.formatAddress(one.host(), one.port()),
                         one.id() == image.controllerId(),
-                        fencedAtMs.get(one.id())))
+                        fencedAtMs.get(one.id()),
+                        image.brokers().containsKey(one.id())))
                 .sorted(Comparator.comparingInt(Node::id))
                 .toList();
     }

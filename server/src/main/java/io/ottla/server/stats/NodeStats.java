@@ -79,7 +79,7 @@ public final class NodeStats implements BrokerStats {
     }
 
     private int brokerState(MetadataImage image) {
-        BrokerImage self = image.brokers().get(broker.nodeId());
+        BrokerImage self = image.node(broker.nodeId()).orElse(null);
         if (self == null) {
             return STARTING;
         }

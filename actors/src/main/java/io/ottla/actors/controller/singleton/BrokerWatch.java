@@ -129,19 +129,20 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
 
     private Behavior<Command> onAdvanced(Advanced advanced) {
         boolean first = image.sequenceNr() == 0;
-        boolean brokersChanged = image.brokers() != advanced.image().brokers();
+        boolean brokersChanged = image.brokers() != advanced.image().brokers()
+                || image.brokerless() != advanced.image().brokerless();
         image = advanced.image();
         voters.follow(image);
         if (brokersChanged) {
             book.follow(image, nowMs());
             reads.keySet()
-                    .retainAll(image.brokers().values().stream()
+                    .retainAll(image.nodes().values().stream()
                             .map(BrokerImage::incarnation)
                             .toList());
         }
         tellBalancer();
         if (first) {
-            image.brokers().values().forEach(this::beat);
+            image.nodes().values().forEach(this::beat);
             gone.lookAtAll(image);
             fenceDowned();
         }
@@ -155,7 +156,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     /** A downed node restarts as another incarnation, so its broker gets no new interval (safety rule M2). */
     private void fenceDowned() {
         Set<NodeAddress> downed = host.downed().get();
-        image.brokers().values().stream()
+        image.nodes().values().stream()
                 .filter(broker -> downed.contains(broker.control()))
                 .forEach(broker -> fence(broker, "its node was downed"));
     }
@@ -169,12 +170,12 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         }
         book.tick(now);
         for (int silent : book.silent(now)) {
-            BrokerImage broker = image.brokers().get(silent);
+            BrokerImage broker = image.node(silent).orElse(null);
             if (broker != null) {
                 fence(broker, "it has not answered for " + timing.silenceMs() + " ms");
             }
         }
-        image.brokers().values().forEach(this::beat);
+        image.nodes().values().forEach(this::beat);
         if (now >= tendAtMs) {
             tendAtMs = now + TEND_EVERY_MS;
             guardian.tell(new Controller.Tend(now, reads, book.answering(now)));
@@ -186,7 +187,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     }
 
     private Behavior<Command> onLooksGone(LooksGone looks) {
-        image.liveBroker(looks.brokerId())
+        image.liveNode(looks.brokerId())
                 .filter(broker -> broker.incarnation().equals(looks.incarnation()))
                 .ifPresent(broker -> gone.suspect(image, broker, looks.witness()));
         return this;
@@ -194,7 +195,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
 
     private Behavior<Command> onLooked(Looked looked) {
         if (gone.confirms(looked)) {
-            image.liveBroker(looked.brokerId())
+            image.liveNode(looked.brokerId())
                     .filter(broker -> broker.incarnation().equals(looked.incarnation()))
                     .ifPresent(broker -> fence(broker, "its process is gone: both of its ports refuse connections"));
         }
@@ -244,13 +245,18 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     }
 
     private Optional<BrokerImage> registered(int id, UUID incarnation) {
-        return Optional.ofNullable(image.brokers().get(id))
-                .filter(broker -> broker.incarnation().equals(incarnation));
+        return image.node(id).filter(broker -> broker.incarnation().equals(incarnation));
     }
 
     private void fence(BrokerImage broker, String why) {
         if (!broker.fenced()) {
-            getContext().getLog().warn("fencing broker {}: {}", broker.id(), why);
+            getContext()
+                    .getLog()
+                    .warn(
+                            "fencing {} {}: {}",
+                            image.brokerless().containsKey(broker.id()) ? "node" : "broker",
+                            broker.id(),
+                            why);
             guardian.tell(new Controller.FenceBroker(broker.id(), broker.incarnation(), why));
         }
     }

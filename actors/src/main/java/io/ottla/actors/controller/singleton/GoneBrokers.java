@@ -49,7 +49,7 @@ final class GoneBrokers {
      * process that ran it, could tell nobody.
      */
     void lookAtAll(MetadataImage image) {
-        for (BrokerImage broker : image.brokers().values()) {
+        for (BrokerImage broker : image.nodes().values()) {
             if (!broker.fenced() && broker.id() != nodeId && !broker.control().equals(NodeAddress.UNKNOWN)) {
                 context.pipeToSelf(
                         probe.gone(broker.interBrokerAddress(), broker.control()),

@@ -98,8 +98,8 @@ final class MetadataFeed extends AbstractBehavior<MetadataFeed.Command> {
         long after = image.sequenceNr();
         image = committed.image();
         committed.events().forEach(recent::add);
-        book.keep(image.brokers().keySet());
-        underWay.keep(image.brokers().keySet());
+        book.keep(image.nodes().keySet());
+        underWay.keep(image.nodes().keySet());
         List<Integer> followers = book.follow(after, image.sequenceNr(), nowMs());
         if (!followers.isEmpty()) {
             List<MetadataPart> parts = events(after, committed.events());
@@ -127,7 +127,7 @@ final class MetadataFeed extends AbstractBehavior<MetadataFeed.Command> {
     }
 
     private boolean isRegistered(int brokerId, UUID incarnation) {
-        BrokerImage broker = image.brokers().get(brokerId);
+        BrokerImage broker = image.node(brokerId).orElse(null);
         return broker != null && broker.incarnation().equals(incarnation);
     }
 
@@ -144,7 +144,7 @@ final class MetadataFeed extends AbstractBehavior<MetadataFeed.Command> {
     }
 
     private void sendImage(int broker) {
-        BrokerImage to = image.brokers().get(broker);
+        BrokerImage to = image.node(broker).orElse(null);
         List<MetadataPart> whole = wholeImage();
         if (to != null && underWay.begin(broker, to.incarnation(), whole.size(), nowMs())) {
             send(broker, whole);
@@ -152,7 +152,7 @@ final class MetadataFeed extends AbstractBehavior<MetadataFeed.Command> {
     }
 
     private void send(int brokerId, List<MetadataPart> parts) {
-        BrokerImage broker = image.brokers().get(brokerId);
+        BrokerImage broker = image.node(brokerId).orElse(null);
         if (broker != null && !broker.control().equals(NodeAddress.UNKNOWN)) {
             ActorRef<MetadataPart> receiver =
                     NodeActors.at(getContext().getSystem(), broker.control(), BrokerLink.METADATA);

@@ -34,27 +34,35 @@ public final class BrokerDecisions {
      * and an unclean election takes it last (safety rule R9).
      */
     public List<MetadataEvent> register(MetadataImage image, RegisterBroker wanted) {
-        BrokerImage before = image.brokers().get(wanted.id());
+        BrokerImage before = image.node(wanted.id()).orElse(null);
         if (before != null && before.incarnation().equals(wanted.incarnation())) {
             return List.of();
+        }
+        if (wanted.brokerless().isPresent()) {
+            return List.of(new MetadataEvent.BrokerlessRegistered(
+                    registration(wanted), wanted.brokerless().get()));
         }
         int id = wanted.id();
         Findings logs = new Findings(wanted, before);
         boolean clean = before != null && !logs.lacksDirectory() && before.epoch() == wanted.cleanShutdownEpoch();
         return with(
                 image,
-                new MetadataEvent.BrokerRegistered(
-                        id,
-                        wanted.incarnation(),
-                        wanted.host(),
-                        wanted.port(),
-                        wanted.rack(),
-                        wanted.control(),
-                        wanted.quorumDirectoryId(),
-                        wanted.logDirs(),
-                        wanted.endpoints()),
+                registration(wanted),
                 partition -> partition.replicas().contains(id),
                 draft -> registered(draft, id, logs, clean));
+    }
+
+    private static MetadataEvent.BrokerRegistered registration(RegisterBroker wanted) {
+        return new MetadataEvent.BrokerRegistered(
+                wanted.id(),
+                wanted.incarnation(),
+                wanted.host(),
+                wanted.port(),
+                wanted.rack(),
+                wanted.control(),
+                wanted.quorumDirectoryId(),
+                wanted.logDirs(),
+                wanted.endpoints());
     }
 
     private static PartitionDraft registered(PartitionDraft draft, int id, Findings logs, boolean clean) {
@@ -72,7 +80,7 @@ public final class BrokerDecisions {
 
     /** Unfences the registered process of a broker, which may lead what nobody leads; anything else changes nothing. */
     public List<MetadataEvent> ready(MetadataImage image, BrokerReady wanted) {
-        BrokerImage broker = image.brokers().get(wanted.id());
+        BrokerImage broker = image.node(wanted.id()).orElse(null);
         boolean current = broker != null && broker.incarnation().equals(wanted.incarnation()) && broker.fenced();
         return current
                 ? with(
@@ -86,7 +94,7 @@ public final class BrokerDecisions {
 
     /** Fences a broker: it leaves every ISR and leads nothing. Nothing, if it is fenced or not registered. */
     public List<MetadataEvent> fence(MetadataImage image, int id) {
-        return image.liveBroker(id).isPresent()
+        return image.liveNode(id).isPresent()
                 ? with(image, new MetadataEvent.BrokerFenced(id), partition -> counts(partition, id), draft -> draft)
                 : List.of();
     }
@@ -96,7 +104,7 @@ public final class BrokerDecisions {
      * it is tried again for what it still leads.
      */
     public List<MetadataEvent> shutDown(MetadataImage image, int id) {
-        return image.liveBroker(id)
+        return image.liveNode(id)
                 .map(broker -> broker.inControlledShutdown()
                         ? sweep(image).every(partition -> partition.leader() == id, draft -> draft)
                         : with(
@@ -121,7 +129,7 @@ public final class BrokerDecisions {
      * drained or reassigned.
      */
     public Decision<Changed> unregister(MetadataImage image, int id) {
-        if (!image.brokers().containsKey(id)) {
+        if (image.node(id).isEmpty()) {
             return new Decision<>(
                     List.of(),
                     new Changed(

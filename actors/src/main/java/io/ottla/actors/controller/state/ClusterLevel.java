@@ -78,7 +78,7 @@ public final class ClusterLevel {
 
     /** Why the level cannot be raised to this one; nothing if it can. */
     static Optional<String> whyNot(MetadataImage image, int level, Map<UUID, Integer> reads) {
-        return image.brokers().values().stream()
+        return image.nodes().values().stream()
                 .sorted((one, other) -> Integer.compare(one.id(), other.id()))
                 .flatMap(broker -> whyNot(broker, level, reads).stream())
                 .findFirst();

@@ -63,8 +63,8 @@ public final class LivenessBook {
             // It may stand still before its first tick, too.
             lastTickMs = nowMs;
         }
-        entries.keySet().retainAll(image.brokers().keySet());
-        image.brokers().values().forEach(broker -> follow(image, broker, nowMs));
+        entries.keySet().retainAll(image.nodes().keySet());
+        image.nodes().values().forEach(broker -> follow(image, broker, nowMs));
     }
 
     private void follow(MetadataImage image, BrokerImage broker, long nowMs) {

@@ -6,7 +6,9 @@ import io.ottla.actors.controller.Controller.FenceBroker;
 import io.ottla.actors.controller.Controller.RegisterBroker;
 import io.ottla.actors.controller.Controller.ShutDownBroker;
 import io.ottla.actors.controller.Controller.ShutDownProgress;
+import io.ottla.actors.membership.state.BrokerlessEntry;
 import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -35,13 +37,14 @@ final class RegistrationDecisions {
      * its clean shutdown. A copy of the folder elsewhere, alone, proves nothing.
      */
     Verdict register(MetadataImage image, RegisterBroker wanted) {
-        Optional<String> tooOld = ClusterLevel.whyNotRegister(image, wanted.level());
-        if (tooOld.isPresent()) {
+        Optional<String> unfit =
+                ClusterLevel.whyNotRegister(image, wanted.level()).or(() -> whyNotWithoutBroker(image, wanted));
+        if (unfit.isPresent()) {
             // The one refusal that the first release passes on to its operator.
             return new Verdict(
-                    List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, tooOld.get()));
+                    List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, unfit.get()));
         }
-        BrokerImage before = image.brokers().get(wanted.id());
+        BrokerImage before = image.node(wanted.id()).orElse(null);
         if (before != null && before.incarnation().equals(wanted.incarnation())) {
             return new Verdict(
                     List.of(),
@@ -65,6 +68,26 @@ final class RegistrationDecisions {
         return new Verdict(
                 brokers.register(image, wanted),
                 sequenceNr -> wanted.replyTo().tell(new BrokerRegistration(Errors.NONE, "", epoch, true, sequenceNr)));
+    }
+
+    /** An id with replicas must stay free for a broker, also after it was unregistered (M11). */
+    private static Optional<String> whyNotWithoutBroker(MetadataImage image, RegisterBroker wanted) {
+        if (wanted.brokerless().isEmpty()) {
+            return Optional.empty();
+        }
+        if (Feature.OTTLA_VERSION.level(image) < BrokerlessEntry.LEVEL) {
+            return Optional.of(BrokerlessEntry.LEVEL_TOO_LOW);
+        }
+        if (image.brokers().containsKey(wanted.id())) {
+            return Optional.of(BrokerlessEntry.whyNotOf(wanted.id()));
+        }
+        boolean hasReplicas = image.topics().all().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.replicas().contains(wanted.id()));
+        return hasReplicas
+                ? Optional.of("replicas are still assigned to the former broker " + wanted.id()
+                        + ": start with an empty data folder and another --node-id")
+                : Optional.empty();
     }
 
     /** A node that has served before has a list of its logs. If it shares no folder with the registered one, that replaced it (M9). */
@@ -132,7 +155,6 @@ final class RegistrationDecisions {
     }
 
     private static Optional<BrokerImage> registered(MetadataImage image, int id, UUID incarnation) {
-        return Optional.ofNullable(image.brokers().get(id))
-                .filter(broker -> broker.incarnation().equals(incarnation));
+        return image.node(id).filter(broker -> broker.incarnation().equals(incarnation));
     }
 }

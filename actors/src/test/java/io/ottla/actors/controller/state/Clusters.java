@@ -121,6 +121,7 @@ final class Clusters {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 TestRefs.nobody());
         return MetadataReplay.replay(image, new BrokerDecisions(PartitionRules.DEFAULT).register(image, wanted));
     }

@@ -153,6 +153,7 @@ class RegistrationDecisionsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 answers.getRef()));
 
         assertThat(answers.receiveMessage().message()).contains("was replaced", "replacement:2551");

@@ -125,6 +125,7 @@ class SecurityDecisionsTest {
                 Optional.empty(),
                 Optional.of(FirstUser.of(firstUser, "secret")),
                 Optional.empty(),
+                Optional.empty(),
                 inbox.getRef()));
         return inbox.receiveMessage();
     }

@@ -79,6 +79,7 @@ record Sabotage(BalancedCluster cluster, Set<BalanceRule> broken) {
                 image.controllerId(),
                 image.controllerEpoch(),
                 brokers,
+                image.brokerless(),
                 image.topics(),
                 image.configs(),
                 image.nextProducerId(),

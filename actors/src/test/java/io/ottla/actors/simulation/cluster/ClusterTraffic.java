@@ -127,6 +127,7 @@ final class ClusterTraffic {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 TestInbox.<Controller.BrokerRegistration>create().getRef());
         int host = world.controller.host();
         long term = world.controller.term();
