@@ -27,14 +27,6 @@ record BrokerMirrors(Broker broker) implements NodeMirrors {
     }
 
     @Override
-    public List<Integer> dedicatedNodes() {
-        return broker.metadata().image().brokerless().values().stream()
-                .filter(node -> !node.process().fenced() && node.roles().contains("mirror"))
-                .map(node -> node.process().id())
-                .toList();
-    }
-
-    @Override
     public Map<String, String> settings(String link) {
         return LinkSecrets.reveal(
                 broker.metadata().image(), link, broker.settings().get());

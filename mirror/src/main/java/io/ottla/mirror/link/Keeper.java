@@ -76,8 +76,7 @@ final class Keeper extends Job {
         List<Integer> live = result(target.admin().describeCluster().nodes()).stream()
                 .map(Node::id)
                 .toList();
-        List<Integer> dedicated = node.mirrors().dedicatedNodes();
-        if (!owns(node.peers().ownId(), name, dedicated.isEmpty() ? live : dedicated)) {
+        if (!owns(node.peers().ownId(), name, live)) {
             sync = null;
             stalls.clear();
             clients.disconnect(name);

@@ -11,9 +11,6 @@ public interface NodeMirrors {
     /** The names of the cluster's links. */
     Set<String> links();
 
-    /** The ids of the live nodes that have the role {@code mirror} and no broker. */
-    List<Integer> dedicatedNodes();
-
     /**
      * A link's settings with its secrets in clear; empty if there is no such link. It may read files, and throws if a
      * reference to a config provider cannot be resolved.
