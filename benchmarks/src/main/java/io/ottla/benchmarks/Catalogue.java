@@ -14,6 +14,7 @@ import io.ottla.benchmarks.broker.Transactions;
 import io.ottla.benchmarks.broker.WarmBenchmarks;
 import io.ottla.benchmarks.connect.ConnectBench;
 import io.ottla.benchmarks.console.ConsoleBench;
+import io.ottla.benchmarks.growth.FourthNode;
 import io.ottla.benchmarks.growth.Growth;
 import io.ottla.benchmarks.growth.MetadataScale;
 import io.ottla.benchmarks.growth.Scale;
@@ -43,6 +44,7 @@ final class Catalogue implements Iterable<String> {
         ALL.put("steady", OpenLoop::measure);
         ALL.put("idle", Idle::measure);
         ALL.put("failover", Failover::measure);
+        ALL.put("balance", FourthNode::measure);
         ALL.put("new-partitions", NewPartitions::measure);
         ALL.put("transactions", Transactions::measure);
         ALL.put("rebalances", Rebalances::measure);
