@@ -45,6 +45,7 @@ class GrowthIT {
             1,
             settings -> settings.with("log.dirs", "volume1/ottla,volume2/ottla")
                     .with("default.replication.factor", "3")
+                    .with("leader.imbalance.check.interval.seconds", "3")
                     .with("ottla.balance.settle.ms", "2000")
                     .with("ottla.balance.moves.per.broker", "8")
                     // The disk of the machine that tests may be fuller than the defaults allow.

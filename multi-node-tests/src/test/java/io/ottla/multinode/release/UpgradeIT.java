@@ -110,6 +110,11 @@ class UpgradeIT {
         }
 
         void raiseTo(int level) {
+            if (level == 3) {
+                await().atMost(ClusterOfProcesses.WITHIN)
+                        .untilAsserted(() -> assertThat(balancersPlan())
+                                .contains("The mode is plan", "ottla cluster level --raise"));
+            }
             // The controller learns a restarted node's version from its first heartbeat.
             await().atMost(ClusterOfProcesses.WITHIN)
                     .ignoreExceptionsInstanceOf(InvalidUpdateVersionException.class)
@@ -118,6 +123,10 @@ class UpgradeIT {
             assertThatThrownBy(() -> setLevel(level - 1, FeatureUpdate.UpgradeType.UNSAFE_DOWNGRADE))
                     .hasStackTraceContaining(LEVEL);
             workload.awaitProgress(RECORDS);
+        }
+
+        private String balancersPlan() {
+            return Ottla.at(cluster.bootstrap(), "cluster", "balance").output();
         }
 
         /** The node ends with a clear message and unchanged partitions, and today's build goes on with its folder. */

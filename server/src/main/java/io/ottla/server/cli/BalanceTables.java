@@ -12,7 +12,7 @@ final class BalanceTables {
 
     /** The brokers, the first moves, and a summary. */
     static void print(PrintStream out, BalanceStatus status) {
-        Table brokers = new Table("BROKER", "RACK", "DISK", "REPLICAS", "LEADERS");
+        Table brokers = new Table("BROKER", "RACK", "DISK", "REPLICAS", "PREFERRED LEADERS");
         for (BrokerShare broker : status.brokers()) {
             brokers.row(
                     broker.id(),

@@ -111,6 +111,23 @@ class CommandsOnNodeTest {
         run(2, "cluster", "decommission", "1", "--check", "--undo");
     }
 
+    @Test
+    void balanceSaysWhatItCannotDoAndWhatItChanged() {
+        run(0, "topic", "create", "balanced");
+        assertThat(run(0, "cluster", "balance", "--execute").out()).contains("The mode is auto.");
+        assertThat(run(0, "cluster", "balance", "--json").out()).contains("\"plannedMoves\" : 0");
+
+        assertThat(run(1, "cluster", "balance", "--drain-dir", "1:/nowhere").err())
+                .contains("one of the log directories of broker 1");
+        assertThat(run(1, "cluster", "balance", "--unpin", "absent").err()).contains("no topic or partition 'absent'");
+        assertThat(run(2, "cluster", "balance", "--mode", "fast").err()).contains("auto, plan or off");
+        run(2, "cluster", "balance", "--execute", "--cancel");
+
+        assertThat(run(0, "cluster", "balance", "--cancel").err()).contains("the mode is plan now");
+        run(0, "cluster", "balance", "--mode", "off");
+        assertThat(run(1, "cluster", "balance", "--execute").err()).contains("the balancer is off");
+    }
+
     private static String file(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name), text).toString();
     }

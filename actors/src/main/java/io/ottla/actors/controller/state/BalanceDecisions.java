@@ -66,7 +66,8 @@ public final class BalanceDecisions {
         }
         List<MetadataEvent> events = new ArrayList<>(PartitionSweep.event(changes));
         events.addAll(ofRun);
-        if (BalanceRun.of(image).executing() && !orders.run().executing() && !ofRun.isEmpty()) {
+        if (!ofRun.isEmpty() && orders.electsLeaders() && !orders.run().isActive()) {
+            // Healing may have changed preferred leaders that would wait for the next leader balance.
             events.addAll(new LeaderBalance(defaults).round(MetadataReplay.replay(image, events)));
         }
         return new Verdict(events, unused -> command.begun().accept(begun));

@@ -324,6 +324,10 @@ final class BalancedCluster {
         return status;
     }
 
+    void write(BalanceOrders orders) {
+        write(orders, balancer);
+    }
+
     private void write(BalanceOrders orders, Balancer planner) {
         MetadataImage before = image;
         decide(new BalanceDecisions.Rebalance(orders, moves -> {

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.config.Cordon;
 import io.ottla.actors.controller.Controller.NewTopic;
+import io.ottla.actors.controller.state.balance.BalanceOrders;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.balance.BalanceSettings;
+import io.ottla.actors.controller.state.balance.Goal;
+import io.ottla.actors.controller.state.balance.Move;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.Mover;
@@ -18,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +83,29 @@ class BalancerTest {
         assertThat(old.leaders())
                 .containsEntry(1, 0)
                 .allSatisfy((id, count) -> assertThat(count).isLessThan(5));
+    }
+
+    @Test
+    void whenARunEndsTheLeadersThatHealingChoseLeadToo() {
+        cluster.join(1);
+        cluster.create("orders", 20, -1, 1_000);
+        cluster.join(2, 3).run(5);
+
+        cluster.join(4).run(150);
+
+        assertThat(cluster.leaders().values()).containsOnly(5);
+    }
+
+    @Test
+    void aRoundThatHasNotSeenTheMovesOfTheLastBeginsNothing() {
+        threeThenFour();
+        BalanceOrders first = ordersToMove(0);
+        BalanceOrders second = ordersToMove(1);
+
+        cluster.write(first);
+        cluster.write(second);
+
+        assertThat(cluster.begun).isEqualTo(first.start());
     }
 
     @Test
@@ -325,6 +352,12 @@ class BalancerTest {
         cluster.runUntil(() -> !movers().isEmpty());
 
         assertThat(movers()).containsExactly(Mover.HEALING);
+    }
+
+    private BalanceOrders ordersToMove(int partition) {
+        Uuid id = cluster.image.topics().topic("orders").orElseThrow().id();
+        Move move = new Move(Goal.REPLICAS, id, "orders", partition, 1, 4, "/disk0", "/disk0", 0, "");
+        return new BalanceOrders(cluster.image, List.of(move), List.of(), BalanceRun.of(cluster.image), true);
     }
 
     private Set<Mover> movers() {

@@ -81,6 +81,11 @@ public record BalanceRun(boolean executing, Set<Goal> started, Set<DirectoryName
         return image.config(PLACE).containsKey(DEFAULT_MODE) ? Mode.AUTO : Mode.PLAN;
     }
 
+    /** Whether the plan is being run, by an operator's order or because a goal has begun. */
+    public boolean isActive() {
+        return executing || !started.isEmpty();
+    }
+
     /** The events that store this run in place of the image's. */
     public List<MetadataEvent> storedIn(MetadataImage image) {
         Map<String, String> wanted = new TreeMap<>();
