@@ -85,6 +85,11 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations: {summary: '{{ $labels.consumergroup }} is {{ $value }} records behind in {{ $labels.topic }}'}
+      - alert: OttlaBalancerStuck
+        expr: ottla_balance_unmet{goal=~"drain|racks|disk"} > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations: {summary: 'The balancer cannot meet its goal {{ $labels.goal }}; ottla cluster balance says why'}
       - alert: OttlaCertificateExpires
         expr: ottla_certificate_expiry_timestamp_seconds{role="presented"} - time() < 14 * 86400
         for: 15m

@@ -48,9 +48,11 @@ public record LoadReport(
      *
      * @param movingTo the directory that it is being copied to, or {@link #NO_DIRECTORY}
      * @param bytesPerSecond how fast its log has grown since the previous report
+     * @param offline whether its log has failed, so that it cannot be copied
      */
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-    public record ReplicaLoad(int partition, int directory, int movingTo, long bytes, long bytesPerSecond) {}
+    public record ReplicaLoad(
+            int partition, int directory, int movingTo, long bytes, long bytesPerSecond, boolean offline) {}
 
     /** The report in pieces that each fit a small message; at least one. */
     public List<LoadReport> pieces() {

@@ -113,7 +113,8 @@ final class LoadReporter {
                                 directory,
                                 parts.disks().numberOf(future == null ? null : future.directory()),
                                 view == null ? 0 : view.log().sizeInBytes(),
-                                rate));
+                                rate,
+                                replica.isOffline()));
             }
         }
         growth = next;

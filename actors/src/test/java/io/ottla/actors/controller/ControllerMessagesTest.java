@@ -159,7 +159,7 @@ class ControllerMessagesTest {
                                 9,
                                 List.of(new LoadReport.DirectoryLoad("/disk", 100, 40, false, true)),
                                 List.of(new LoadReport.TopicLoad(
-                                        TOPIC, List.of(new LoadReport.ReplicaLoad(3, 0, -1, 50, 7)))))),
+                                        TOPIC, List.of(new LoadReport.ReplicaLoad(3, 0, -1, 50, 7, true)))))),
                 new BrokerLink.Seen(true));
     }
 

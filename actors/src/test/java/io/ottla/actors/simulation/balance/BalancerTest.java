@@ -305,6 +305,34 @@ class BalancerTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"true, has failed: take it out of log.dirs", "false, their logs have failed"})
+    void aDrainThatCannotReadItsReplicasSaysSo(boolean wholeDisk, String cause) {
+        DiskBroker broker = cluster.join(1, null, 100 * GB, 100 * GB);
+        cluster.create("orders", 1, 1, GB);
+        cluster.round();
+        broker.disks.get(0).failed = wholeDisk;
+        broker.replicas.values().forEach(replica -> replica.offline = true);
+
+        cluster.order(BalanceRun.DRAIN, "1:/disk0");
+
+        assertThat(cluster.round().moves()).isEmpty();
+        assertThat(cluster.status.unmet()).singleElement().asString().contains("drain", cause);
+    }
+
+    @Test
+    void aMoveThatWaitsForAnotherReplicaNamesIt() {
+        threeThenFour();
+        cluster.runUntil(() -> !cluster.begun.isEmpty());
+
+        cluster.stop(cluster.brokers.get(1));
+
+        assertThat(cluster.round().moves())
+                .filteredOn(move -> !move.from().equals("1"))
+                .isNotEmpty()
+                .allMatch(move -> move.reason().equals("it waits until the replicas [1] are in sync"));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "drain, /disk0, BROKER:PATH",
         "drain, 7:/disk0, no broker 7",

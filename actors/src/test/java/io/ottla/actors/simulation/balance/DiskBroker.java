@@ -36,6 +36,7 @@ final class DiskBroker {
         final String path = "/disk" + disks.size();
         final long totalBytes;
         long otherBytes;
+        boolean failed;
 
         Disk(long totalBytes) {
             this.totalBytes = totalBytes;
@@ -60,6 +61,7 @@ final class DiskBroker {
         long bytes;
         Disk movingTo;
         long copied;
+        boolean offline;
     }
 
     DiskBroker(int id, Optional<String> rack, long... diskBytes) {
@@ -126,7 +128,7 @@ final class DiskBroker {
                 sequenceNr,
                 disks.stream()
                         .map(disk -> new DirectoryLoad(
-                                disk.path, disk.totalBytes, disk.totalBytes - disk.usedBytes(), false, false))
+                                disk.path, disk.totalBytes, disk.totalBytes - disk.usedBytes(), disk.failed, false))
                         .toList(),
                 replicas.entrySet().stream()
                         .map(entry -> new TopicLoad(
@@ -136,7 +138,8 @@ final class DiskBroker {
                                         disks.indexOf(entry.getValue().disk),
                                         disks.indexOf(entry.getValue().movingTo),
                                         bytes.applyAsLong(entry.getKey()),
-                                        0))))
+                                        0,
+                                        entry.getValue().offline))))
                         .toList());
     }
 }

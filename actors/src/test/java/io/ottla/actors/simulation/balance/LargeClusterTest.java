@@ -83,7 +83,7 @@ class LargeClusterTest {
         for (TopicImage topic : image.topics().all()) {
             Map<Integer, List<ReplicaLoad>> ofTopic = new HashMap<>();
             for (PartitionImage partition : topic.partitions()) {
-                ReplicaLoad load = new ReplicaLoad(partition.partition(), 0, -1, BalancedCluster.GB, 0);
+                ReplicaLoad load = new ReplicaLoad(partition.partition(), 0, -1, BalancedCluster.GB, 0, false);
                 partition
                         .replicas()
                         .forEach(id -> ofTopic.computeIfAbsent(id, unused -> new ArrayList<>())

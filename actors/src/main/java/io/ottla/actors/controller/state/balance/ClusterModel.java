@@ -129,6 +129,7 @@ final class ClusterModel {
             return;
         }
         replica.localBytes = load.bytes();
+        replica.offline = load.offline();
         replica.directory = directory;
         if (load.movingTo() != LoadReport.NO_DIRECTORY) {
             DirectoryModel target = broker.directories.get(load.movingTo());

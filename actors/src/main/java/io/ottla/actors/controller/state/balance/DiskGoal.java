@@ -30,6 +30,13 @@ final class DiskGoal {
     /** The operator has named the directory, so pins do not keep a replica from another directory of its broker. */
     void drain(DirectoryModel directory) {
         String reason = "the directory " + directory.name() + " is drained";
+        if (directory.load.failed()) {
+            plan.cannotMeet(
+                    Goal.DRAIN,
+                    "the directory " + directory.name() + " has failed: take it out of log.dirs"
+                            + " and restart the node, which then copies its replicas from the others");
+            return;
+        }
         List<ReplicaModel> stuck = new ArrayList<>();
         for (ReplicaModel replica : bySize(directory)) {
             DirectoryModel target = within(replica).or(() -> elsewhere(replica)).orElse(null);
@@ -91,7 +98,8 @@ final class DiskGoal {
 
     private static Optional<DirectoryModel> within(ReplicaModel replica) {
         return Optional.ofNullable(replica.broker.emptiest())
-                .filter(target -> target != replica.directory && replica.partition.bytes <= target.room());
+                .filter(target ->
+                        !replica.offline && target != replica.directory && replica.partition.bytes <= target.room());
     }
 
     private Optional<DirectoryModel> elsewhere(ReplicaModel replica) {

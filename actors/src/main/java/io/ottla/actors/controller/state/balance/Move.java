@@ -51,7 +51,7 @@ public record Move(
     }
 
     /** For people; {@code left} are the bytes that it has yet to copy. */
-    BalanceStatus.Move shown(long left, boolean running) {
+    BalanceStatus.Move shown(long left, boolean running, String why) {
         boolean within = kind() == Kind.DIRECTORY;
         return new BalanceStatus.Move(
                 topic,
@@ -62,6 +62,6 @@ public record Move(
                 to + (within ? ":" + toPath : ""),
                 left,
                 running,
-                reason);
+                why);
     }
 }

@@ -8,8 +8,11 @@ final class Obstacles {
 
     private Obstacles() {}
 
-    /** Why these replicas, of which there is at least one, stay where they are. */
+    /** Why these replicas stay where they are. */
     static String of(Plan plan, List<ReplicaModel> replicas) {
+        if (!replicas.isEmpty() && replicas.stream().allMatch(replica -> replica.offline)) {
+            return "their logs have failed";
+        }
         if (replicas.stream().noneMatch(replica -> replica.partition.free)) {
             return HELD;
         }

@@ -14,6 +14,9 @@ final class ReplicaModel {
     /** The bytes that it takes now, at the place that it had when the plan began. */
     long localBytes;
 
+    /** Whether its log has failed. */
+    boolean offline;
+
     /** Whether a move of it runs or is planned. A plan moves a replica once. */
     boolean moved;
 

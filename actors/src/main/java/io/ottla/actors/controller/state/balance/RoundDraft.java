@@ -99,7 +99,7 @@ final class RoundDraft {
 
     private void review(RunningMove one, Move move) {
         running++;
-        status.running(move, one.bytesLeft());
+        status.running(move, one);
         boolean wanted = isWanted(Goal.REPLICAS)
                 || (isWanted(Goal.DRAIN) && !run.draining().isEmpty());
         Optional<String> why =
@@ -124,7 +124,7 @@ final class RoundDraft {
             return plan;
         }
         List<DirectoryModel> measured = cluster.directories()
-                .filter(directory -> directory.broker.usable && !directory.load.failed())
+                .filter(directory -> directory.broker.usable)
                 .toList();
         DiskGoal disks = new DiskGoal(plan);
         measured.stream().filter(directory -> directory.draining).forEach(disks::drain);
@@ -144,6 +144,9 @@ final class RoundDraft {
     }
 
     private boolean needsRelief(DirectoryModel directory) {
+        if (directory.load.failed()) {
+            return false;
+        }
         if (directory.load.isAbove(settings.highPercent())) {
             memory.relieved.add(directory.name());
         } else if (!directory.load.isAbove(settings.lowPercent())) {
@@ -208,7 +211,7 @@ final class RoundDraft {
         Optional<BrokerModel> broker =
                 cluster.brokers.stream().filter(one -> one.id == name.broker()).findAny();
         return broker.isEmpty()
-                || (broker.get().usable
+                || (!broker.get().directories.isEmpty()
                         && broker.get().directories.stream()
                                 .noneMatch(directory -> directory.name().equals(name)
                                         && directory.draining

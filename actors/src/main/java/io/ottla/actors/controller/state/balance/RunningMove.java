@@ -1,5 +1,8 @@
 package io.ottla.actors.controller.state.balance;
 
+import io.ottla.actors.metadata.PartitionImage;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,21 @@ record RunningMove(
 
     long bytesLeft() {
         return isWithinBroker() ? partition.bytes : Math.max(0, partition.bytes - partition.copiedBytes);
+    }
+
+    /** What keeps a move to another broker from ending, apart from its copying. */
+    Optional<String> whyItWaits() {
+        PartitionImage image = partition.image;
+        List<Integer> lagging = image.replicas().stream()
+                .filter(id -> id != from && id != to && !image.isr().contains(id))
+                .toList();
+        if (isWithinBroker() || (image.hasLeader() && lagging.isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                image.hasLeader()
+                        ? "it waits until the replicas " + lagging + " are in sync"
+                        : "it waits for a leader");
     }
 
     /** As the step of a plan, for a move whose plan is not known any more. */

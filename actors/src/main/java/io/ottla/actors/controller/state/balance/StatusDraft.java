@@ -24,13 +24,13 @@ final class StatusDraft {
     }
 
     /** Adds a move that has begun; call it before {@link #of}. */
-    void running(Move move, long bytesLeft) {
+    void running(Move move, RunningMove progress) {
         running++;
-        add(move, bytesLeft, true);
+        add(move, progress.bytesLeft(), true, progress.whyItWaits().orElse(move.reason()));
     }
 
     BalanceStatus of(Plan plan, BalanceRun run, Optional<Pause> pause) {
-        plan.moves.forEach(move -> add(move, move.bytes(), false));
+        plan.moves.forEach(move -> add(move, move.bytes(), false, move.reason()));
         long busiest = Stream.concat(bytesIn.values().stream(), bytesOut.values().stream())
                 .reduce(0L, Math::max);
         return new BalanceStatus(
@@ -50,14 +50,14 @@ final class StatusDraft {
                 List.copyOf(shown));
     }
 
-    private void add(Move move, long bytes, boolean begun) {
+    private void add(Move move, long bytes, boolean begun, String reason) {
         bytesIn.merge(move.to(), bytes, Long::sum);
         PartitionModel partition = cluster.find(move.topicId(), move.partition());
         if (move.kind() == Move.Kind.REPLICA && partition != null) {
             bytesOut.merge(partition.image.leader(), bytes, Long::sum);
         }
         if (shown.size() < BalanceStatus.MAX_MOVES) {
-            shown.add(move.shown(bytes, begun));
+            shown.add(move.shown(bytes, begun, reason));
         }
     }
 

@@ -61,7 +61,7 @@ class ReportCollectorTest {
 
     private static LoadReport report(int topics, int partitions) {
         List<ReplicaLoad> replicas = IntStream.range(0, partitions)
-                .mapToObj(number -> new ReplicaLoad(number, 0, LoadReport.NO_DIRECTORY, 1L << 40, 1L << 30))
+                .mapToObj(number -> new ReplicaLoad(number, 0, LoadReport.NO_DIRECTORY, 1L << 40, 1L << 30, false))
                 .toList();
         return new LoadReport(
                 1,
