@@ -12,6 +12,8 @@
     {{- $_ := set $flat $name (join "," $value) }}
   {{- else if kindIs "string" $value }}
     {{- $_ := set $flat $name $value }}
+  {{- else if and (kindIs "float64" $value) (gt $value 9007199254740991.0) }}
+    {{- fail (printf "settings has a number for %s that Helm would round; put it in quotes" $name) }}
   {{- else if not (kindIs "invalid" $value) }}
     {{- /* Helm reads numbers as floats, and would print 1e+06. */}}
     {{- $_ := set $flat $name (toJson $value) }}

@@ -25,9 +25,15 @@ public record LoadReport(
      * A log directory, with the size and free space of its volume.
      *
      * @param cordonedAtStart whether the node's own file cordons it; the dynamic setting is in the metadata
+     * @param holdsJournal whether it is also the node's data folder, with its part of the metadata journal
      */
     public record DirectoryLoad(
-            String path, long totalBytes, long usableBytes, boolean failed, boolean cordonedAtStart) {
+            String path,
+            long totalBytes,
+            long usableBytes,
+            boolean failed,
+            boolean cordonedAtStart,
+            boolean holdsJournal) {
         /** The bytes of the volume that cannot be written. */
         public long usedBytes() {
             return totalBytes - usableBytes;
@@ -47,12 +53,19 @@ public record LoadReport(
      * One replica.
      *
      * @param movingTo the directory that it is being copied to, or {@link #NO_DIRECTORY}
+     * @param movedByBalancer whether the balancer began that copy
      * @param bytesPerSecond how fast its log has grown since the previous report
      * @param offline whether its log has failed, so that it cannot be copied
      */
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
     public record ReplicaLoad(
-            int partition, int directory, int movingTo, long bytes, long bytesPerSecond, boolean offline) {}
+            int partition,
+            int directory,
+            int movingTo,
+            boolean movedByBalancer,
+            long bytes,
+            long bytesPerSecond,
+            boolean offline) {}
 
     /** The report in pieces that each fit a small message; at least one. */
     public List<LoadReport> pieces() {

@@ -367,20 +367,23 @@ public final class Disks implements AutoCloseable {
 
     /** Every configured directory, as it is now; from any thread. Asks the disks. */
     public List<LogDirs.Description> describe() {
-        return Stream.concat(
-                        disks.stream().map(DiskOfNode::describe),
-                        absent.stream().map(path -> new LogDirs.Description(path.toString(), true, -1, -1)))
+        return Stream.concat(disks.stream().map(DiskOfNode::describe), absentOnes())
                 .toList();
     }
 
-    /** Measures each directory on its own threads, after the deletions that wait there. The order is that of their numbers. */
+    private Stream<LogDirs.Description> absentOnes() {
+        return absent.stream().map(path -> new LogDirs.Description(path.toString(), true, -1, -1));
+    }
+
+    /** Measures each directory on its own threads, after the deletions that wait there. The order is that of their numbers, then the absent ones. */
     CompletionStage<List<LogDirs.Description>> measure() {
         List<CompletableFuture<LogDirs.Description>> each = disks.stream()
                 .map(disk -> CompletableFuture.supplyAsync(
                         disk::measure, disk.threads().disk()))
                 .toList();
         return CompletableFuture.allOf(each.toArray(CompletableFuture[]::new))
-                .thenApply(all -> each.stream().map(CompletableFuture::join).toList());
+                .thenApply(all -> Stream.concat(each.stream().map(CompletableFuture::join), absentOnes())
+                        .toList());
     }
 
     /** The number of the directory with exactly this path; {@link LoadReport#NO_DIRECTORY} if there is none. */

@@ -12,6 +12,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogView;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,16 +61,20 @@ final class LoadReporter {
         }
         waiting = null;
         Cordon cordon = Cordon.of(parts.settings().started());
-        List<TopicLoad> topics = topics();
+        List<TopicLoad> topics = topics(replicas);
         // A replica that has left must not count as used space, or the balancer would move another in its place.
         replicas.deletionsQueued()
                 .thenCompose(queued -> parts.disks().measure())
-                .thenApply(directories -> new LoadReport(
-                        identity.nodeId(),
-                        identity.incarnation(),
-                        sequenceNr,
-                        directories.stream().map(one -> load(one, cordon)).toList(),
-                        topics))
+                .thenApplyAsync(
+                        directories -> new LoadReport(
+                                identity.nodeId(),
+                                identity.incarnation(),
+                                sequenceNr,
+                                directories.stream()
+                                        .map(one -> load(one, cordon))
+                                        .toList(),
+                                topics),
+                        parts.disks().reads())
                 .whenComplete((report, failure) -> {
                     measuring.set(false);
                     if (report != null) {
@@ -81,7 +86,12 @@ final class LoadReporter {
     private static DirectoryLoad load(LogDirs.Description directory, Cordon cordon) {
         String path = Path.of(directory.path()).toAbsolutePath().normalize().toString();
         return new DirectoryLoad(
-                path, directory.totalBytes(), directory.usableBytes(), directory.failed(), cordon.covers(path));
+                path,
+                directory.totalBytes(),
+                directory.usableBytes(),
+                directory.failed(),
+                cordon.covers(path),
+                !directory.failed() && Files.isDirectory(Path.of(path, "quorum")));
     }
 
     private static void send(AskLoad question, List<LoadReport> pieces) {
@@ -90,7 +100,7 @@ final class LoadReporter {
         }
     }
 
-    private List<TopicLoad> topics() {
+    private List<TopicLoad> topics(LocalReplicas replicas) {
         long nowMs = Uptime.ms();
         Map<PartitionHandle, Growth> next = new HashMap<>();
         Map<Uuid, List<ReplicaLoad>> byTopic = new HashMap<>();
@@ -112,6 +122,7 @@ final class LoadReporter {
                                 replica.id().partition(),
                                 directory,
                                 parts.disks().numberOf(future == null ? null : future.directory()),
+                                replicas.isMovedByBalancer(replica),
                                 view == null ? 0 : view.log().sizeInBytes(),
                                 rate,
                                 replica.isOffline()));

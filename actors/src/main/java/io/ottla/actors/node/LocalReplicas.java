@@ -96,6 +96,11 @@ final class LocalReplicas {
         moves.balance(wanted, image);
     }
 
+    /** Whether the last move of this replica between directories was the balancer's. */
+    boolean isMovedByBalancer(PartitionHandle replica) {
+        return moves.isOfBalancer(replica);
+    }
+
     /** Completes when the files of the replicas that have left are handed to the threads of their disks. */
     CompletionStage<@Nullable Void> deletionsQueued() {
         return CompletableFuture.allOf(deleting.values().toArray(CompletableFuture[]::new));

@@ -9,9 +9,11 @@ import io.ottla.storage.FoundFuture;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicPartition;
@@ -22,6 +24,9 @@ final class ReplicaMoves {
     private final BrokerParts parts;
     private final MovePace pace;
     private final MovePace balancerPace;
+
+    /** The replicas here whose last move was the balancer's. */
+    private final Set<PartitionHandle> balanced = new HashSet<>();
 
     ReplicaMoves(BrokerParts parts) {
         this.parts = parts;
@@ -40,6 +45,10 @@ final class ReplicaMoves {
     /** Begins moves under the balancer's throttle. */
     void balance(List<ReplicaDirectory> wanted, MetadataImage image) {
         wanted.forEach(one -> begin(new TopicPartition(one.topic(), one.partition()), one.path(), image, balancerPace));
+    }
+
+    boolean isOfBalancer(PartitionHandle replica) {
+        return balanced.contains(replica);
     }
 
     /** Begins these moves; completes with what became of each. */
@@ -64,6 +73,7 @@ final class ReplicaMoves {
 
     /** The replica leaves: a copy that it did not go on with must not be taken for one of the replica that may come after it. */
     void forget(PartitionHandle replica) {
+        balanced.remove(replica);
         parts.disks().unfinishedMove(replica.id()).ifPresent(ReplicaMoves::discard);
     }
 
@@ -103,6 +113,11 @@ final class ReplicaMoves {
                 .unfinishedMove(replica.id())
                 .filter(left -> left.getKey() != disk.get())
                 .ifPresent(ReplicaMoves::discard);
+        if (speed == balancerPace) {
+            balanced.add(replica);
+        } else {
+            balanced.remove(replica);
+        }
         CompletableFuture<Errors> begun = new CompletableFuture<>();
         replica.tell(new Partition.Move(disk.get().home(), speed, Optional.empty(), begun::complete));
         return begun;

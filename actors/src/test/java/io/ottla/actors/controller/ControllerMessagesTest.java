@@ -157,9 +157,9 @@ class ControllerMessagesTest {
                                 1,
                                 INCARNATION,
                                 9,
-                                List.of(new LoadReport.DirectoryLoad("/disk", 100, 40, false, true)),
+                                List.of(new LoadReport.DirectoryLoad("/disk", 100, 40, false, true, true)),
                                 List.of(new LoadReport.TopicLoad(
-                                        TOPIC, List.of(new LoadReport.ReplicaLoad(3, 0, -1, 50, 7, true)))))),
+                                        TOPIC, List.of(new LoadReport.ReplicaLoad(3, 0, -1, true, 50, 7, true)))))),
                 new BrokerLink.Seen(true));
     }
 

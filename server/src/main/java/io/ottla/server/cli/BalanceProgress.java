@@ -3,36 +3,48 @@ package io.ottla.server.cli;
 import io.ottla.actors.controller.BalanceStatus;
 import org.jspecify.annotations.Nullable;
 
-/** Shows how far the balancer has come: as a bar on a terminal, else as a line for each tenth. */
-final class BalanceProgress {
+/** Shows how much is left to move: as a bar on a terminal, else as a line for each tenth. */
+final class BalanceProgress implements AutoCloseable {
     private static final int WIDTH = 30;
     private static final int STEPS_IN_LOGS = 10;
 
     private final Console console;
-    private int moves;
-    private long bytes;
+    private final String noun;
+    private int most;
+    private long mostBytes;
     private long shownStep = -1;
     private String shownPause = "";
     private int lineLength;
 
-    BalanceProgress(Console console) {
+    /** Counts things of this name, such as "move". */
+    BalanceProgress(Console console, String noun) {
         this.console = console;
+        this.noun = noun;
     }
 
-    /** Shows the status; a plan may grow on the way. */
-    void show(BalanceStatus status) {
-        int left = BalanceTables.left(status);
-        moves = Math.max(moves, left);
-        bytes = Math.max(bytes, status.bytesRemaining());
+    /** Shows what is left; it may grow on the way. */
+    void show(int left, long bytes, BalanceStatus status) {
+        most = Math.max(most, left);
+        mostBytes = Math.max(mostBytes, bytes);
         showPause(status.paused());
-        if (moves == 0) {
-            return;
+        if (left > 0) {
+            draw(left, bytes);
         }
-        double byMoves = 1 - (double) left / moves;
-        double done = bytes == 0 ? byMoves : (byMoves + 1 - (double) status.bytesRemaining() / bytes) / 2;
+    }
+
+    /** Fills the bar, because the work has succeeded. */
+    void complete() {
+        if (most > 0) {
+            draw(0, 0);
+        }
+    }
+
+    private void draw(int left, long bytes) {
+        double byCount = 1 - (double) left / most;
+        double done = mostBytes == 0 ? byCount : (byCount + 1 - (double) bytes / mostBytes) / 2;
         int filled = (int) (done * WIDTH);
-        String line = "[" + "#".repeat(filled) + ".".repeat(WIDTH - filled) + "] " + (moves - left) + " of "
-                + Words.count(moves, "move") + ", " + BalanceTables.amount(status);
+        String line = "[" + "#".repeat(filled) + ".".repeat(WIDTH - filled) + "] " + Words.count(left, noun) + " and "
+                + Words.bytes(bytes) + " left";
         long step = (long) (done * STEPS_IN_LOGS);
         if (console.errIsTerminal()) {
             console.err().print("\r" + line + " ".repeat(Math.max(0, lineLength - line.length())));
@@ -45,14 +57,15 @@ final class BalanceProgress {
 
     private void showPause(BalanceStatus.@Nullable Pause pause) {
         if (pause != null && !pause.reason().equals(shownPause)) {
-            end();
+            close();
             console.err().println("paused: " + pause.message());
         }
         shownPause = pause == null ? "" : pause.reason();
     }
 
     /** Ends the bar's line. */
-    void end() {
+    @Override
+    public void close() {
         if (lineLength > 0) {
             console.err().println();
             lineLength = 0;

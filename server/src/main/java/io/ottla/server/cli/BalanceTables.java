@@ -68,7 +68,9 @@ final class BalanceTables {
         if (left(status) > 0) {
             return mode + Words.count(left(status), "move") + ": " + amount(status) + ".";
         }
-        boolean balanced = status.paused() == null && status.unmet().isEmpty();
+        boolean balanced = status.paused() == null
+                && status.unmet().isEmpty()
+                && status.draining().isEmpty();
         return mode + (balanced ? "The cluster is balanced." : "No move is planned.");
     }
 
@@ -78,7 +80,7 @@ final class BalanceTables {
     }
 
     /** Such as "1.5 GiB to copy, at least 31 s". */
-    static String amount(BalanceStatus status) {
+    private static String amount(BalanceStatus status) {
         long seconds = status.secondsRemaining();
         String time =
                 seconds < 120 ? seconds + " s" : (seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h");

@@ -1,20 +1,25 @@
 package io.ottla.server.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.ottla.actors.config.Cordon;
 import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.controller.BalanceText;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
+import io.ottla.actors.controller.state.balance.DirectoryName;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -58,6 +63,25 @@ final class ClusterBalance {
                     config.entries().stream().collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
         } catch (JsonProcessingException unreadable) {
             throw new CommandFailure("cannot read the balancer's plan; use the cluster's version of ottla", unreadable);
+        }
+    }
+
+    /** What the broker shows in a directory, arriving copies included; empty if it cannot show that directory. */
+    Optional<Collection<ReplicaInfo>> replicasIn(DirectoryName directory) {
+        try {
+            return Await.result(
+                            admin.describeLogDirs(List.of(directory.broker())).allDescriptions())
+                    .values()
+                    .stream()
+                    .flatMap(directories -> directories.entrySet().stream())
+                    .filter(shown -> Cordon.isSame(directory.path(), shown.getKey())
+                            || Cordon.isSame(shown.getKey(), directory.path()))
+                    .map(Map.Entry::getValue)
+                    .filter(shown -> shown.error() == null)
+                    .map(shown -> shown.replicaInfos().values())
+                    .findAny();
+        } catch (RetriableException unreachable) {
+            return Optional.empty();
         }
     }
 

@@ -3,13 +3,12 @@ package io.ottla.server.cli;
 import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
-import io.ottla.actors.controller.state.balance.Goal;
+import io.ottla.actors.controller.state.balance.DirectoryName;
 import io.ottla.actors.controller.state.balance.PauseReason;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -62,6 +61,13 @@ final class ClusterBalanceCommand implements Callable<Integer> {
         String drain;
 
         @Option(
+                names = "--uncordon",
+                paramLabel = "BROKER:PATH",
+                description = "Let a log directory take replicas again.")
+        @Nullable
+        String uncordon;
+
+        @Option(
                 names = "--unpin",
                 paramLabel = "TOPIC[:PARTITION]",
                 description = "Let the balancer move partitions that were placed by hand. Separate several by commas.")
@@ -85,8 +91,10 @@ final class ClusterBalanceCommand implements Callable<Integer> {
         Optional<Mode> mode = Optional.ofNullable(action.mode).map(ClusterBalanceCommand::mode);
         try (Admin admin = cluster.admin()) {
             ClusterBalance balance = new ClusterBalance(admin);
+            // Nothing is changed in a cluster that cannot show its plan.
+            BalanceStatus before = balance.status();
             mode.ifPresent(balance::setMode);
-            BalanceStatus status = act(balance);
+            BalanceStatus status = act(balance, before);
             output.print(console.out(), status, out -> print(out, status));
         } catch (InvalidTopicException | UnknownTopicOrPartitionException | TopicAuthorizationException unknown) {
             throw new CommandFailure(
@@ -103,78 +111,38 @@ final class ClusterBalanceCommand implements Callable<Integer> {
                 .orElseThrow(() -> new UsageError("--mode must be auto, plan or off"));
     }
 
-    private BalanceStatus act(ClusterBalance balance) {
-        if (action.unpin != null) {
-            balance.order(BalanceRun.UNPIN, action.unpin);
+    private BalanceStatus act(ClusterBalance balance, BalanceStatus before) {
+        if (action.execute || action.drain != null) {
+            return move(balance, before);
         }
-        BalanceStatus before = balance.status();
         if (action.cancel) {
             return cancel(balance, before);
         }
-        if (!action.execute && action.drain == null) {
+        if (action.unpin != null) {
+            balance.order(BalanceRun.UNPIN, action.unpin);
+        } else if (action.uncordon != null) {
+            balance.order(BalanceRun.UNCORDON, action.uncordon);
+        } else if (action.mode == null) {
             return before;
         }
+        return balance.status();
+    }
+
+    private BalanceStatus move(ClusterBalance balance, BalanceStatus before) {
         if (before.mode().equals(Mode.OFF.label())) {
             throw new CommandFailure(
                     "the balancer is off; turn it on with: " + cluster.command("cluster", "balance", "--mode", "plan"));
         }
-        return action.drain == null ? execute(balance, before) : drain(balance, action.drain);
-    }
-
-    private BalanceStatus execute(ClusterBalance balance, BalanceStatus before) {
-        balance.order(BalanceRun.EXECUTE, "");
-        BalanceStatus after = follow(balance, before, BalanceStatus::executing);
-        if (!after.executing() && BalanceTables.left(after) > 0 && !after.mode().equals(Mode.AUTO.label())) {
-            throw new CommandFailure(
-                    "the run was cancelled, with " + Words.count(BalanceTables.left(after), "move") + " left");
+        BalanceWait wait = new BalanceWait(balance, cluster, console, timeoutSeconds);
+        String directory = action.drain;
+        if (directory == null) {
+            balance.order(BalanceRun.EXECUTE, "");
+            return timeoutSeconds == 0 ? balance.status() : wait.forRun(before);
         }
-        return after;
-    }
-
-    private BalanceStatus drain(ClusterBalance balance, String directory) {
         balance.order(BalanceRun.DRAIN, directory);
-        BalanceStatus after = follow(
-                balance,
-                balance.status(),
-                status ->
-                        !status.draining().isEmpty() && whyDrainIsStuck(status).isEmpty());
-        whyDrainIsStuck(after).ifPresent(why -> {
-            throw new CommandFailure(why + ". The drain goes on when that changes; --cancel ends it");
-        });
-        return after;
-    }
-
-    private static Optional<String> whyDrainIsStuck(BalanceStatus status) {
-        return status.unmet().stream()
-                .filter(goal -> goal.goal().equals(Goal.DRAIN.label()))
-                .filter(goal -> status.runningMoves() == 0
-                        && status.moves().stream().noneMatch(move -> move.goal().equals(goal.goal())))
-                .map(BalanceStatus.Unmet::message)
-                .findFirst();
-    }
-
-    private BalanceStatus follow(ClusterBalance balance, BalanceStatus before, Predicate<BalanceStatus> goesOn) {
-        BalanceStatus status = balance.status();
-        if (timeoutSeconds == 0) {
-            return status;
-        }
-        long began = System.nanoTime();
-        BalanceProgress progress = new BalanceProgress(console);
-        try {
-            progress.show(before.paused() == null ? before : status);
-            while (goesOn.test(status)) {
-                if (Duration.ofNanos(System.nanoTime() - began).toSeconds() >= timeoutSeconds) {
-                    throw new CommandFailure("the balancer has not finished within " + timeoutSeconds
-                            + " s and goes on;" + " follow it with: " + cluster.command("cluster", "balance"));
-                }
-                ClusterBalance.pause();
-                status = balance.status();
-                progress.show(status);
-            }
-        } finally {
-            progress.end();
-        }
-        return status;
+        return timeoutSeconds == 0
+                ? balance.status()
+                : wait.forDrain(DirectoryName.parse(directory).orElseThrow());
     }
 
     /** In the mode auto the moves would begin again, so the mode changes first. */
@@ -186,6 +154,11 @@ final class ClusterBalanceCommand implements Callable<Integer> {
                             + cluster.command("cluster", "balance", "--mode", "auto"));
         }
         balance.order(BalanceRun.CANCEL, "");
+        for (String directory : before.draining()) {
+            console.err()
+                    .println(directory + " stays cordoned; to use it again, run: "
+                            + cluster.command("cluster", "balance", "--uncordon", directory));
+        }
         long deadline = System.nanoTime() + CANCEL_WITHIN.toNanos();
         BalanceStatus status = balance.status();
         while (status.runningMoves() > 0) {

@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Decides what an operator asks of the balancer, through the resource {@link BalanceRun#PLACE}. */
@@ -54,48 +56,80 @@ final class BalanceRequests {
         if (order.equals(BalanceRun.CANCEL)) {
             return new BalanceRun(false, Set.of(), Set.of(), run.orderedAt()).storedIn(image);
         }
+        if (order.equals(BalanceRun.UNCORDON)) {
+            return uncordon(image, directory(image, argument));
+        }
         if (Feature.OTTLA_VERSION.level(image) < Mover.LEVEL) {
             throw invalid("The balancer's " + BalanceRun.LEVEL_TOO_LOW + ".");
         }
         return switch (order) {
             case BalanceRun.EXECUTE ->
                 new BalanceRun(true, run.started(), run.draining(), image.sequenceNr()).storedIn(image);
-            case BalanceRun.DRAIN -> drain(image, run, argument);
+            case BalanceRun.DRAIN -> drain(image, run, directory(image, argument));
             case BalanceRun.UNPIN -> unpin(image, argument);
             default -> throw invalid("The balancer knows no such order; use 'ottla cluster balance'.");
         };
     }
 
-    /** Cordons the directory too, so that it stays empty. */
-    private List<MetadataEvent> drain(MetadataImage image, BalanceRun run, String argument) {
+    private DirectoryName directory(MetadataImage image, String argument) {
         DirectoryName given = DirectoryName.parse(argument)
                 .orElseThrow(() -> invalid("A directory is named as BROKER:PATH, such as 2:/disk1/ottla."));
-        int broker = given.broker();
-        if (!image.brokers().containsKey(broker)) {
-            throw invalid("The cluster has no broker " + broker + ".");
+        if (!image.brokers().containsKey(given.broker())) {
+            throw invalid("The cluster has no broker " + given.broker() + ".");
         }
-        List<String> paths = loads.disks().of(broker).stream()
-                .map(KnownDisks.Directory::path)
-                .toList();
-        if (paths.isEmpty()) {
-            throw invalid("Broker " + broker + " has not reported its log directories; start it, and try again.");
+        if (loads.disks().of(given.broker()).isEmpty()) {
+            throw invalid(
+                    "Broker " + given.broker() + " has not reported its log directories; start it, and try again.");
         }
-        List<String> named =
-                paths.stream().filter(path -> Cordon.isSame(given.path(), path)).toList();
-        if (named.size() != 1) {
-            throw invalid("Name one of the log directories of broker " + broker + ": " + String.join(", ", paths));
+        return given;
+    }
+
+    /** Cordons the directory too, so that it stays empty. */
+    private List<MetadataEvent> drain(MetadataImage image, BalanceRun run, DirectoryName given) {
+        KnownDisks.Directory named = named(given);
+        if (named.holdsJournal()) {
+            throw invalid(named.path() + " is also the node's data folder, and the metadata journal would be lost with"
+                    + " its disk. Stop the node, move the folder 'quorum' to a new folder on another disk, start the"
+                    + " node with that as --data, and try again.");
         }
-        List<String> cordoned = new ArrayList<>(paths);
-        loads.disks().open(image, broker).stream()
-                .map(KnownDisks.Directory::path)
-                .filter(path -> !named.contains(path))
-                .forEach(cordoned::remove);
+        Set<String> cordoned = cordoned(image, given.broker());
+        cordoned.add(named.path());
         Set<DirectoryName> draining = new HashSet<>(run.draining());
-        draining.add(new DirectoryName(broker, named.get(0)));
+        draining.add(new DirectoryName(given.broker(), named.path()));
         List<MetadataEvent> events = new ArrayList<>();
-        events.add(new Cordon(cordoned).setFor(broker));
+        events.add(new Cordon(List.copyOf(cordoned)).setFor(given.broker()));
         events.addAll(new BalanceRun(run.executing(), run.started(), draining, image.sequenceNr()).storedIn(image));
         return events;
+    }
+
+    /** The directory may have been taken out of {@code log.dirs} already. */
+    private List<MetadataEvent> uncordon(MetadataImage image, DirectoryName given) {
+        boolean listed = Cordon.dynamic(image, given.broker()).stream()
+                .flatMap(cordon -> cordon.entries().stream())
+                .anyMatch(entry -> Cordon.isSame(given.path(), entry));
+        String path = listed ? given.path() : named(given).path();
+        Set<String> cordoned = cordoned(image, given.broker());
+        cordoned.removeIf(one -> Cordon.isSame(path, one));
+        return List.of(new Cordon(List.copyOf(cordoned)).setFor(given.broker()));
+    }
+
+    private KnownDisks.Directory named(DirectoryName given) {
+        List<KnownDisks.Directory> all = loads.disks().of(given.broker());
+        List<KnownDisks.Directory> named = all.stream()
+                .filter(one -> Cordon.isSame(given.path(), one.path()))
+                .toList();
+        if (named.size() != 1) {
+            throw invalid("Name one of the log directories of broker " + given.broker() + ": "
+                    + all.stream().map(KnownDisks.Directory::path).collect(Collectors.joining(", ")));
+        }
+        return named.get(0);
+    }
+
+    private Set<String> cordoned(MetadataImage image, int broker) {
+        Set<String> paths = new TreeSet<>();
+        loads.disks().of(broker).forEach(one -> paths.add(one.path()));
+        loads.disks().open(image, broker).forEach(one -> paths.remove(one.path()));
+        return paths;
     }
 
     private List<MetadataEvent> unpin(MetadataImage image, String list) {

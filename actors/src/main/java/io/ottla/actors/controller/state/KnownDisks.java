@@ -24,7 +24,7 @@ public record KnownDisks(Map<Integer, List<Directory>> byBroker) implements Cont
      *
      * @param full whether it is above {@code ottla.balance.disk.high.percent}, or has failed
      */
-    public record Directory(String path, boolean cordonedAtStart, boolean full) {}
+    public record Directory(String path, boolean cordonedAtStart, boolean full, boolean holdsJournal) {}
 
     /** What these reports say. Brokers without one keep what is known of them. */
     public KnownDisks with(Collection<LoadReport> reports, Set<Integer> registered, int highPercent) {
@@ -34,7 +34,10 @@ public record KnownDisks(Map<Integer, List<Directory>> byBroker) implements Cont
                     report.brokerId(),
                     report.directories().stream()
                             .map(one -> new Directory(
-                                    one.path(), one.cordonedAtStart(), one.failed() || one.isAbove(highPercent)))
+                                    one.path(),
+                                    one.cordonedAtStart(),
+                                    one.failed() || one.isAbove(highPercent),
+                                    one.holdsJournal()))
                             .toList());
         }
         next.keySet().retainAll(registered);

@@ -60,7 +60,7 @@ final class BalanceInvariants {
             List<String> named = List.of(argument.split(", "));
             placedByOperator.removeIf(partition -> named.contains(partition.topic())
                     || named.contains(partition.topic() + ":" + partition.partition()));
-        } else if (!order.equals(BalanceRun.CANCEL)) {
+        } else if (order.equals(BalanceRun.EXECUTE) || order.equals(BalanceRun.DRAIN)) {
             changedAtMs.clear();
         }
     }

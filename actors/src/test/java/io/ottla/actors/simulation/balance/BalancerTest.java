@@ -305,7 +305,7 @@ class BalancerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, has failed: take it out of log.dirs", "false, their logs have failed"})
+    @CsvSource({"true, has failed or is absent", "false, their logs have failed"})
     void aDrainThatCannotReadItsReplicasSaysSo(boolean wholeDisk, String cause) {
         DiskBroker broker = cluster.join(1, null, 100 * GB, 100 * GB);
         cluster.create("orders", 1, 1, GB);
@@ -317,6 +317,60 @@ class BalancerTest {
 
         assertThat(cluster.round().moves()).isEmpty();
         assertThat(cluster.status.unmet()).singleElement().asString().contains("drain", cause);
+    }
+
+    @Test
+    void aDrainWaitsForAReplicaThatAnOperatorMovesIntoTheDirectory() {
+        DiskBroker broker = cluster.join(1, null, 100 * GB, 100 * GB);
+        cluster.create("orders", 1, 1, 10 * GB);
+        broker.replicas.values().forEach(replica -> replica.movingTo = broker.disks.get(1));
+        cluster.round();
+
+        cluster.order(BalanceRun.DRAIN, "1:/disk1");
+        cluster.runUntil(() -> cluster.round().draining().isEmpty());
+        cluster.run(30);
+
+        assertThat(broker.disks).extracting(DiskBroker.Disk::percent).containsExactly(10.0, 0.0);
+    }
+
+    @Test
+    void aNewControllerShowsAndCancelsMovesWithinABrokerAndTheCordonCanBeLifted() {
+        DiskBroker broker = cluster.join(1, null, 100 * GB, 100 * GB);
+        cluster.create("orders", 1, 1, 50 * GB);
+        cluster.set(BalanceSettings.MODE, "plan");
+        cluster.round();
+        cluster.order(BalanceRun.DRAIN, "1:/disk0");
+        cluster.run(5);
+
+        cluster.changeController();
+        assertThat(cluster.round().runningMoves()).isEqualTo(1);
+        cluster.order(BalanceRun.CANCEL, "");
+        cluster.order(BalanceRun.UNCORDON, "1:/disk0");
+        cluster.runUntilQuiet();
+
+        assertThat(broker.disks).extracting(DiskBroker.Disk::percent).containsExactly(50.0, 0.0);
+        assertThat(Cordon.dynamic(cluster.image, 1)).contains(new Cordon(List.of()));
+    }
+
+    @Test
+    void theDirectoryWithTheJournalIsNotDrained() {
+        cluster.join(1, null, GB, GB).disks.get(0).holdsJournal = true;
+        cluster.round();
+
+        assertThat(cluster.alter(BalanceRun.PLACE, BalanceRun.DRAIN, "1:/disk0").message())
+                .contains("quorum", "--data");
+    }
+
+    @Test
+    void aDeadBrokersOnlyReplicaDoesNotHoldBackTheOthersOnceItIsDecommissioned() {
+        cluster.join(1, 2);
+        cluster.create("orders", 20, 1, 1_000);
+        cluster.stop(cluster.brokers.get(2));
+        cluster.set(DrainedBrokers.SETTING, 2);
+
+        cluster.join(3).runUntilQuiet();
+
+        assertThat(cluster.replicas()).isEqualTo(Map.of(1, 5, 2, 10, 3, 5));
     }
 
     @Test

@@ -37,6 +37,7 @@ final class DiskBroker {
         final long totalBytes;
         long otherBytes;
         boolean failed;
+        boolean holdsJournal;
 
         Disk(long totalBytes) {
             this.totalBytes = totalBytes;
@@ -61,6 +62,7 @@ final class DiskBroker {
         long bytes;
         Disk movingTo;
         long copied;
+        boolean movedByBalancer;
         boolean offline;
     }
 
@@ -103,6 +105,7 @@ final class DiskBroker {
                         replica -> {
                             replica.movingTo = replica.disk == disk ? null : disk;
                             replica.copied = 0;
+                            replica.movedByBalancer = true;
                         },
                         () -> wishes.put(partition, disk));
     }
@@ -128,7 +131,12 @@ final class DiskBroker {
                 sequenceNr,
                 disks.stream()
                         .map(disk -> new DirectoryLoad(
-                                disk.path, disk.totalBytes, disk.totalBytes - disk.usedBytes(), disk.failed, false))
+                                disk.path,
+                                disk.totalBytes,
+                                disk.totalBytes - disk.usedBytes(),
+                                disk.failed,
+                                false,
+                                disk.holdsJournal))
                         .toList(),
                 replicas.entrySet().stream()
                         .map(entry -> new TopicLoad(
@@ -137,6 +145,7 @@ final class DiskBroker {
                                         entry.getKey().partition(),
                                         disks.indexOf(entry.getValue().disk),
                                         disks.indexOf(entry.getValue().movingTo),
+                                        entry.getValue().movedByBalancer,
                                         bytes.applyAsLong(entry.getKey()),
                                         0,
                                         entry.getValue().offline))))

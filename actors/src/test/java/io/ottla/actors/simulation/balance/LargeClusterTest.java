@@ -83,7 +83,7 @@ class LargeClusterTest {
         for (TopicImage topic : image.topics().all()) {
             Map<Integer, List<ReplicaLoad>> ofTopic = new HashMap<>();
             for (PartitionImage partition : topic.partitions()) {
-                ReplicaLoad load = new ReplicaLoad(partition.partition(), 0, -1, BalancedCluster.GB, 0, false);
+                ReplicaLoad load = new ReplicaLoad(partition.partition(), 0, -1, false, BalancedCluster.GB, 0, false);
                 partition
                         .replicas()
                         .forEach(id -> ofTopic.computeIfAbsent(id, unused -> new ArrayList<>())
@@ -98,7 +98,7 @@ class LargeClusterTest {
                         broker.id(),
                         broker.incarnation(),
                         image.sequenceNr(),
-                        List.of(new DirectoryLoad("/disk", total, total * 2 / 3, false, false)),
+                        List.of(new DirectoryLoad("/disk", total, total * 2 / 3, false, false, false)),
                         held.getOrDefault(broker.id(), List.of())))
                 .toList();
     }

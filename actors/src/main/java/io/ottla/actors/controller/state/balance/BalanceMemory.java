@@ -14,7 +14,7 @@ final class BalanceMemory {
     /** The directories that passed the upper mark and have not reached the lower one. */
     final Set<DirectoryName> relieved = new HashSet<>();
 
-    /** The moves that this controller began and that may still run, by their targets. */
+    /** The moves that this controller began and that may still run, by their targets. They keep the reasons. */
     final Map<ReplicaKey, Move> begun = new HashMap<>();
 
     /** When a partition last moved from or to a broker. Entries end with the cooldown. */

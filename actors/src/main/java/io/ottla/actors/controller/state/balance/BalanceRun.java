@@ -34,6 +34,9 @@ public record BalanceRun(boolean executing, Set<Goal> started, Set<DirectoryName
     /** The order to empty the directory {@code BROKER:PATH}. */
     public static final String DRAIN = "drain";
 
+    /** The order to lift the cordon of the directory {@code BROKER:PATH}, which also ends its drain. */
+    public static final String UNCORDON = "uncordon";
+
     /** The order to unpin a list of {@code TOPIC} or {@code TOPIC:PARTITION}. */
     public static final String UNPIN = "unpin";
 

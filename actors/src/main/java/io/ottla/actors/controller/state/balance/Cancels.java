@@ -35,6 +35,9 @@ public final class Cancels {
         if (directory != null && directory.load.failed()) {
             return Optional.of("the directory " + directory.name() + " has failed");
         }
+        if (directory != null && !directory.isOpen()) {
+            return Optional.of("the directory " + directory.name() + " is cordoned");
+        }
         if (directory != null && directory.load.isAbove(cluster.settings.highPercent())) {
             return Optional.of("the directory " + directory.name() + " is " + directory.percent() + " % full");
         }

@@ -137,7 +137,9 @@ final class ClusterModel {
             replica.directory = target;
             replica.moved = true;
             target.reserve(load.bytes());
-            running.add(new RunningMove(partition, broker.id, broker.id, directory.load.path(), target));
+            target.reportedReplicas++;
+            running.add(new RunningMove(
+                    partition, broker.id, broker.id, directory.load.path(), target, load.movedByBalancer()));
         }
         replica.directory.replicas.add(replica);
     }
@@ -156,7 +158,13 @@ final class ClusterModel {
                     target.awaitsUnknownBytes |= partition.image.isr().stream().noneMatch(this::hasReported);
                 }
             }
-            running.add(new RunningMove(partition, from, id, "", replica == null ? null : replica.directory));
+            running.add(new RunningMove(
+                    partition,
+                    from,
+                    id,
+                    "",
+                    replica == null ? null : replica.directory,
+                    partition.image.isMovedBy(Mover.BALANCER)));
         }
     }
 

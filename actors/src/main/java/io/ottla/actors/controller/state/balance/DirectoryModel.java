@@ -14,7 +14,7 @@ final class DirectoryModel {
     /** The bytes in use once all moves are complete. */
     long usedBytes;
 
-    /** How many replicas the report lists in it, those that are leaving included. */
+    /** How many replicas the report lists in it, those that leave or arrive included. */
     int reportedReplicas;
 
     /** Whether a replica arrives whose size no report tells. */

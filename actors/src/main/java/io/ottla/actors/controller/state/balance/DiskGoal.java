@@ -33,8 +33,9 @@ final class DiskGoal {
         if (directory.load.failed()) {
             plan.cannotMeet(
                     Goal.DRAIN,
-                    "the directory " + directory.name() + " has failed: take it out of log.dirs"
-                            + " and restart the node, which then copies its replicas from the others");
+                    "the directory " + directory.name()
+                            + " has failed or is absent: bring it back, or take it out of log.dirs"
+                            + " and restart the node, which copies what other nodes have");
             return;
         }
         List<ReplicaModel> stuck = new ArrayList<>();

@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,8 +45,11 @@ final class Pauses {
             return Optional.of(PauseReason.BROKER_DOWN.because("the brokers " + down
                     + " are down: start them, or remove them with 'ottla cluster decommission ID'"));
         }
-        if (isHealing(cluster, drained)) {
-            return Optional.of(PauseReason.HEALING.because("healing or a decommission is moving replicas"));
+        Optional<PartitionModel> healed = healed(cluster, drained);
+        if (healed.isPresent()) {
+            return healed.map(
+                    partition -> PauseReason.HEALING.because("healing or a decommission has not finished with "
+                            + partition.topic.name() + "-" + partition.image.partition()));
         }
         return silent.isEmpty()
                 ? Optional.empty()
@@ -53,24 +57,24 @@ final class Pauses {
                         + " have not reported their disks; they may be busy, or run an older version"));
     }
 
-    private static boolean isHealing(ClusterModel cluster, Set<Integer> drained) {
-        if (cluster.brokers.stream().anyMatch(broker -> drained.contains(broker.id) && broker.replicas > 0)) {
-            return true;
-        }
+    /** A partition that healing moves, or will move. It cannot move one without a leader. */
+    private static Optional<PartitionModel> healed(ClusterModel cluster, Set<Integer> drained) {
         List<BrokerModel> open = cluster.brokers.stream()
                 .filter(broker -> broker.usable && broker.directories.stream().anyMatch(DirectoryModel::isOpen))
                 .toList();
-        for (PartitionModel partition : cluster.partitions) {
-            PartitionImage image = partition.image;
-            boolean healed = image.isReassigning()
-                    ? !image.isMovedBy(Mover.BALANCER) && !image.isMovedBy(Mover.OPERATOR)
-                    : image.hasLeader()
-                            && partition.replicas.size() < partition.topic.wantedReplicas(image)
-                            && open.stream().anyMatch(broker -> partition.on(broker) == null);
-            if (healed) {
-                return true;
-            }
+        return cluster.partitions.stream()
+                .filter(partition -> partition.image.hasLeader() && isHealed(partition, drained, open))
+                .findFirst();
+    }
+
+    private static boolean isHealed(PartitionModel partition, Set<Integer> drained, List<BrokerModel> open) {
+        PartitionImage image = partition.image;
+        if (!drained.isEmpty() && !Collections.disjoint(drained, image.replicas())) {
+            return true;
         }
-        return false;
+        return image.isReassigning()
+                ? !image.isMovedBy(Mover.BALANCER) && !image.isMovedBy(Mover.OPERATOR)
+                : partition.replicas.size() < partition.topic.wantedReplicas(image)
+                        && open.stream().anyMatch(broker -> partition.on(broker) == null);
     }
 }

@@ -3,7 +3,6 @@ package io.ottla.actors.controller.state.balance;
 import io.ottla.actors.controller.BalanceStatus.Pause;
 import io.ottla.actors.controller.BrokerLink.ReplicaDirectory;
 import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
-import io.ottla.actors.metadata.Mover;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,7 +48,10 @@ final class RoundDraft {
         List<Move> written = starting.stream()
                 .filter(move -> move.kind() != Move.Kind.DIRECTORY)
                 .toList();
-        Optional<Pause> pause = stopped.or(() -> incomplete).or(() -> settling(plan));
+        Optional<Pause> pause = stopped.filter(off -> settings.mode() == Mode.OFF)
+                .or(() -> incomplete)
+                .or(() -> stopped)
+                .or(() -> settling(plan));
         return new Round(
                 status.of(plan, run, pause),
                 new BalanceOrders(cluster.image, written, cancelled, next, settings.electsLeaders() || run.executing()),
@@ -74,26 +76,12 @@ final class RoundDraft {
     private void reviewRunningMoves() {
         Set<ReplicaKey> seen = new HashSet<>();
         for (RunningMove one : cluster.running) {
-            Move known = memory.begun.get(one.key());
-            boolean own = one.isWithinBroker()
-                    ? known != null
-                            && known.kind() == Move.Kind.DIRECTORY
-                            && known.toPath().equals(one.asMove().toPath())
-                    : one.partition().image.isMovedBy(Mover.BALANCER);
-            if (own) {
+            if (one.ofBalancer()) {
                 seen.add(one.key());
-                review(one, known == null ? one.asMove() : known);
+                review(one, memory.begun.getOrDefault(one.key(), one.asMove()));
             }
         }
-        Set<Integer> reported = new HashSet<>();
-        cluster.usableBrokers().forEach(broker -> reported.add(broker.id));
-        // Only its broker's report shows whether a move between directories still runs.
-        memory.begun
-                .values()
-                .removeIf(move -> !seen.contains(move.target())
-                        && (move.kind() != Move.Kind.DIRECTORY
-                                || reported.contains(move.to())
-                                || cluster.image.liveBroker(move.to()).isEmpty()));
+        memory.begun.keySet().retainAll(seen);
         memory.movedAtMs.values().removeIf(movedAtMs -> nowMs - movedAtMs >= settings.cooldownMs());
     }
 
@@ -215,6 +203,6 @@ final class RoundDraft {
                         && broker.get().directories.stream()
                                 .noneMatch(directory -> directory.name().equals(name)
                                         && directory.draining
-                                        && directory.reportedReplicas > 0));
+                                        && (directory.reportedReplicas > 0 || directory.load.failed())));
     }
 }

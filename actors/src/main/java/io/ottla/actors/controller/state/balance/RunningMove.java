@@ -16,7 +16,8 @@ record RunningMove(
         int from,
         int to,
         String fromPath,
-        @Nullable DirectoryModel target) {
+        @Nullable DirectoryModel target,
+        boolean ofBalancer) {
     boolean isWithinBroker() {
         return !fromPath.isEmpty();
     }

@@ -61,13 +61,14 @@ class ReportCollectorTest {
 
     private static LoadReport report(int topics, int partitions) {
         List<ReplicaLoad> replicas = IntStream.range(0, partitions)
-                .mapToObj(number -> new ReplicaLoad(number, 0, LoadReport.NO_DIRECTORY, 1L << 40, 1L << 30, false))
+                .mapToObj(
+                        number -> new ReplicaLoad(number, 0, LoadReport.NO_DIRECTORY, false, 1L << 40, 1L << 30, false))
                 .toList();
         return new LoadReport(
                 1,
                 PROCESS,
                 1,
-                List.of(new DirectoryLoad("/disk", 100, 50, false, false)),
+                List.of(new DirectoryLoad("/disk", 100, 50, false, false, false)),
                 IntStream.range(0, topics)
                         .mapToObj(number -> new TopicLoad(new Uuid(1, number), replicas))
                         .toList());
