@@ -57,6 +57,14 @@ class ChartValuesIT {
     }
 
     @Test
+    void refusesANumberThatHelmWouldRound() {
+        assertThat(template("settings: {log.retention.ms: 9223372036854775807}")
+                        .run()
+                        .err())
+                .contains("log.retention.ms", "put it in quotes");
+    }
+
+    @Test
     void threeNodesKeepThreeCopiesAndHaveTimeToStop() {
         assertThat(template("{}").output())
                 .contains(
