@@ -65,7 +65,8 @@ class BalanceTest {
             await().atMost(TwoLogDirs.PATIENCE).until(() -> bytesOn(admin, 2) > 0);
             await().during(Duration.ofSeconds(2))
                     .until(() -> bytesOn(admin, 2) < 3_000_000 && moving(admin).size() == 2);
-            assertThat(metrics(cluster)).contains("ottla_balance_moves{state=\"running\"} 2");
+            assertThat(metrics(cluster))
+                    .contains("ottla_balance_moves{state=\"running\"} 2", "ottla_balance_unmet{goal=\"disk\"} 0");
             alter(admin, BALANCER, "cancel", "");
             await().until(() -> moving(admin).isEmpty() && bytesOn(admin, 2) == 0);
             assertThat(holders(admin, "free")).containsOnly(1);

@@ -60,8 +60,8 @@ class MonitoringDocsTest {
     private List<String> withThoseOfOtherCollectors() {
         List<String> all = new ArrayList<>(names);
         all.add(CertificateFamilies.expiry(Map.of()).getMetadata().getName());
-        // The tests of Connect and Mirror scrape these.
-        all.addAll(List.of("ottla_connect_stalled_seconds", "ottla_mirror_stalled_seconds"));
+        // The tests of Connect, Mirror and the balancer scrape these.
+        all.addAll(List.of("ottla_connect_stalled_seconds", "ottla_mirror_stalled_seconds", "ottla_balance_unmet"));
         return all;
     }
 
