@@ -63,7 +63,7 @@
     <tests.large>
       storage/LargestSegmentTest, storage/RecoveryProperties, api/ManyGroupsTest, api/ForgottenTest, broker/HttpRightsTest,
       broker/MisroutedClientTest, mirror/SecuredMirrorTest, mirror/LinkOperationsTest, mirror/FlowFaultsTest, mirror/FlowProgressTest,
-      mirror/FlowLostMarkerTest,
+      mirror/FlowLostMarkerTest, balance/LargeClusterTest, broker/BalanceTest,
       rest/GroupMemberTest, rest/MemberDeliveryTest,
       streamsnode/HostedApplicationTest, runtime/DeploymentTest, runtime/InputsTest, runtime/RestoringTest
     </tests.large>
