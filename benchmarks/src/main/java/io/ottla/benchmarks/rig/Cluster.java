@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 
 /** The nodes of one product on loopback, numbered from 1. Closing it kills them and deletes their data. */
 public abstract class Cluster implements AutoCloseable {
-    /** Three each for clients, for the nodes among themselves and for HTTP, and a spare one. */
-    static final int PORTS = 10;
+    /** Four each for clients, for the nodes among themselves and for HTTP, and a spare one. */
+    static final int PORTS = 13;
 
     /** Each sample has its own topic. Deleting its files at once bounds disk use. */
     public static final String[] SAMPLING = {
@@ -167,11 +167,11 @@ public abstract class Cluster implements AutoCloseable {
     }
 
     public URI http(int node) {
-        return URI.create("http://127.0.0.1:" + (port(node) + 6));
+        return URI.create("http://127.0.0.1:" + (port(node) + 8));
     }
 
     public String spareAddress() {
-        return "127.0.0.1:" + (place.port() + 9);
+        return "127.0.0.1:" + (place.port() + 12);
     }
 
     public Clients clients() {
@@ -185,7 +185,7 @@ public abstract class Cluster implements AutoCloseable {
     }
 
     String internalAddress(int node) {
-        return "127.0.0.1:" + (port(node) + 3);
+        return "127.0.0.1:" + (port(node) + 4);
     }
 
     /** A text for each node, separated by commas. */
