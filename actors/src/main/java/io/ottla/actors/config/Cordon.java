@@ -41,6 +41,11 @@ public record Cordon(List<String> entries) {
         return new MetadataEvent.ConfigChanged(resource(broker), SETTING, Optional.of(String.join(",", entries)));
     }
 
+    /** The event that removes the broker's dynamic value. */
+    public static MetadataEvent unsetFor(int broker) {
+        return new MetadataEvent.ConfigChanged(resource(broker), SETTING, Optional.empty());
+    }
+
     private static ConfigResource resource(int broker) {
         return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
     }

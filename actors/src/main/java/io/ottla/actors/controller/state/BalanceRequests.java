@@ -110,7 +110,11 @@ final class BalanceRequests {
         String path = listed ? given.path() : named(given).path();
         Set<String> cordoned = cordoned(image, given.broker());
         cordoned.removeIf(one -> Cordon.isSame(path, one));
-        return List.of(new Cordon(List.copyOf(cordoned)).setFor(given.broker()));
+        // A dynamic value would hide later changes of the node's file.
+        boolean asInFile = loads.disks().of(given.broker()).stream()
+                .allMatch(one -> one.cordonedAtStart() == cordoned.contains(one.path()));
+        return List.of(
+                asInFile ? Cordon.unsetFor(given.broker()) : new Cordon(List.copyOf(cordoned)).setFor(given.broker()));
     }
 
     private KnownDisks.Directory named(DirectoryName given) {

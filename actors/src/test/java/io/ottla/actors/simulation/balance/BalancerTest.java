@@ -349,7 +349,7 @@ class BalancerTest {
         cluster.runUntilQuiet();
 
         assertThat(broker.disks).extracting(DiskBroker.Disk::percent).containsExactly(50.0, 0.0);
-        assertThat(Cordon.dynamic(cluster.image, 1)).contains(new Cordon(List.of()));
+        assertThat(Cordon.dynamic(cluster.image, 1)).isEmpty();
     }
 
     @Test
