@@ -21,6 +21,7 @@ final class InternalClients {
     private final Broker broker;
     private final Optional<HostAndPort> internal;
     private final HostAndPort bootstrap;
+    private final String listener;
     private final Optional<IncarnationKey> key;
 
     /**
@@ -38,6 +39,19 @@ final class InternalClients {
         this.internal = internalListener.filter(
                 address -> InternalListener.checksRights(settings) || !isPlaintext(settings, advertised));
         this.bootstrap = internal.orElse(advertised.interBroker());
+        this.listener = advertised.byListener().entrySet().stream()
+                .filter(entry -> entry.getValue().equals(bootstrap))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(Endpoints.INTERNAL);
+    }
+
+    /** Whether a broker has the listener that these clients use. One without security is taken to have a plaintext listener. */
+    boolean canReach(BrokerImage peer) {
+        boolean secured = peer.endpoints().flatMap(Endpoints::internal).isPresent();
+        return needsTickets()
+                ? secured
+                : !secured || peer.endpoints().orElseThrow().byListener().containsKey(listener);
     }
 
     private static boolean isPlaintext(BrokerSettings settings, AdvertisedAddresses advertised) {

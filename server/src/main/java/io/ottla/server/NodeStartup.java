@@ -142,7 +142,7 @@ final class NodeStartup {
         }
         BrokerHealth health = new BrokerHealth(broker.broker(), isBrokerless() ? "node" : "broker");
         List<HealthCheck> checks = isBrokerless()
-                ? List.of(health, new BrokerlessHealth(broker.broker(), Warnings.of(system)))
+                ? List.of(health, new BrokerlessHealth(broker.broker(), clients, Warnings.of(system)))
                 : List.of(health);
         NodeResources http = resources.add(new NodeResources());
         NodeHttp.Started started = new NodeHttp(options, settings, advertised, clients)

@@ -103,6 +103,28 @@ class BrokerlessIT {
     }
 
     @Test
+    void oneWithoutTheBrokersSecuritySettingsIsNotReady() {
+        NodeSettings secured = NodeSettings.named("brokerless-mismatch")
+                .with("listeners", "SASL_PLAINTEXT://127.0.0.1:0")
+                .with("sasl.enabled.mechanisms", "PLAIN")
+                .with(
+                        "listener.name.sasl_plaintext.plain.sasl.jaas.config",
+                        "org.apache.kafka.common.security.plain.PlainLoginModule required user_admin=\"a\";");
+        try (ClusterOfProcesses cluster = ClusterOfProcesses.start(1, secured)) {
+            OttlaProcess node = cluster.join(same -> same.with("ottla.roles", "console"));
+            node.awaitHealth("ready", 200);
+
+            node.terminate();
+            node.reconfigure(node.settings().with("listeners", "PLAINTEXT://127.0.0.1:0"));
+            node.relaunch();
+
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(node.readiness().body()).contains("no broker has the listener"));
+            cluster.closeAndForget();
+        }
+    }
+
+    @Test
     @Tag("long")
     void aClusterOfAnEarlierReleaseAndTheFolderOfAVoterAreRefused() {
         NodeSettings old = NodeSettings.named("brokerless-old").running(Version.SECOND_RELEASE);

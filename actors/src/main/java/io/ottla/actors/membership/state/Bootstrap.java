@@ -183,6 +183,12 @@ public final class Bootstrap {
                 .findFirst()
                 .map(other -> " (" + other.address() + " was started with --bootstrap-expect " + other.expected()
                         + ": give all the same)")
+                .or(() -> others.stream()
+                        .map(BootstrapView::candidate)
+                        .filter(other -> !other.begins())
+                        .findFirst()
+                        .map(other -> " (" + other.address() + " begins no cluster, because it has no broker or its"
+                                + " --join does not name itself: take it out of the others' --join)"))
                 .orElse("");
     }
 

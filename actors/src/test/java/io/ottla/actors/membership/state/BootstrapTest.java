@@ -95,6 +95,13 @@ class BootstrapTest {
         assertThat(proposal(1, "a", 1, 2, 3, 4, 5).firstVoters().voters()).hasSize(3);
     }
 
+    @Test
+    void namesAListedNodeThatBeginsNoCluster() {
+        assertThat(decide(empty(1, 3), empty(2, 3), empty(3, 0)))
+                .asString()
+                .contains("waiting for 1 more", Nodes.address(3) + " begins no cluster");
+    }
+
     private static BootstrapStep decide(BootstrapView self, BootstrapView... others) {
         return Bootstrap.decide(self, List.of(others), () -> NEW);
     }
