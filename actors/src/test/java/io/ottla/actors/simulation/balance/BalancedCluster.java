@@ -280,7 +280,10 @@ final class BalancedCluster {
     private void fetch(DiskBroker broker, TopicIdPartition id) {
         PartitionImage partition = partition(id);
         DiskBroker.Replica replica = broker.replicas.get(id);
-        if (replica == null || !partition.hasLeader() || partition.isr().contains(broker.id)) {
+        if (replica == null
+                || replica.offline
+                || !partition.hasLeader()
+                || partition.isr().contains(broker.id)) {
             return;
         }
         replica.bytes = Math.min(sizes.get(id), replica.bytes + COPY_BYTES_PER_STEP);

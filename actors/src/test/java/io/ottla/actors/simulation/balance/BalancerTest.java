@@ -207,6 +207,19 @@ class BalancerTest {
     }
 
     @Test
+    void aMoveWhoseLogFailsAtItsTargetIsNotTriedAgainAndAgain() {
+        threeThenFour();
+
+        for (int second = 0; second < 300; second++) {
+            cluster.step();
+            cluster.brokers.get(4).replicas.values().forEach(replica -> replica.offline = true);
+        }
+
+        assertThat(cluster.copies()).isNotEmpty().extracting(Move::partition).doesNotHaveDuplicates();
+        assertThat(cluster.replicas()).containsEntry(4, 0);
+    }
+
+    @Test
     void whatAnOperatorPlacedStaysUntilItIsUnpinned() {
         cluster.join(1, 2, 3, 4);
         placeByHand("orders", 12, List.of(1, 2));

@@ -41,8 +41,6 @@ public final class Cancels {
         if (directory != null && directory.load.isAbove(cluster.settings.highPercent())) {
             return Optional.of("the directory " + directory.name() + " is " + directory.percent() + " % full");
         }
-        return !move.isWithinBroker() && move.partition().image.emptied().contains(move.to())
-                ? Optional.of("its target has lost the copy")
-                : Optional.empty();
+        return move.hasFailedAtTarget() ? Optional.of("its log has failed at the target") : Optional.empty();
     }
 }

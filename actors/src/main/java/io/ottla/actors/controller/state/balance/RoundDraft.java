@@ -96,7 +96,10 @@ final class RoundDraft {
             memory.cool(move, nowMs);
             return;
         }
-        memory.cancelled(move);
+        // A log that has failed at its target would fail there again, so its cooldown stays.
+        if (!one.hasFailedAtTarget()) {
+            memory.cancelled(move);
+        }
         log.add("cancelling the move of " + move.topic() + "-" + move.partition() + " to broker " + move.to() + ": "
                 + why.get());
         if (one.isWithinBroker()) {

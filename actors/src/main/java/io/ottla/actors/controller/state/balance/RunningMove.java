@@ -30,6 +30,11 @@ record RunningMove(
         return isWithinBroker() ? partition.bytes : Math.max(0, partition.bytes - partition.copiedBytes);
     }
 
+    /** Whether the broker that receives it from another cannot use the new log. */
+    boolean hasFailedAtTarget() {
+        return !isWithinBroker() && partition.replicas.stream().anyMatch(one -> one.broker.id == to && one.offline);
+    }
+
     /** What keeps a move to another broker from ending, apart from its copying. */
     Optional<String> whyItWaits() {
         PartitionImage image = partition.image;
