@@ -40,6 +40,11 @@ final class LoadReporter {
                     ? this
                     : new Growth(log.logEndOffset(), nowMs, log.estimateBytesFrom(endOffset) * 1_000 / (nowMs - atMs));
         }
+
+        /** A log that has not grown since the sample has no rate, so a burst that is over does not widen the throttle. */
+        long rateOf(LogView log, long nowMs) {
+            return nowMs > atMs && log.logEndOffset() == endOffset ? 0 : bytesPerSecond;
+        }
     }
 
     LoadReporter(NodeIdentity identity, BrokerParts parts) {
@@ -114,7 +119,7 @@ final class LoadReporter {
                                     replica, new Growth(view.log().logEndOffset(), nowMs, 0))
                             .until(view.log(), nowMs);
                     next.put(replica, now);
-                    rate = now.bytesPerSecond();
+                    rate = now.rateOf(view.log(), nowMs);
                 }
                 PartitionHandle.Future future = replica.future();
                 byTopic.computeIfAbsent(replica.id().topicId(), unused -> new ArrayList<>())
