@@ -14,6 +14,7 @@ const toast = createStore('');
  * - `title`, `effect`, `verb`, `danger`: the question, what will happen, and the button.
  * - `initial`, `fields(field, values)`: the inputs, if any.
  * - `dryRun(values)`: optional first step. It returns `{ view, blocked, ... }`; an edit discards it.
+ * - `lost`: the name of what the change destroys. The user must type it.
  * - `run(values, dryRunResult)`: makes the change, and may return the message to show.
  */
 export const confirmChange = (change) => pending.set(change);
@@ -34,11 +35,14 @@ export function Modal({ title, wide, onClose, children }) {
 }
 
 function Confirmation({ change }) {
-  const { title, effect, verb, danger, wide, initial, fields, dryRun, run } = change;
+  const { title, effect, verb, danger, wide, initial, fields, dryRun, lost, run } = change;
   const form = useForm(initial);
+  const typed = useForm();
   const [tried, setTried] = useState(null);
   const plan = tried?.values === form.values ? tried : null;
   const needsDryRun = dryRun && (!plan || plan.blocked);
+  const needsName = lost !== undefined && !needsDryRun;
+  const unconfirmed = needsName && typed.values.name?.trim() !== lost.trim();
   const close = () => pending.get() === change && pending.set(null);
   async function proceed(values) {
     if (needsDryRun) {
@@ -61,6 +65,7 @@ function Confirmation({ change }) {
       h('p.muted', null, effect),
       fields?.(form.field, form.values),
       plan?.view,
+      needsName && typed.field('name', 'Type the name to confirm', { hint: lost, autocomplete: 'off' }),
       form.problem,
       h(
         'footer.row',
@@ -68,7 +73,7 @@ function Confirmation({ change }) {
         button('Cancel', close),
         h(
           'button.primary',
-          { class: danger && !needsDryRun && 'critical', disabled: form.busy, onClick },
+          { class: danger && !needsDryRun && 'critical', disabled: form.busy || unconfirmed, onClick },
           needsDryRun ? 'Dry run' : verb,
         ),
       ),
