@@ -1,7 +1,10 @@
 // An operator's tasks in the console. ConsoleIT starts the cluster: node tour.js URL_OF_NODE_1 URL_OF_NODE_3 PID_OF_NODE_3
 const assert = require('node:assert/strict');
 const { eventually, openTab, runTour } = require('./browser');
+const clusterSteps = require('./cluster');
 const checkModules = require('./modules');
+const callNode = require('./node');
+const recordSteps = require('./records');
 const capture = require('./screenshots');
 const operateServices = require('./services');
 
@@ -13,11 +16,6 @@ const MAX_TRANSFERRED_BYTES = 300_000;
 const order = (...more) =>
   JSON.stringify({ type: 'record', name: 'Order', fields: [{ name: 'id', type: 'long' }, ...more] });
 const seesLag = ({ page }, lag) => page.locator('.figures div', { hasText: new RegExp(`^Lag${lag}$`) }).waitFor();
-
-async function callNode(path, options) {
-  const headers = { Authorization: `Basic ${btoa('alice:secret')}`, ...options?.headers };
-  return (await fetch(url + path, { ...options, headers, signal: AbortSignal.timeout(30_000) })).json();
-}
 
 async function signIn(tab) {
   await tab.signIn('wrong');
@@ -73,38 +71,6 @@ async function evolveSchema(tab) {
   await capture(tab, 'subject');
 }
 
-async function produce(tab, format, value) {
-  await tab.ask('Produce');
-  await tab.choose('Key format', 'STRING');
-  await tab.fill('Key', HOSTILE);
-  await tab.fill('Headers', `trace=${HOSTILE}`);
-  await tab.fill('Partition', '0');
-  await tab.choose('Value format', format);
-  if (format === 'SCHEMA') await tab.fill('Value subject', HOSTILE);
-  await tab.fill('Value', value);
-  await tab.submit('Produce');
-}
-
-async function followRecords(tab) {
-  await tab.visit('topics', { name: 'orders' });
-  await produce(tab, 'SCHEMA', '{"id": 9007199254740993, "note": "first"}');
-  await produce(tab, 'BINARY', 'AAAAAGMC');
-  await produce(tab, 'STRING', HOSTILE);
-  await tab.page.getByRole('table', { name: 'Records' }).waitFor();
-  await tab.seesOrReloads('9007199254740993');
-  await tab.seesOrReloads('there is no schema 99');
-  await capture(tab, 'records');
-  await tab.fill('Contains text', 'FIRST');
-  await tab.press('Search');
-  await tab.page.waitForURL(/text=FIRST/);
-  await tab.page.reload();
-  await tab.seesOrReloads('9007199254740993');
-  assert.equal(await tab.page.getByText('there is no schema 99').count(), 0);
-  await tab.page.getByRole('table', { name: 'Records' }).getByRole('link').last().click();
-  await tab.page.getByRole('table', { name: 'Headers' }).getByText(HOSTILE).waitFor();
-  await capture(tab, 'record');
-}
-
 async function resetGroup(tab) {
   // A produce request that timed out and was retried may have written its record twice.
   const written = await eventually(async () => {
@@ -134,7 +100,6 @@ async function browseLists(tab) {
     ['groups', HOSTILE],
     ['schemas', HOSTILE],
     ['topics', 'orders'],
-    ['balance', 'Preferred leaders'],
     ['overview', '3 of 3'],
   ]) {
     await tab.visit(section);
@@ -144,6 +109,7 @@ async function browseLists(tab) {
 }
 
 async function loseNode(tab) {
+  await tab.visit('overview');
   const victim = await openTab(tab.page.context().browser(), victimUrl);
   await victim.signIn('secret');
   await victim.sees('Nodes up');
@@ -198,9 +164,10 @@ runTour(
     checkModules,
     createTopic,
     evolveSchema,
-    followRecords,
+    ...recordSteps,
     resetGroup,
     browseLists,
+    ...clusterSteps,
     loseNode,
     reconnect,
     deleteTopic,

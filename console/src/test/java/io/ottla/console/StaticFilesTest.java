@@ -57,7 +57,7 @@ class StaticFilesTest {
 
     @Test
     void servesNothingElseFromTheClassPath() {
-        for (String name : List.of("", "core", "missing.js", "..%2Fschemas.json", "core%2F..%2Fapp.js")) {
+        for (String name : List.of("", "core", "missing.js", "..%2Fschemas%2Fviews.json", "core%2F..%2Fapp.js")) {
             assertThat(get("/console/static/" + name, "Accept", "*/*").status().intValue())
                     .as(name)
                     .isEqualTo(404);

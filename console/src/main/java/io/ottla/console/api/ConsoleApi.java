@@ -19,6 +19,8 @@ public final class ConsoleApi implements AutoCloseable {
     /** The path below which the endpoints are served. */
     public static final String PREFIX = "/console/api";
 
+    private static final String SCHEMAS = "/io/ottla/console/schemas/";
+
     private final Backend backend;
     private final List<Endpoint> described;
     private final Route route;
@@ -30,7 +32,8 @@ public final class ConsoleApi implements AutoCloseable {
         OverviewEndpoints overview = new OverviewEndpoints(backend);
         described = Stream.of(
                         overview.all(),
-                        List.of(new RightsEndpoint(backend).endpoint(), new BalanceEndpoint(backend).endpoint()),
+                        List.of(new RightsEndpoint(backend).endpoint()),
+                        new ClusterAdministration(backend).all(),
                         new TopicViews(backend).all(),
                         new RecordEndpoints(backend).all(),
                         new GroupViews(backend).all(),
@@ -53,7 +56,8 @@ public final class ConsoleApi implements AutoCloseable {
 
     /** The endpoints as an OpenAPI document. */
     public ObjectNode description() {
-        return OpenApi.describe("Ottla console", described, "/io/ottla/console/schemas.json");
+        return OpenApi.describe(
+                "Ottla console", described, SCHEMAS + "views.json", SCHEMAS + "cluster.json", SCHEMAS + "records.json");
     }
 
     /** Keeps the history complete while nobody looks. */

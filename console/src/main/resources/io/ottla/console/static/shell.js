@@ -3,7 +3,7 @@ import { usePolling } from './core/polling.js';
 import { pageUrl, route } from './core/router.js';
 import { activeTheme, toggleTheme } from './core/theme.js';
 import { h, useErrorBoundary, useLayoutEffect, useRef } from './core/view.js';
-import { BalancePage } from './pages/balance.js';
+import { CLUSTER_SECTIONS } from './pages/cluster/sections.js';
 import { ConnectorPage } from './pages/connectors/connector.js';
 import { ConnectorsPage } from './pages/connectors/list.js';
 import { GroupPage } from './pages/groups/group.js';
@@ -28,7 +28,7 @@ const SECTIONS = [
   ['Connectors', ConnectorsPage, ConnectorPage, 'M9 3v5m6-5v5M6 8h12v3a6 6 0 01-12 0zm6 9v4'],
   ['Mirrors', MirrorsPage, LinkPage, 'M9 9h12v12H9zM5 15H3V3h12v2'],
   ['Streams', StreamsPage, ApplicationPage, 'M2 9h6v6H2zm14-6h6v6h-6zm0 12h6v6h-6zM8 12h4m4-6h-4v12h4'],
-  ['Balance', BalancePage, BalancePage, 'M12 4v16m-4 0h8M5 7h14M5 7l-3 7h6zm14 0l-3 7h6z'],
+  ...CLUSTER_SECTIONS,
 ].map(([label, list, item, icon]) => ({ id: label.toLowerCase(), label, list, item, icon }));
 
 function Sidebar({ current, problems }) {

@@ -1,7 +1,21 @@
 package io.ottla.server.cli;
 
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The parent of the {@code cluster} commands. */
 @Command(name = "cluster", description = "Inspect a cluster, raise its level and decommission brokers.")
-final class ClusterCommand extends CommandGroup {}
+final class ClusterCommand extends CommandGroup {
+    static CommandLine tree(Console console) {
+        return new CommandLine(new ClusterCommand())
+                .addSubcommand(new ClusterDescribeCommand(console))
+                .addSubcommand(new ClusterQuorumCommand(console))
+                .addSubcommand(new ClusterRecoverCommand(console))
+                .addSubcommand(new ClusterCertificatesCommand(console))
+                .addSubcommand(new ClusterInviteCommand(console))
+                .addSubcommand(new ClusterSecretCommand(console))
+                .addSubcommand(new ClusterLevelCommand(console))
+                .addSubcommand(new ClusterBalanceCommand(console))
+                .addSubcommand(new ClusterDecommissionCommand(console));
+    }
+}

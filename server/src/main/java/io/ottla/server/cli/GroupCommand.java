@@ -1,7 +1,17 @@
 package io.ottla.server.cli;
 
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The parent of the {@code group} commands. */
 @Command(name = "group", description = "List, describe, delete and reset consumer groups.")
-final class GroupCommand extends CommandGroup {}
+final class GroupCommand extends CommandGroup {
+    static CommandLine tree(Console console) {
+        return new CommandLine(new GroupCommand())
+                .addSubcommand(new GroupListCommand(console))
+                .addSubcommand(new GroupDescribeCommand(console))
+                .addSubcommand(new GroupDeleteCommand(console))
+                .addSubcommand(new GroupResetCommand(console))
+                .addSubcommand(new GroupUndoCommand(console));
+    }
+}

@@ -29,20 +29,20 @@ public final class OttlaCli {
         this.root = new CommandLine(ottla);
         switch (first) {
             case "dev", "start" -> addNodeCommands(ottla);
-            case "topic" -> addTopicCommands();
+            case "topic" -> root.addSubcommand(TopicCommand.tree(console));
             case "produce", "tail" -> addRecordCommands();
-            case "group" -> addGroupCommands();
-            case "schema" -> addSchemaCommands();
+            case "group" -> root.addSubcommand(GroupCommand.tree(console));
+            case "schema" -> root.addSubcommand(SchemaCommand.tree(console));
             case "mirror" -> addMirrorCommands(ottla);
             case "streams" -> addStreamsCommands(ottla);
             case "connect" -> root.addSubcommand(new ConnectCommand(console));
             case "user", "acl", "quota" -> addSecurityCommands();
             default -> {
                 addNodeCommands(ottla);
-                addTopicCommands();
+                root.addSubcommand(TopicCommand.tree(console));
                 addRecordCommands();
-                addGroupCommands();
-                addSchemaCommands();
+                root.addSubcommand(GroupCommand.tree(console));
+                root.addSubcommand(SchemaCommand.tree(console));
                 addMirrorCommands(ottla);
                 root.addSubcommand(new ConnectCommand(console));
                 addStreamsCommands(ottla);
@@ -101,39 +101,9 @@ public final class OttlaCli {
         root.addSubcommand(new WarmArchiveCommand());
     }
 
-    private void addTopicCommands() {
-        root.addSubcommand(new TopicCommand());
-        CommandLine topic = Present.in(root.getSubcommands(), "topic");
-        topic.addSubcommand(new TopicCreateCommand(console));
-        topic.addSubcommand(new TopicListCommand(console));
-        topic.addSubcommand(new TopicDescribeCommand(console));
-        topic.addSubcommand(new TopicAlterCommand(console));
-        topic.addSubcommand(new TopicDeleteCommand(console));
-    }
-
     private void addRecordCommands() {
         root.addSubcommand(new ProduceCommand(console));
         root.addSubcommand(new TailCommand(console));
-    }
-
-    private void addGroupCommands() {
-        root.addSubcommand(new GroupCommand());
-        CommandLine group = Present.in(root.getSubcommands(), "group");
-        group.addSubcommand(new GroupListCommand(console));
-        group.addSubcommand(new GroupDescribeCommand(console));
-        group.addSubcommand(new GroupDeleteCommand(console));
-        group.addSubcommand(new GroupResetCommand(console));
-        group.addSubcommand(new GroupUndoCommand(console));
-    }
-
-    private void addSchemaCommands() {
-        root.addSubcommand(new SchemaCommand());
-        CommandLine schema = Present.in(root.getSubcommands(), "schema");
-        schema.addSubcommand(new SchemaListCommand(console));
-        schema.addSubcommand(new SchemaShowCommand(console));
-        schema.addSubcommand(new SchemaRegisterCommand(console));
-        schema.addSubcommand(new SchemaCheckCommand(console));
-        schema.addSubcommand(new SchemaDeleteCommand(console));
     }
 
     private void addMirrorCommands(OttlaCommand ottla) {
@@ -155,17 +125,7 @@ public final class OttlaCli {
     }
 
     private void addInspectionCommands() {
-        root.addSubcommand(new ClusterCommand());
-        CommandLine cluster = Present.in(root.getSubcommands(), "cluster");
-        cluster.addSubcommand(new ClusterDescribeCommand(console));
-        cluster.addSubcommand(new ClusterQuorumCommand(console));
-        cluster.addSubcommand(new ClusterRecoverCommand(console));
-        cluster.addSubcommand(new ClusterCertificatesCommand(console));
-        cluster.addSubcommand(new ClusterInviteCommand(console));
-        cluster.addSubcommand(new ClusterSecretCommand(console));
-        cluster.addSubcommand(new ClusterLevelCommand(console));
-        cluster.addSubcommand(new ClusterBalanceCommand(console));
-        cluster.addSubcommand(new ClusterDecommissionCommand(console));
+        root.addSubcommand(ClusterCommand.tree(console));
         root.addSubcommand(new LogCommand());
         Present.in(root.getSubcommands(), "log").addSubcommand(new LogDumpCommand(console));
         root.addSubcommand(new CompletionCommand(console));

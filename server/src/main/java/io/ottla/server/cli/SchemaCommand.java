@@ -1,7 +1,17 @@
 package io.ottla.server.cli;
 
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The parent of the {@code schema} commands. */
 @Command(name = "schema", description = "List, show, register, check and delete schemas.")
-final class SchemaCommand extends CommandGroup {}
+final class SchemaCommand extends CommandGroup {
+    static CommandLine tree(Console console) {
+        return new CommandLine(new SchemaCommand())
+                .addSubcommand(new SchemaListCommand(console))
+                .addSubcommand(new SchemaShowCommand(console))
+                .addSubcommand(new SchemaRegisterCommand(console))
+                .addSubcommand(new SchemaCheckCommand(console))
+                .addSubcommand(new SchemaDeleteCommand(console));
+    }
+}

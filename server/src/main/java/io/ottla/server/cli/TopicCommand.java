@@ -1,7 +1,17 @@
 package io.ottla.server.cli;
 
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The parent of the {@code topic} commands. */
 @Command(name = "topic", description = "Create, list, describe, alter and delete topics.")
-final class TopicCommand extends CommandGroup {}
+final class TopicCommand extends CommandGroup {
+    static CommandLine tree(Console console) {
+        return new CommandLine(new TopicCommand())
+                .addSubcommand(new TopicCreateCommand(console))
+                .addSubcommand(new TopicListCommand(console))
+                .addSubcommand(new TopicDescribeCommand(console))
+                .addSubcommand(new TopicAlterCommand(console))
+                .addSubcommand(new TopicDeleteCommand(console));
+    }
+}

@@ -19,16 +19,20 @@ public final class OpenApi {
     /**
      * The description.
      *
-     * @param schemas a JSON object of schemas by name, on the class path beside this class's loader
+     * @param schemas JSON objects of schemas by name, on the class path beside this class's loader
      */
-    public static ObjectNode describe(String title, Collection<Endpoint> endpoints, String schemas) {
+    public static ObjectNode describe(String title, Collection<Endpoint> endpoints, String... schemas) {
         ObjectNode document = Json.object().put("openapi", "3.1.0");
         document.putObject("info").put("title", title).put("version", "1");
         ObjectNode paths = document.putObject("paths");
         for (Endpoint endpoint : endpoints) {
             describe(paths.withObjectProperty(endpoint.path().text()), endpoint);
         }
-        document.putObject("components").set("schemas", withLists(read(schemas), endpoints));
+        ObjectNode all = Json.object();
+        for (String resource : schemas) {
+            all.setAll(read(resource));
+        }
+        document.putObject("components").set("schemas", withLists(all, endpoints));
         return document;
     }
 

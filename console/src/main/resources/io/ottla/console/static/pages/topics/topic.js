@@ -1,10 +1,11 @@
 import { consoleApi, path } from '../../core/api.js';
 import { formatBytes, formatCount, formatDuration, formatShort } from '../../core/format.js';
-import { usePaged, usePolling } from '../../core/polling.js';
+import { usePolling } from '../../core/polling.js';
 import { h } from '../../core/view.js';
 import { addPartitions, changeSetting, deleteTopic } from './changes.js';
-import { produceRecord } from './produce.js';
-import { RecordsTab } from './records.js';
+import { PartitionsTab } from './partitions.js';
+import { produceRecord } from '../records/produce.js';
+import { RecordsTab } from '../records/records.js';
 import {
   badge,
   button,
@@ -16,26 +17,7 @@ import {
   primaryButton,
   tabs,
 } from '../../widgets/blocks.js';
-import { SearchBox, column, numberColumn, pageOf, pagedTable, proseColumn } from '../../widgets/table.js';
-
-const PARTITIONS = [
-  column('Partition', (row) => row.partition),
-  column('State', (row) => badge(row.state)),
-  numberColumn('Leader', 'leader'),
-  column('Copies on', (row) => row.replicas.join(', ')),
-  column('In sync', (row) => row.in_sync.join(', ')),
-  numberColumn('First offset', 'start'),
-  numberColumn('End offset', 'end'),
-];
-
-function PartitionsTab({ name, query }) {
-  const partitions = usePaged(path`topics/${name}/partitions`, { page: query.page });
-  return card(
-    'Partitions',
-    null,
-    loaded(partitions, (page) => pagedTable('Partitions', PARTITIONS, page)),
-  );
-}
+import { SearchBox, column, pageOf, pagedTable, proseColumn } from '../../widgets/table.js';
 
 function inUnits({ name, value }) {
   if (!/^\d{4,15}$/.test(value)) return null;
@@ -96,8 +78,8 @@ export function TopicPage({ name, query }) {
         Copies: summary.replicas,
       }),
       tabs({
-        Records: () => h(RecordsTab, { name, query }),
-        Partitions: () => h(PartitionsTab, { name, query }),
+        Records: () => h(RecordsTab, { name, query, topic: result.data }),
+        Partitions: () => h(PartitionsTab, { name, query, topic: result.data }),
         Settings: () => h(SettingsTab, { name, editable: may('ALTER_CONFIGS') }),
       }),
     ]),

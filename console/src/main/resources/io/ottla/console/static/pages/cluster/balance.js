@@ -1,9 +1,9 @@
-import { consoleApi } from '../core/api.js';
-import { formatBytes, formatCount, formatDuration } from '../core/format.js';
-import { usePolling } from '../core/polling.js';
-import { h } from '../core/view.js';
-import { badge, card, figures, linkTo, loaded, notice, pageHeader } from '../widgets/blocks.js';
-import { column, numberColumn, proseColumn, table } from '../widgets/table.js';
+import { consoleApi } from '../../core/api.js';
+import { formatBytes, formatCount, formatDuration } from '../../core/format.js';
+import { usePolling } from '../../core/polling.js';
+import { h } from '../../core/view.js';
+import { badge, card, figures, linkTo, loaded, notice, pageHeader } from '../../widgets/blocks.js';
+import { column, numberColumn, proseColumn, table } from '../../widgets/table.js';
 
 const change = (now, after) => (now === after ? formatCount(now) : `${formatCount(now)} → ${formatCount(after)}`);
 

@@ -2,7 +2,7 @@ import { path, request } from '../../core/api.js';
 import { indentJson, parseSettings, requireJson, toBase64 } from '../../core/format.js';
 import { usePolling } from '../../core/polling.js';
 import { h } from '../../core/view.js';
-import { topicApi } from './changes.js';
+import { topicApi } from '../topics/changes.js';
 import { codeBlock, loaded } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
 
