@@ -1,3 +1,6 @@
+import { createStore } from './view.js';
+
+const UTC = 'ottla.utc';
 const MAX_INDENTED_CHARS = 512 * 1024;
 const JSON_TOKENS = /"(?:[^"\\]|\\.)*"|\[\s*\]|\{\s*\}|[[\]{},:]|[^\s[\]{},:]+/g;
 const whole = new Intl.NumberFormat('en');
@@ -7,8 +10,35 @@ const orDash = (format) => (value) => (typeof value !== 'number' || value < 0 ? 
 export const formatCount = orDash(whole.format);
 export const formatShort = orDash((value) => compact.format(Math.round(value * 100) / 100));
 
-/** Local time in the order of ISO 8601, which the Swedish locale uses. */
-export const formatTime = orDash((ms) => new Date(ms).toLocaleString('sv'));
+/** "1 record", "1,200 records". */
+export const formatAmount = (count, noun) => `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
+
+/** Whether times are shown in UTC instead of the browser's zone. */
+export const inUtc = createStore(localStorage.getItem(UTC) === 'true');
+
+export function showInUtc(wanted) {
+  localStorage.setItem(UTC, wanted);
+  inUtc.set(wanted);
+}
+
+const zoneMinutes = (ms) => (inUtc.get() ? 0 : -new Date(ms).getTimezoneOffset());
+
+/** The date and time in the shown zone, as "2026-12-26T10:15:30.123". */
+export const wallClock = (ms) => new Date(ms + zoneMinutes(ms) * 60_000).toISOString().slice(0, -1);
+export const parseWallClock = (text) => Date.parse(inUtc.get() ? `${text}Z` : text);
+
+function zoneAt(ms) {
+  const minutes = zoneMinutes(ms);
+  const distance = new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16);
+  return minutes === 0 ? 'UTC' : `${minutes < 0 ? '-' : '+'}${distance}`;
+}
+
+/** A producer may set a timestamp that no date can hold. */
+const withZone = (length) =>
+  orDash((ms) => (ms > 2.5e14 ? String(ms) : `${wallClock(ms).slice(0, length).replace('T', ' ')} ${zoneAt(ms)}`));
+
+export const formatTime = withZone(19);
+export const formatExactTime = withZone(23);
 
 export const formatBytes = orDash((value) => {
   const power = Math.min(4, Math.floor(Math.log2(Math.max(1, value)) / 10));
@@ -46,6 +76,8 @@ export function parseExactly(text) {
   );
 }
 
+export const jsonTokens = (text) => text.match(JSON_TOKENS) ?? [];
+
 /** Changes only the white space of JSON. Other text, and JSON that would grow too long, stays unchanged. */
 export function indentJson(text) {
   try {
@@ -56,7 +88,7 @@ export function indentJson(text) {
   const newLine = (level) => '\n' + '  '.repeat(level);
   let result = '';
   let depth = 0;
-  for (const [token] of text.matchAll(JSON_TOKENS)) {
+  for (const token of jsonTokens(text)) {
     if (token === '{' || token === '[') result += token + newLine(++depth);
     else if (token === '}' || token === ']') result += newLine(--depth) + token;
     else if (token === ',') result += token + newLine(depth);
