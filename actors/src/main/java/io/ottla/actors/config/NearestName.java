@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** Finds the known name that is closest to a mistyped one. */
-final class NearestName {
+public final class NearestName {
     private NearestName() {}
 
     /**
@@ -22,7 +22,7 @@ final class NearestName {
     }
 
     /** Levenshtein's distance, computed row by row. */
-    static int distance(String one, String other) {
+    public static int distance(String one, String other) {
         int[] above = new int[other.length() + 1];
         for (int column = 0; column < above.length; column++) {
             above[column] = column;

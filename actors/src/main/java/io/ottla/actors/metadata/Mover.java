@@ -14,6 +14,9 @@ public enum Mover {
     /** The level from which partitions store their mover and their pin. */
     public static final int LEVEL = 3;
 
+    /** The setting that limits the copying for {@link #OPERATOR}. */
+    public static final String OPERATOR_THROTTLE = "ottla.move.bytes.per.second";
+
     /** Whether {@code ottla.balance.bytes.per.second} limits the copying. */
     public boolean isThrottled() {
         return this == DECOMMISSION || this == BALANCER;

@@ -85,6 +85,7 @@ class CatalogueTest {
                         "ottla.compaction.versions",
                         "ottla.metadata.voters",
                         "ottla.silence.ms",
+                        "ottla.move.bytes.per.second",
                         "ottla.replaced.log.dirs",
                         "ottla.self.heal.after.ms",
                         "ottla.unclaimed.logs.retention.ms");

@@ -31,7 +31,7 @@ final class SettingsPage {
             with the nearest known one.
 
             *Update* says how a broker setting changes: `read-only` in the file, at the next start; `per-broker` and `cluster-wide` also while the node runs, with
-            `kafka-configs --alter --entity-type brokers`, for one broker or for all. Settings of topics and groups always change at once.
+            [`ottla setting set`](administration.md#change-settings), for one broker or for all. Settings of topics and groups always change at once.
             There a name that nobody knows is kept, as plugins of Kafka's users have theirs; one that looks like a typing error is refused.
 
             *Effect* gives the meaning of Ottla's own settings. It is empty where a setting does what Kafka's documentation says. Otherwise the setting is accepted, checked and shown, but does nothing; the

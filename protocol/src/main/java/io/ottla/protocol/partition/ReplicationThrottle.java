@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds replication back so that moving partitions leaves room for clients. It limits replicas that are not in sync: those that a topic
- * names (KIP-73), and those that the balancer or a decommission adds. Any thread.
+ * names (KIP-73), and those that a move adds. Any thread.
  */
 public final class ReplicationThrottle {
     private static final String EVERY_REPLICA = "*";
@@ -27,6 +27,7 @@ public final class ReplicationThrottle {
     private final LongSupplier steadyMs;
     private final Limit named;
     private final Limit moves;
+    private final Limit operators;
 
     /** Which end of the copying is held back. */
     public enum Side {
@@ -76,6 +77,7 @@ public final class ReplicationThrottle {
         this.nodeId = nodeId;
         this.metadata = metadata;
         this.steadyMs = steadyMs;
+        operators = new Limit(() -> settings.get().getLong(Mover.OPERATOR_THROTTLE));
         named = new Limit(() -> settings.get().getLong(side.rate));
         moves = new Limit(() -> side == Side.LEADER ? rates.outgoing(settings.get()) : rates.incoming(settings.get()));
     }
@@ -98,15 +100,16 @@ public final class ReplicationThrottle {
                 && isNamed(image.config(ConfigResource.topic(topic)).get(side.replicas), partition)) {
             return named;
         }
-        return known.addingReplicas().contains(follower)
-                        && known.mover().filter(Mover::isThrottled).isPresent()
-                ? moves
-                : null;
+        Mover mover = known.addingReplicas().contains(follower) ? known.mover().orElse(null) : null;
+        if (mover == Mover.OPERATOR && operators.bytesPerSecond.getAsLong() != Long.MAX_VALUE) {
+            return operators;
+        }
+        return mover != null && mover.isThrottled() ? moves : null;
     }
 
-    /** Whether this is the limit of the balancer and of decommissions. */
+    /** Whether this limit is for replicas that a move adds, and not for those that a topic names. */
     public boolean isOfMoves(Limit limit) {
-        return limit == moves;
+        return limit != named;
     }
 
     private boolean isNamed(@Nullable String replicas, int partition) {
@@ -121,7 +124,7 @@ public final class ReplicationThrottle {
 
     /** How long until a replica that is held back may go on, in milliseconds; 0 if none is held back. */
     public long waitMs() {
-        return LongStream.of(named.waitMs(), moves.waitMs())
+        return LongStream.of(named.waitMs(), moves.waitMs(), operators.waitMs())
                 .filter(waitMs -> waitMs > 0)
                 .min()
                 .orElse(0);

@@ -177,6 +177,7 @@ public final class ControllerDecisions {
         List<MetadataEvent> events = new ArrayList<>(firstLevel.tend(image, tend));
         events.addAll(upkeep.tend(MetadataReplay.replay(image, events), tend.answering(), tend.nowMs()));
         events.addAll(SecretDecisions.advance(image));
+        events.addAll(MoveThrottle.lift(image));
         return events;
     }
 
