@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.TopicReaders;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -9,9 +10,10 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /** {@code ottla acl}. Each command prints the ACLs that it added, found or deleted. */
-@Command(name = "acl", description = "Add, list and delete access rules.")
+@Command(name = "acl", description = "Add, list and delete access rules, and show who may read a topic.")
 final class AclCommand extends CommandGroup {
     private final Console console;
 
@@ -72,6 +74,25 @@ final class AclCommand extends CommandGroup {
             print(output, deleted);
             console.err().println("deleted " + Words.count(deleted.size(), "ACL"));
         }
+    }
+
+    @Command(name = "readers", description = "Show who may read a topic, and why.")
+    void readers(
+            @Parameters(paramLabel = "TOPIC", description = "The topic. It need not exist yet.") String topic,
+            @Mixin ClusterOptions cluster,
+            @Mixin OutputOptions output) {
+        List<TopicReaders.Reader> readers;
+        try (Admin admin = cluster.admin()) {
+            readers = TopicReaders.of(admin, topic);
+        }
+        Table table = new Table("PRINCIPAL", "MAY READ", "FROM", "EXCEPT", "REASON");
+        readers.forEach(one -> table.row(
+                one.principal().equals(TopicReaders.OTHERS) ? "everybody else" : one.principal(),
+                one.allowed() ? "yes" : "no",
+                Words.commas(one.from()),
+                Words.commas(one.except()),
+                one.reason()));
+        output.print(console.out(), readers, table::print);
     }
 
     private static List<AclBinding> find(Admin admin, Predicate<AclBinding> filter) {

@@ -1,10 +1,6 @@
 package io.ottla.server.cli;
 
-import static org.apache.kafka.common.acl.AclOperation.CREATE;
-import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
-import static org.apache.kafka.common.acl.AclOperation.READ;
-import static org.apache.kafka.common.acl.AclOperation.WRITE;
-
+import io.ottla.clients.admin.AclRules;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -35,17 +31,11 @@ final class AclOperations {
     Set<AclOperation> on(ResourceType type) {
         Set<AclOperation> operations = EnumSet.noneOf(AclOperation.class);
         names.forEach(name -> operations.add(parse(name)));
-        if (producer && type == ResourceType.TOPIC) {
-            operations.addAll(List.of(WRITE, DESCRIBE, CREATE));
+        if (producer) {
+            operations.addAll(AclRules.ofProducer(type));
         }
-        if (producer && type == ResourceType.TRANSACTIONAL_ID) {
-            operations.addAll(List.of(WRITE, DESCRIBE));
-        }
-        if (consumer && type == ResourceType.TOPIC) {
-            operations.addAll(List.of(READ, DESCRIBE));
-        }
-        if (consumer && type == ResourceType.GROUP) {
-            operations.add(READ);
+        if (consumer) {
+            operations.addAll(AclRules.ofConsumer(type));
         }
         return operations;
     }

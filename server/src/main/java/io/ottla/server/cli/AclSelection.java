@@ -1,7 +1,6 @@
 package io.ottla.server.cli;
 
-import io.netty.util.NetUtil;
-import java.net.InetAddress;
+import io.ottla.clients.admin.AclRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -9,9 +8,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,11 +76,7 @@ final class AclSelection {
         if (operations.on(pattern.resourceType()).isEmpty()) {
             throw new UsageError("no operation for '" + name + "': give --operation, --producer or --consumer");
         }
-        boolean isWildcard =
-                name.equals("*") || (name.equals("subject:*") && pattern.resourceType() == ResourceType.TOPIC);
-        if (name.endsWith("*") && (!isWildcard || pattern.patternType() == PatternType.PREFIXED)) {
-            throw new UsageError("'" + name + "' is not a pattern: use '*' alone, or --prefixed without the star");
-        }
+        AclRules.requireEffective(pattern);
     }
 
     private AclPermissionType permission() {
@@ -94,23 +87,10 @@ final class AclSelection {
         if (users.contains("")) {
             throw new UsageError("--user is empty: give a name, or '*' for all");
         }
-        return users.stream()
-                .map(user -> user.startsWith("User:") ? user : "User:" + user)
-                .toList();
+        return users.stream().map(AclRules::principal).toList();
     }
 
-    /** Brokers compare addresses as text, in Java's spelling. */
     private String address() {
-        if (host == null || host.equals("*")) {
-            return "*";
-        }
-        if (host.contains("/")) {
-            return host; // The broker validates ranges.
-        }
-        InetAddress parsed = NetUtil.createInetAddressFromIpAddressString(host);
-        if (parsed == null) {
-            throw new UsageError("--host: '" + host + "' is not an IP address");
-        }
-        return parsed.getHostAddress();
+        return AclRules.host(host);
     }
 }

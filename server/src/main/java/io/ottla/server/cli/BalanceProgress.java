@@ -24,9 +24,14 @@ final class BalanceProgress implements AutoCloseable {
 
     /** Shows what is left; it may grow on the way. */
     void show(int left, long bytes, BalanceStatus status) {
+        showPause(status.paused());
+        show(left, bytes);
+    }
+
+    /** The same for moves that never pause. */
+    void show(int left, long bytes) {
         most = Math.max(most, left);
         mostBytes = Math.max(mostBytes, bytes);
-        showPause(status.paused());
         if (left > 0) {
             draw(left, bytes);
         }

@@ -5,39 +5,33 @@ import io.ottla.actors.config.Cordon;
 import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.controller.BalanceText;
 import io.ottla.actors.controller.state.balance.BalanceRun;
-import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
 import io.ottla.actors.controller.state.balance.DirectoryName;
+import io.ottla.clients.admin.BalanceOrders;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ReplicaInfo;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Reads the balancer's status and gives it orders, through its config resource. */
 final class ClusterBalance {
-    private static final ConfigResource BALANCER =
-            new ConfigResource(ConfigResource.Type.TOPIC, BalanceRun.PLACE.name());
-    private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
     /** A controller is replaced within seconds. */
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
     private final Admin admin;
+    private final BalanceOrders orders;
 
     ClusterBalance(Admin admin) {
         this.admin = admin;
+        this.orders = new BalanceOrders(admin);
     }
 
     /** The plan as of now. It waits out a change of the controller. */
@@ -56,11 +50,8 @@ final class ClusterBalance {
     }
 
     private BalanceStatus describe() {
-        Config config =
-                Present.in(Await.result(admin.describeConfigs(List.of(BALANCER)).all()), BALANCER);
         try {
-            return BalanceText.read(
-                    config.entries().stream().collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
+            return BalanceText.read(orders.statusPieces());
         } catch (JsonProcessingException unreadable) {
             throw new CommandFailure("cannot read the balancer's plan; use the cluster's version of ottla", unreadable);
         }
@@ -87,17 +78,15 @@ final class ClusterBalance {
 
     /** Gives one of the orders that {@link BalanceRun} names. */
     void order(String order, String argument) {
-        set(BALANCER, order, argument);
+        orders.order(order, argument);
     }
 
     void setMode(Mode mode) {
-        set(ALL_BROKERS, BalanceSettings.MODE, mode.label());
+        orders.setMode(mode.label());
     }
 
-    private void set(ConfigResource resource, String name, String value) {
-        AlterConfigOp change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
-        Await.result(
-                admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all());
+    void cancel(BalanceStatus before) {
+        orders.cancel(before.mode());
     }
 
     static void pause() {

@@ -145,15 +145,14 @@ final class ClusterBalanceCommand implements Callable<Integer> {
                 : wait.forDrain(DirectoryName.parse(directory).orElseThrow());
     }
 
-    /** In the mode auto the moves would begin again, so the mode changes first. */
     private BalanceStatus cancel(ClusterBalance balance, BalanceStatus before) {
+        balance.cancel(before);
         if (before.mode().equals(Mode.AUTO.label())) {
-            balance.setMode(Mode.PLAN);
             console.err()
                     .println("the mode is plan now; to balance automatically again, run: "
                             + cluster.command("cluster", "balance", "--mode", "auto"));
         }
-        balance.order(BalanceRun.CANCEL, "");
+
         for (String directory : before.draining()) {
             console.err()
                     .println(directory + " stays cordoned; to use it again, run: "

@@ -20,7 +20,7 @@ final class ClusterOptions {
     private static final int API_TIMEOUT_MS = 15_000;
 
     @Option(
-            names = "--bootstrap",
+            names = {"-b", "--bootstrap", "--bootstrap-server"},
             paramLabel = "HOST:PORT",
             description = "Comma-separated broker addresses (default: bootstrap.servers of the client config, else "
                     + DEFAULT_BOOTSTRAP + ").")

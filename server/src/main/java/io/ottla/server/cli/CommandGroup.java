@@ -17,6 +17,9 @@ abstract sealed class CommandGroup implements Runnable
                 ConnectCommand,
                 UserCommand,
                 AclCommand,
+                PartitionCommand,
+                SettingCommand,
+                TransactionCommand,
                 QuotaCommand {
     @Spec
     private CommandSpec spec;

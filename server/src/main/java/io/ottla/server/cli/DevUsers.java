@@ -1,6 +1,7 @@
 package io.ottla.server.cli;
 
 import io.ottla.actors.metadata.security.FirstUser;
+import io.ottla.clients.admin.Users;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.PemFiles;
 import java.io.IOException;
@@ -103,8 +104,8 @@ final class DevUsers {
                         new AccessControlEntry("User:" + CONNECT, "*", AclOperation.ALL, AclPermissionType.ALLOW)))
                 .toList();
         try (Admin admin = Admin.create(new HashMap<String, Object>(clientSettings(ADMIN, bootstrap)))) {
-            UserCommand.store(admin, ALICE, password(ALICE), UserCommand.BOTH_MECHANISMS);
-            UserCommand.store(admin, CONNECT, password(CONNECT), UserCommand.BOTH_MECHANISMS);
+            new Users(admin).store(ALICE, password(ALICE), Users.BOTH_MECHANISMS);
+            new Users(admin).store(CONNECT, password(CONNECT), Users.BOTH_MECHANISMS);
             Await.result(admin.createAcls(
                             Stream.concat(acls.stream(), connectAcls.stream()).toList())
                     .all());

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.InvalidChoiceException;
 import io.ottla.server.StartFailure;
 import java.io.PrintWriter;
 import picocli.CommandLine;
@@ -17,7 +18,7 @@ final class Failures implements IExecutionExceptionHandler {
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
         PrintWriter err = command.getErr();
-        if (failure instanceof UsageError) {
+        if (isUsage(failure)) {
             UsageErrors.print(command, FailureMessages.of(failure));
         } else {
             err.println("ottla: " + FailureMessages.of(failure));
@@ -33,6 +34,10 @@ final class Failures implements IExecutionExceptionHandler {
         if (failure instanceof StartFailure startFailure) {
             return startFailure.exitCode();
         }
-        return failure instanceof UsageError ? CommandLine.ExitCode.USAGE : CommandLine.ExitCode.SOFTWARE;
+        return isUsage(failure) ? CommandLine.ExitCode.USAGE : CommandLine.ExitCode.SOFTWARE;
+    }
+
+    private static boolean isUsage(Exception failure) {
+        return failure instanceof UsageError || failure instanceof InvalidChoiceException;
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -55,7 +56,13 @@ final class Groups {
 
     /** The failure of a command that was given a group that is not there. */
     static CommandFailure unknown(ClusterOptions cluster, String group) {
-        return new CommandFailure(
-                "group '" + group + "' does not exist; list the groups with: " + cluster.command("group", "list"));
+        String proposal = Proposals.fromCluster(
+                cluster,
+                admin -> Await.result(admin.listGroups().valid()).stream()
+                        .map(GroupListing::groupId)
+                        .toList(),
+                group);
+        return new CommandFailure("group '" + group + "' does not exist;" + proposal + " list the groups with: "
+                + cluster.command("group", "list"));
     }
 }

@@ -37,6 +37,7 @@ public final class OttlaCli {
             case "streams" -> addStreamsCommands(ottla);
             case "connect" -> root.addSubcommand(new ConnectCommand(console));
             case "user", "acl", "quota" -> addSecurityCommands();
+            case "partition", "setting", "transaction" -> addAdministrationCommands();
             default -> {
                 addNodeCommands(ottla);
                 root.addSubcommand(TopicCommand.tree(console));
@@ -47,6 +48,7 @@ public final class OttlaCli {
                 root.addSubcommand(new ConnectCommand(console));
                 addStreamsCommands(ottla);
                 addSecurityCommands();
+                addAdministrationCommands();
                 addInspectionCommands();
             }
         }
@@ -122,6 +124,12 @@ public final class OttlaCli {
         root.addSubcommand(new UserCommand(console));
         root.addSubcommand(new AclCommand(console));
         root.addSubcommand(new QuotaCommand(console));
+    }
+
+    private void addAdministrationCommands() {
+        root.addSubcommand(PartitionCommand.tree(console));
+        root.addSubcommand(new SettingCommand(console));
+        root.addSubcommand(new TransactionCommand(console));
     }
 
     private void addInspectionCommands() {

@@ -1,18 +1,15 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.Quotas;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaAlteration.Op;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
-import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,9 +27,6 @@ final class QuotaCommand extends CommandGroup {
         this.console = console;
     }
 
-    /** One quota. A null name in the entity marks a default. */
-    record Row(Map<String, String> entity, String quota, double value) {}
-
     @Command(name = "set", description = "Set quotas. Each broker enforces them separately.")
     void set(
             @Parameters(arity = "1..*", paramLabel = "QUOTA=VALUE", description = KEYS) List<String> values,
@@ -40,7 +34,8 @@ final class QuotaCommand extends CommandGroup {
             @Mixin ClusterOptions cluster) {
         ClientQuotaEntity entity = options.required();
         List<Op> changes = new ArrayList<>();
-        KeyValues.parseAll("quota set", values).forEach((key, text) -> changes.add(new Op(key, number(key, text))));
+        KeyValues.parseAll("quota set", values)
+                .forEach((key, text) -> changes.add(new Op(key, Quotas.value(key, text))));
         try (Admin admin = cluster.admin()) {
             alter(admin, entity, changes, "set");
         }
@@ -49,18 +44,16 @@ final class QuotaCommand extends CommandGroup {
     @Command(name = "list", description = "List the quotas that match the options.")
     void list(@Mixin QuotaEntityOptions options, @Mixin ClusterOptions cluster, @Mixin OutputOptions output) {
         Map<String, String> wanted = options.given().entries();
-        List<Row> rows = new ArrayList<>();
+        List<Quotas.Quota> rows;
         try (Admin admin = cluster.admin()) {
-            quotas(admin).forEach((entity, values) -> {
-                if (entity.entries().entrySet().containsAll(wanted.entrySet())) {
-                    values.forEach((key, value) -> rows.add(new Row(entity.entries(), key, value)));
-                }
-            });
+            rows = new Quotas(admin)
+                    .list().stream()
+                            .filter(one -> one.entity().entrySet().containsAll(wanted.entrySet()))
+                            .toList();
         }
-        rows.sort(Comparator.comparing((Row row) -> describe(row.entity())).thenComparing(Row::quota));
         Table table = new Table("ENTITY", "QUOTA", "VALUE");
         rows.forEach(row -> table.row(
-                describe(row.entity()),
+                Quotas.describe(row.entity()),
                 row.quota(),
                 BigDecimal.valueOf(row.value()).stripTrailingZeros().toPlainString()));
         output.print(console.out(), rows, table::print);
@@ -73,38 +66,24 @@ final class QuotaCommand extends CommandGroup {
             @Mixin ClusterOptions cluster) {
         ClientQuotaEntity entity = options.required();
         try (Admin admin = cluster.admin()) {
-            Set<String> present = quotas(admin).getOrDefault(entity, Map.of()).keySet();
+            Set<String> present = new Quotas(admin)
+                    .list().stream()
+                            .filter(one -> one.entity().equals(entity.entries()))
+                            .map(Quotas.Quota::quota)
+                            .collect(Collectors.toSet());
             Set<String> named = keys == null || keys.isEmpty() ? present : Set.copyOf(keys);
             if (present.isEmpty() || !present.containsAll(named)) {
-                throw new CommandFailure(
-                        describe(entity.entries()) + " has no such quota; see: " + cluster.command("quota", "list"));
+                throw new CommandFailure(Quotas.describe(entity.entries()) + " has no such quota; see: "
+                        + cluster.command("quota", "list"));
             }
             alter(admin, entity, named.stream().map(key -> new Op(key, null)).toList(), "deleted");
         }
     }
 
     private void alter(Admin admin, ClientQuotaEntity entity, List<Op> changes, String verb) {
-        Await.result(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(entity, changes)))
-                .all());
-        console.out().println(verb + " " + Words.count(changes.size(), "quota") + " of " + describe(entity.entries()));
-    }
-
-    private static Map<ClientQuotaEntity, Map<String, Double>> quotas(Admin admin) {
-        return Await.result(admin.describeClientQuotas(ClientQuotaFilter.all()).entities());
-    }
-
-    private static String describe(Map<String, String> entity) {
-        return entity.keySet().stream()
-                .sorted(Comparator.reverseOrder())
-                .map(type -> type + "=" + Objects.requireNonNullElse(entity.get(type), "<default>"))
-                .collect(Collectors.joining(","));
-    }
-
-    private static double number(String key, String text) {
-        try {
-            return new BigDecimal(text.strip()).doubleValue();
-        } catch (NumberFormatException e) {
-            throw new UsageError(key + ": '" + text + "' is not a number; write it without a unit", e);
-        }
+        new Quotas(admin).alter(entity, changes);
+        console.out()
+                .println(
+                        verb + " " + Words.count(changes.size(), "quota") + " of " + Quotas.describe(entity.entries()));
     }
 }

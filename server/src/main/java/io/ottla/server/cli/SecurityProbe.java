@@ -5,6 +5,7 @@ import io.ottla.server.address.HostAndPort;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
@@ -25,6 +26,10 @@ final class SecurityProbe {
     private static final int READ_TIMEOUT_MS = 10_000;
     private static final int HEADER_BYTES = 10;
     private static final int TLS_ALERT = 21;
+
+    /** "HTTP", where a broker sends the length of its response. */
+    private static final int HTTP_STATUS_LINE = 0x48545450;
+
     private static final int METADATA_VERSION = 4;
 
     /** A Metadata request for no topics is all zeros: the number of topics and the flag for their creation. */
@@ -42,6 +47,9 @@ final class SecurityProbe {
             return responds(socket, ApiKeys.API_VERSIONS, 0, 0)
                     ? missingLogin(socket, settings)
                     : Optional.of("closed the connection and may require TLS: " + CredentialOptions.TRUST_ADVICE);
+        } catch (ProtocolException http) {
+            return Optional.of(
+                    "answers with HTTP: this is an HTTP port; give --bootstrap the node's Kafka port, by default 9092");
         } catch (IOException | ConfigException inconclusive) {
             return Optional.empty();
         }
@@ -81,6 +89,9 @@ final class SecurityProbe {
             socket.getOutputStream().write(request);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             int length = in.readInt();
+            if (length == HTTP_STATUS_LINE) {
+                throw new ProtocolException("the response is HTTP");
+            }
             if ((length >>> 24) == TLS_ALERT) {
                 return false;
             }

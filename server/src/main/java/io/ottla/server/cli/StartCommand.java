@@ -1,6 +1,7 @@
 package io.ottla.server.cli;
 
 import io.ottla.actors.metadata.security.FirstUser;
+import io.ottla.clients.admin.Users;
 import io.ottla.server.NodeOptions;
 import io.ottla.server.NodeProcess;
 import io.ottla.server.OptionMerge;
@@ -49,7 +50,7 @@ final class StartCommand implements Callable<Integer> {
         Map<String, String> file = config == null ? Map.of() : SettingsFile.read(config);
         NodeOptions options = OptionMerge.merge(NodeOptions.Mode.START, file, arguments.flags());
         if (firstUser != null) {
-            UserCommand.checkName(firstUser);
+            Users.checkName(firstUser);
             String password = Passwords.fresh(firstUser, PASSWORD_FILE, passwordFile);
             options = options.withFirstUser(FirstUser.of(firstUser, password));
         } else if (passwordFile != null) {

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,10 @@ final class TopicAlterCommand implements Callable<Integer> {
             description = "The new partition count; it can only grow. Keys may move to other partitions.")
     private @Nullable Integer partitions;
 
-    @Option(names = "--config", paramLabel = "k=v", description = "Set a topic setting. May be repeated.")
+    @Option(
+            names = "--config",
+            paramLabel = "k=v",
+            description = "Set a topic setting, such as retention.ms=7d. May be repeated.")
     private List<String> configs = List.of();
 
     @Option(
@@ -71,7 +75,7 @@ final class TopicAlterCommand implements Callable<Integer> {
 
     private List<AlterConfigOp> changes() {
         List<AlterConfigOp> changes = new ArrayList<>();
-        KeyValues.parseAll("--config", configs)
+        Units.expand(KeyValues.parseAll("--config", configs))
                 .forEach((key, value) ->
                         changes.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
         deletedConfigs.forEach(

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.Units;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -40,7 +41,7 @@ final class TopicCreateCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "k=v",
-            description = "A topic setting, by Kafka's name, such as retention.ms=3600000. May be repeated.")
+            description = "A topic setting, by Kafka's name, such as retention.ms=7d. May be repeated.")
     private List<String> configs = List.of();
 
     @Option(names = "--if-not-exists", description = "Succeed if the topic already exists.")
@@ -53,7 +54,7 @@ final class TopicCreateCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         NewTopic topic = new NewTopic(name, Optional.ofNullable(partitions), Optional.ofNullable(replicationFactor))
-                .configs(KeyValues.parseAll("--config", configs));
+                .configs(Units.expand(KeyValues.parseAll("--config", configs)));
         try (Admin admin = cluster.admin()) {
             CreateTopicsResult result = admin.createTopics(List.of(topic));
             Await.result(Present.in(result.values(), name));

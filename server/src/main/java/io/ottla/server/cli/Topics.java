@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
 
 /** Topic queries that several commands share. */
 final class Topics {
@@ -55,10 +57,25 @@ final class Topics {
         }
     }
 
+    /** Does work that names a topic, with a client of its own. */
+    static <T> T with(ClusterOptions cluster, @Nullable String topic, Function<Admin, T> work) {
+        try (Admin admin = cluster.admin()) {
+            return work.apply(admin);
+        } catch (UnknownTopicOrPartitionException e) {
+            throw topic == null ? e : unknown(cluster, topic, e);
+        }
+    }
+
     /** The failure of a command that was given a topic that is not there. */
     static CommandFailure unknown(ClusterOptions cluster, String topic, Throwable cause) {
+        String proposal = Proposals.fromCluster(
+                cluster,
+                admin -> Await.result(admin.listTopics(new ListTopicsOptions().listInternal(true))
+                        .names()),
+                topic);
         return new CommandFailure(
-                "topic '" + topic + "' does not exist; create it with: " + cluster.command("topic", "create", topic),
+                "topic '" + topic + "' does not exist;" + proposal + " create it with: "
+                        + cluster.command("topic", "create", topic),
                 cause);
     }
 

@@ -64,7 +64,7 @@ class QuotasOnNodeTest {
         assertThat(run(0, "quota list --user bob --json")).contains("producer_").doesNotContain("request_");
         run(0, "quota delete --user bob --default-client-id");
         assertThat(run(1, "quota delete --user bob --default-client-id")).contains("no such quota");
-        assertThat(run(2, "quota set --user bob producer_byte_rate=1MB")).contains("not a number");
+        assertThat(run(2, "quota set --user bob request_percentage=1MB")).contains("not a number");
         assertThat(run(2, "quota set producer_byte_rate=1")).contains("--user");
     }
 

@@ -1,0 +1,67 @@
+package io.ottla.clients.admin;
+
+import static io.ottla.clients.KafkaResults.result;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/** Finds the partitions that an operator names. */
+public final class Partitions {
+    /** By topic, then by number. */
+    static final Comparator<TopicPartition> ORDER =
+            Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
+
+    private Partitions() {}
+
+    /** The partitions with these numbers; all of the topic if none is given. */
+    public static List<TopicPartitionInfo> of(Admin admin, String topic, Collection<Integer> numbers) {
+        List<TopicPartitionInfo> all = result(
+                        admin.describeTopics(List.of(topic)).allTopicNames())
+                .values()
+                .stream()
+                .flatMap(found -> found.partitions().stream())
+                .toList();
+        if (numbers.stream().anyMatch(number -> number < 0 || number >= all.size())) {
+            throw new InvalidRequestException("topic " + topic + " has the partitions 0 to " + (all.size() - 1));
+        }
+        Set<Integer> wanted = Set.copyOf(numbers);
+        return all.stream()
+                .filter(one -> wanted.isEmpty() || wanted.contains(one.partition()))
+                .toList();
+    }
+
+    /** The partitions of every topic that the caller may describe, internal ones too. */
+    static Map<String, List<TopicPartitionInfo>> ofAllTopics(Admin admin) {
+        Map<String, List<TopicPartitionInfo>> topics = new TreeMap<>();
+        admin.describeTopics(result(admin.listTopics(new ListTopicsOptions().listInternal(true))
+                        .names()))
+                .topicNameValues()
+                .forEach((name, answer) -> {
+                    try {
+                        topics.put(name, result(answer).partitions());
+                    } catch (UnknownTopicOrPartitionException deleted) {
+                        topics.put(name, List.of());
+                    }
+                });
+        return topics;
+    }
+
+    static boolean hasLeader(TopicPartitionInfo partition) {
+        return partition.leader() != null && partition.leader().id() >= 0;
+    }
+
+    static List<Integer> ids(List<Node> nodes) {
+        return nodes.stream().map(Node::id).toList();
+    }
+}
