@@ -81,7 +81,7 @@
     <!-- `make test-system` runs two of these at a time, and every other *IT alone. None of these breaks a cluster of several nodes. -->
     <tests.sideBySide>
       cli/*IT, clients/*IT, harness/*IT, hostile/*IT, connect/ConnectorsIT, connect/ConvertersIT, connect/KafkasJarsIT, connect/DebeziumOnOneNodeIT,
-      connect/ConnectFaultsIT, connect/ConnectTwinIT, connect/TakeOverIT, http/SchemasOnApacheKafkaIT, http/ShareGroupsIT, link/LinkTourIT, link/MigrationIT, platform/FlowIT,
+      connect/ConnectFaultsIT, connect/ConnectTwinIT, connect/TakeOverIT, http/ConsoleAccessIT, http/SchemasOnApacheKafkaIT, http/ShareGroupsIT, link/LinkTourIT, link/MigrationIT, platform/FlowIT,
       platform/FlowTwinIT,
       platform/StreamsRunIT, release/LibrariesIT, release/*ReleaseIT
     </tests.sideBySide>

@@ -40,8 +40,9 @@ public final class ConsolePart implements Part {
     @Override
     public Running start(PartContext node) {
         ConsoleService service = new ConsoleService(node);
-        node.shared(ApiDescriptions.class, ApiDescriptions::new)
-                .add(() -> service.api().description());
+        ApiDescriptions descriptions = node.shared(ApiDescriptions.class, ApiDescriptions::new);
+        descriptions.add(() -> service.api().description());
+        descriptions.add(() -> service.signIn().description());
         if (node.settings(SETTINGS).getBoolean(ALWAYS)) {
             service.api().sampleEvery(SAMPLE_INTERVAL);
         }

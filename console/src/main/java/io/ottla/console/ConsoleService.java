@@ -6,6 +6,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.server.Directives;
 import akka.http.javadsl.server.Route;
 import io.ottla.console.api.ConsoleApi;
+import io.ottla.console.api.SignInEndpoints;
 import io.ottla.parts.PartContext;
 import io.ottla.web.ConsoleRequests;
 import io.ottla.web.RouteSource;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsoleService implements RouteSource, HealthCheck, AutoCloseable {
     private final PartContext node;
     private @Nullable ConsoleApi api;
+    private @Nullable SignInEndpoints signIn;
 
     ConsoleService(PartContext node) {
         this.node = node;
@@ -35,6 +37,9 @@ final class ConsoleService implements RouteSource, HealthCheck, AutoCloseable {
             if (ConsoleRequests.isStatic(request)) {
                 return Directives.completeWithFuture(file(request));
             }
+            if (ConsoleRequests.isSignIn(request)) {
+                return signIn().route();
+            }
             return request.getUri().path().startsWith(ConsoleApi.PREFIX) ? api().route() : Directives.reject();
         });
     }
@@ -42,6 +47,13 @@ final class ConsoleService implements RouteSource, HealthCheck, AutoCloseable {
     private CompletionStage<HttpResponse> file(HttpRequest request) {
         return CompletableFuture.supplyAsync(
                 () -> StaticFiles.serve(request), node.system().dispatchers().lookup(DispatcherSelector.blocking()));
+    }
+
+    synchronized SignInEndpoints signIn() {
+        if (signIn == null) {
+            signIn = new SignInEndpoints(node);
+        }
+        return signIn;
     }
 
     synchronized ConsoleApi api() {
@@ -65,6 +77,9 @@ final class ConsoleService implements RouteSource, HealthCheck, AutoCloseable {
     public synchronized void close() {
         if (api != null) {
             api.close();
+        }
+        if (signIn != null) {
+            signIn.close();
         }
     }
 }

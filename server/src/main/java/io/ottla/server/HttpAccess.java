@@ -12,6 +12,7 @@ import io.ottla.web.Gate;
 import io.ottla.web.access.AccessGate;
 import io.ottla.web.access.JwtSettings;
 import io.ottla.web.access.LoginLimit;
+import io.ottla.web.access.OidcSettings;
 import io.ottla.web.access.Sites;
 import io.ottla.web.access.Tls;
 import io.ottla.web.peer.NodeKey;
@@ -80,6 +81,7 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
                             new Sites(settings.broker().getList(ORIGINS), hosts(settings.broker(), advertised)),
                             nodes)
                     .limitedBy(limit);
+            gate = signIn(settings.broker()).map(gate::withSignIn).orElse(gate);
             signed(settings.broker()).flatMap(JwtSettings::warning).ifPresent(LOG::warn);
             boolean secured = InternalListener.checksRights(settings.broker())
                     || settings.broker().listeners().stream()
@@ -96,6 +98,7 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
             HttpTls.own(broker);
             HttpTls.listener(broker);
             IssuerTls.of(issuerTls(broker));
+            signIn(broker).ifPresent(client -> OidcSettings.requireIssuer(signed(broker)));
             AccessGate.check(
                     broker.findString(USERS).map(Path::of),
                     broker.findString(TOKENS).map(Path::of),
@@ -141,6 +144,15 @@ record HttpAccess(Optional<Tls> tls, AccessGate gate) {
                         broker.findString(AUDIENCE),
                         unverified,
                         () -> IssuerTls.of(issuerTls(broker))));
+    }
+
+    private static Optional<OidcSettings> signIn(BrokerSettings broker) {
+        Optional<String> secret = Optional.ofNullable(broker.given().get(PREFIX + "oidc.client.secret"))
+                .map(String::strip)
+                .filter(text -> !text.isEmpty());
+        return broker.findString(PREFIX + "oidc.client.id")
+                .filter(id -> !id.isBlank())
+                .map(id -> new OidcSettings(id, secret, broker.getList(PREFIX + "oidc.scopes")));
     }
 
     private static Map<String, String> issuerTls(BrokerSettings broker) {

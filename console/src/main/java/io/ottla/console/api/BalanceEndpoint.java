@@ -2,40 +2,58 @@ package io.ottla.console.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.clients.admin.BalanceOrders;
 import io.ottla.console.monitor.ConsoleJson;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
+import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Right;
 import java.io.UncheckedIOException;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.config.ConfigResource;
+import java.util.function.BiConsumer;
 
-/** The balancer's plan, as {@code ottla cluster balance} shows it. The broker checks that the caller has DESCRIBE on the cluster. */
+/** The balancer's plan and orders, as {@code ottla cluster balance} has them. The broker checks the caller's rights. */
 record BalanceEndpoint(Backend backend) {
-    /** Its entries, in the order of their names, are the pieces of one JSON document. */
-    private static final ConfigResource BALANCER = new ConfigResource(ConfigResource.Type.TOPIC, "/balance");
-
-    Endpoint endpoint() {
-        return backend.get("/balance", "Show the balancer's plan and progress", this::plan)
-                .answering("ConsoleBalance")
-                .needs(Right.NONE);
+    List<Endpoint> all() {
+        return List.of(
+                backend.get("/balance", "Show the balancer's plan and progress", this::plan)
+                        .answering("ConsoleBalance")
+                        .needs(Right.NONE),
+                Endpoint.post(
+                                "/balance/execute",
+                                "Run the balancer's plan now",
+                                backend.withBody((call, body) -> order(call, BalanceEndpoint::execute)))
+                        .answering("ConsoleBalance"),
+                Endpoint.post(
+                                "/balance/cancel",
+                                "Take the balancer's running moves back",
+                                backend.withBody((call, body) -> order(call, BalanceOrders::cancel)))
+                        .answering("ConsoleBalance"));
     }
 
     private JsonNode plan(Call call) {
-        Map<ConfigResource, Config> described = backend.ask(
-                call, admin -> admin.describeConfigs(List.of(BALANCER)).all());
-        String json = described.values().stream()
-                .flatMap(config -> config.entries().stream())
-                .sorted(Comparator.comparing(ConfigEntry::name))
-                .map(ConfigEntry::value)
-                .collect(Collectors.joining());
+        return backend.withAdmin(call, admin -> status(new BalanceOrders(admin)));
+    }
+
+    private JsonNode order(Call call, BiConsumer<BalanceOrders, String> inMode) {
+        return backend.withAdmin(call, admin -> {
+            BalanceOrders orders = new BalanceOrders(admin);
+            inMode.accept(orders, status(orders).path("mode").asText());
+            return status(orders);
+        });
+    }
+
+    private static void execute(BalanceOrders orders, String mode) {
+        if (mode.equals("off")) {
+            throw HttpError.of(409, "The balancer is off; set ottla.balance.mode to plan or auto");
+        }
+        orders.order("execute", "");
+    }
+
+    private static JsonNode status(BalanceOrders orders) {
         try {
-            return ConsoleJson.MAPPER.readTree(json);
+            return ConsoleJson.MAPPER.readTree(
+                    String.join("", orders.statusPieces().values()));
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,4 +1,5 @@
 import { consoleApi, session } from './core/api.js';
+import { returnFromIssuer } from './core/issuer.js';
 import { usePolling } from './core/polling.js';
 import { h, render, useLayoutEffect } from './core/view.js';
 import { SignInPage } from './pages/sign-in.js';
@@ -24,4 +25,5 @@ function App() {
   return current.signedOut ? h(SignInPage) : h(Shell);
 }
 
+await returnFromIssuer();
 render(h(App), document.getElementById('app'));

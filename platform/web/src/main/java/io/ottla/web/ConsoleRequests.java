@@ -9,6 +9,10 @@ public final class ConsoleRequests {
     /** The path below which the console's files are served. */
     public static final String FILES = "/console/static/";
 
+    /** The path by which the console signs in through OpenID Connect. */
+    public static final String SIGN_IN = "/console/sign-in";
+
+    private static final long MAX_SIGN_IN_BYTES = 32 * 1024;
     private static final String JDK_DEFAULT_ACCEPT = "image/gif, image/jpeg";
 
     private ConsoleRequests() {}
@@ -28,6 +32,12 @@ public final class ConsoleRequests {
         return isPage(request)
                 || (request.method().equals(HttpMethods.GET)
                         && request.getUri().path().startsWith(FILES));
+    }
+
+    /** Whether the request is part of a sign-in. Anybody may send one, so its body must be small. */
+    public static boolean isSignIn(HttpRequest request) {
+        return request.getUri().path().equals(SIGN_IN)
+                && request.entity().getContentLengthOption().orElse(Long.MAX_VALUE) <= MAX_SIGN_IN_BYTES;
     }
 
     /** Whether the console's script calls. A Basic challenge would cover its sign-in form with the browser's. */

@@ -33,10 +33,12 @@ public interface Gate {
         record Pending(CompletionStage<Passage> decision) implements Passage {}
     }
 
-    /** Health probes and the console's files need no login. */
+    /** Health probes, the console's files and its sign-in need no login. */
     static boolean isPublic(HttpRequest request) {
         String path = request.getUri().path();
-        return (path.startsWith("/health/") && !path.equals("/health/")) || ConsoleRequests.isStatic(request);
+        return (path.startsWith("/health/") && !path.equals("/health/"))
+                || ConsoleRequests.isStatic(request)
+                || ConsoleRequests.isSignIn(request);
     }
 
     /** Looks at a request before the routes do. */

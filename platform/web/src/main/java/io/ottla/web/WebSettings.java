@@ -110,6 +110,14 @@ public final class WebSettings {
                         "That keystore's password; not for PEM.")
                 .define("bearer.jwks.ssl.key.password", PASSWORD, null, MEDIUM, "That private key's password.")
                 .define(
+                        "oidc.client.id",
+                        STRING,
+                        null,
+                        MEDIUM,
+                        "The console's client id at `bearer.jwt.issuer`. With it the console offers to sign in there.")
+                .define("oidc.client.secret", PASSWORD, null, MEDIUM, "That client's secret; none for a public client.")
+                .define("oidc.scopes", LIST, "", MEDIUM, "The scopes that the console asks for besides `openid`.")
+                .define(
                         "cors.origins",
                         LIST,
                         "",

@@ -4,6 +4,16 @@ import { createStore } from './view.js';
 
 const TIMEOUT_MS = 65_000;
 const CREDENTIALS = 'ottla.authorization';
+const RENEWAL = 'ottla.renewal';
+/** A token is renewed when this share of its life has passed. */
+const RENEW_AT = 0.8;
+const RENEWAL_RETRY_MS = 15_000;
+
+export const SIGN_IN = 'console/sign-in';
+/** Set for all tabs while the user is signed in through the issuer. It holds no secret. */
+export const USES_ISSUER = 'ottla.uses-issuer';
+
+let renewing;
 
 /** The user, the cluster's id and the node's id; `{ signedOut: true }` after a 401. */
 export const session = createStore(null);
@@ -18,6 +28,7 @@ export const hasCredentials = () => sessionStorage.getItem(CREDENTIALS) !== null
 export async function request(method, url, body, signal = AbortSignal.timeout(TIMEOUT_MS)) {
   if (/\/\.\.?(\/|\?|$)/.test(url))
     throw failure(400, 'Browsers cannot address the names "." and "..". Use the command line.');
+  if (url !== SIGN_IN) await (renewing ??= renewIfDue().finally(() => (renewing = undefined)));
   const headers = { Accept: 'application/json', 'X-Requested-With': 'ottla-console' };
   if (hasCredentials()) headers.Authorization = sessionStorage.getItem(CREDENTIALS);
   if (body !== undefined) headers['Content-Type'] = 'application/json';
@@ -37,7 +48,7 @@ export async function request(method, url, body, signal = AbortSignal.timeout(TI
     const advice = method === 'GET' ? '' : ' Check whether the change was made before you retry.';
     throw Object.assign(failure(0, cause + advice), { timedOut });
   }
-  if (response.status === 401) signOut();
+  if (response.status === 401) forgetLogin();
   const json = text && response.headers.get('Content-Type')?.includes('json') ? parseExactly(text) : null;
   // A refused record comes with status 200 and an error code in the body.
   if (!response.ok || json?.error_code >= 400)
@@ -57,7 +68,33 @@ export async function signIn(authorization) {
   session.set(await request('GET', consoleApi('session')));
 }
 
-export function signOut() {
+/** Keeps a token from the issuer for this tab, with the means to renew it. */
+export function keepToken({ token, expires_in: seconds, refresh_token: refreshToken }) {
+  sessionStorage.setItem(CREDENTIALS, `Bearer ${token}`);
+  sessionStorage.setItem(RENEWAL, JSON.stringify({ refreshToken, dueMs: Date.now() + seconds * 1000 * RENEW_AT }));
+}
+
+/** A token that cannot be renewed expires, and the sign-in page then asks the issuer for another. */
+async function renewIfDue() {
+  const { refreshToken, dueMs } = JSON.parse(sessionStorage.getItem(RENEWAL)) ?? {};
+  if (!refreshToken || Date.now() < dueMs) return;
+  try {
+    const login = await request('POST', SIGN_IN, { refresh_token: refreshToken });
+    if (sessionStorage.getItem(RENEWAL)) keepToken(login);
+  } catch (error) {
+    const retry = error.status !== 400 && sessionStorage.getItem(RENEWAL);
+    if (retry) sessionStorage.setItem(RENEWAL, JSON.stringify({ refreshToken, dueMs: Date.now() + RENEWAL_RETRY_MS }));
+    else sessionStorage.removeItem(RENEWAL);
+  }
+}
+
+function forgetLogin() {
   sessionStorage.removeItem(CREDENTIALS);
+  sessionStorage.removeItem(RENEWAL);
   session.set({ signedOut: true });
+}
+
+export function signOut() {
+  localStorage.removeItem(USES_ISSUER);
+  forgetLogin();
 }

@@ -1,7 +1,9 @@
-import { signIn } from '../core/api.js';
+import { SIGN_IN, signIn } from '../core/api.js';
 import { toBase64 } from '../core/format.js';
-import { h } from '../core/view.js';
-import { brand, notice } from '../widgets/blocks.js';
+import { goesToIssuer, goToIssuer, issuerProblem } from '../core/issuer.js';
+import { usePolling } from '../core/polling.js';
+import { h, useEffect, useState } from '../core/view.js';
+import { brand, notice, primaryButton } from '../widgets/blocks.js';
 import { useForm } from '../widgets/form.js';
 
 async function logIn({ method, user, password, token }) {
@@ -12,7 +14,24 @@ async function logIn({ method, user, password, token }) {
   }
 }
 
+function IssuerSignIn({ issuer }) {
+  const [error, setError] = useState(issuerProblem());
+  const go = () => goToIssuer(issuer).catch(setError);
+  useEffect(() => {
+    if (goesToIssuer()) go();
+  }, []);
+  return h(
+    'div.stack',
+    null,
+    error && notice('critical', error.message),
+    primaryButton(`Sign in at ${new URL(issuer.authorization_endpoint).hostname}`, go),
+    h('p.muted.otherwise', null, 'or'),
+  );
+}
+
 export function SignInPage() {
+  const offer = usePolling(SIGN_IN, 0);
+  const issuer = offer.data?.oidc;
   const { field, values, submit, busy, problem } = useForm({ method: 'Password' });
   const secret = { type: 'password', required: true, autocomplete: 'current-password' };
   return h(
@@ -22,6 +41,8 @@ export function SignInPage() {
     h('h1', null, 'Sign in'),
     !isSecureContext &&
       notice('warning', 'This connection is not encrypted.', 'Others on the network can read your credentials.'),
+    offer.error?.status === 502 && notice('warning', offer.error.message),
+    issuer && h(IssuerSignIn, { issuer }),
     h(
       'form.stack',
       { onSubmit: submit(logIn) },
@@ -30,7 +51,7 @@ export function SignInPage() {
         ? field('token', 'Bearer token', secret)
         : [field('user', 'User', { required: true, autocomplete: 'username' }), field('password', 'Password', secret)],
       problem,
-      h('button.primary', { disabled: busy }, 'Sign in'),
+      h('button', { class: !issuer && 'primary', disabled: busy }, 'Sign in'),
     ),
   );
 }

@@ -6,6 +6,7 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import io.ottla.web.Caller;
+import io.ottla.web.ConsoleRequests;
 import io.ottla.web.Exchange;
 import io.ottla.web.Gate;
 import io.ottla.web.endpoint.StreamGuard;
@@ -31,8 +32,15 @@ public final class AccessGate implements Gate {
     private final Cors cors;
     private final Optional<HostNames> names;
     private final Supplier<NodeKey> nodes;
+    private final Optional<OidcSignIn> signIn;
 
-    private AccessGate(Callers callers, Optional<ClusterCallers> cluster, Sites sites, Supplier<NodeKey> nodes) {
+    private AccessGate(
+            Callers callers,
+            Optional<ClusterCallers> cluster,
+            Sites sites,
+            Supplier<NodeKey> nodes,
+            Optional<OidcSignIn> signIn) {
+        this.signIn = signIn;
         this.cluster = cluster;
         this.sites = sites;
         this.callers = callers;
@@ -67,19 +75,26 @@ public final class AccessGate implements Gate {
                             callers::refresh,
                             system.dispatchers().lookup(DispatcherSelector.blocking()));
         }
-        return new AccessGate(callers, Optional.empty(), sites, nodes);
+        return new AccessGate(callers, Optional.empty(), sites, nodes, Optional.empty());
     }
 
     /** The same gate, whose passwords and tokens pass this limit. */
     public AccessGate limitedBy(LoginLimit limit) {
         Callers limited = new Callers(callers.users(), callers.tokens(), callers.signed(), limit);
         return new AccessGate(
-                limited, cluster.map(known -> new ClusterCallers(limited, known.cluster())), sites, nodes);
+                limited, cluster.map(known -> new ClusterCallers(limited, known.cluster())), sites, nodes, signIn);
     }
 
     /** The same gate, which also admits the cluster's users and subjects every caller to the cluster's ACLs. */
     public AccessGate with(ClusterUsers users) {
-        return new AccessGate(callers, Optional.of(new ClusterCallers(callers, users)), sites, nodes);
+        return new AccessGate(callers, Optional.of(new ClusterCallers(callers, users)), sites, nodes, signIn);
+    }
+
+    /** The same gate, which lets the console's users sign in at the issuer of its signed tokens. */
+    public AccessGate withSignIn(OidcSettings client) {
+        OidcSettings.requireIssuer(callers.signed().map(SignedTokens::settings));
+        return new AccessGate(
+                callers, cluster, sites, nodes, callers.signed().map(tokens -> new OidcSignIn(client, tokens)));
     }
 
     /** Only reads the files, and throws as {@link #of} would. */
@@ -101,7 +116,13 @@ public final class AccessGate implements Gate {
             Exchange.of(request).markCrossSite();
         }
         Optional<HttpResponse> answer = misdirected(request).or(() -> cors.answer(request));
-        return answer.isPresent() ? new Passage.Answered(answer.get()) : passedOn(request);
+        return answer.isPresent() ? new Passage.Answered(answer.get()) : passedOn(offeringSignIn(request));
+    }
+
+    private HttpRequest offeringSignIn(HttpRequest request) {
+        return signIn.isPresent() && ConsoleRequests.isSignIn(request)
+                ? signIn.get().attachTo(request)
+                : request;
     }
 
     private Optional<HttpResponse> misdirected(HttpRequest request) {

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
 import org.jose4j.jws.AlgorithmIdentifiers;
+import org.jose4j.jwt.JwtClaims;
 import org.jose4j.jwt.MalformedClaimException;
 import org.jose4j.jwt.NumericDate;
 import org.jose4j.jwt.consumer.InvalidJwtException;
@@ -47,7 +49,7 @@ final class SignedTokens implements HealthCheck {
     private SignedTokens(JwtSettings settings, IssuerKeys keys, LongSupplier nanoTime) {
         this.settings = settings;
         this.keys = keys;
-        this.verifier = verifier(settings, keys);
+        this.verifier = verifier(settings, settings.audience(), keys);
         this.nanoTime = nanoTime;
     }
 
@@ -71,6 +73,10 @@ final class SignedTokens implements HealthCheck {
     /** Reads the keys again when it is time; what cannot be read leaves everything as it was. Blocks. */
     void refresh() {
         keys.refresh(TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong()), settings.tls());
+    }
+
+    JwtSettings settings() {
+        return settings;
     }
 
     boolean hasKeys() {
@@ -97,8 +103,26 @@ final class SignedTokens implements HealthCheck {
 
     /** The subject of a token, or why it does not count. */
     Verdict verify(String token) {
+        return verify(verifier, token, claims -> Optional.empty());
+    }
+
+    /** The same for the ID token of a sign-in (OpenID Connect Core, 3.1.3.7). */
+    Verdict verifyIdentity(String token, String clientId, String nonce) {
+        return verify(verifier(settings, Optional.of(clientId), keys), token, claims -> {
+            if (!nonce.equals(claims.getClaimValue("nonce"))) {
+                return Optional.of("its nonce is not that of this sign-in");
+            }
+            return claims.hasClaim("azp") && !clientId.equals(claims.getClaimValue("azp"))
+                    ? Optional.of("it was issued to another client")
+                    : Optional.empty();
+        });
+    }
+
+    private Verdict verify(JwtConsumer consumer, String token, Function<JwtClaims, Optional<String>> objection) {
         try {
-            return Verdict.of(verifier.processToClaims(token).getSubject());
+            JwtClaims claims = consumer.processToClaims(token);
+            Verdict accepted = Verdict.of(claims.getSubject());
+            return objection.apply(claims).map(Verdict::refused).orElse(accepted);
         } catch (InvalidJwtException e) {
             return Verdict.refused(keys.refusal(e));
         } catch (MalformedClaimException e) {
@@ -108,6 +132,11 @@ final class SignedTokens implements HealthCheck {
 
     /** Whether a token that was verified earlier is a JWT with an expiry in the future. */
     static boolean isUnexpired(String token) {
+        return secondsLeft(token) > 0;
+    }
+
+    /** How long such a token stays valid; not positive if it has expired. */
+    static long secondsLeft(String token) {
         try {
             NumericDate expiry = new JwtConsumerBuilder()
                     .setSkipAllValidators()
@@ -116,13 +145,13 @@ final class SignedTokens implements HealthCheck {
                     .build()
                     .processToClaims(token)
                     .getExpirationTime();
-            return expiry != null && NumericDate.now().isBefore(expiry);
+            return expiry == null ? 0 : expiry.getValue() - NumericDate.now().getValue();
         } catch (InvalidJwtException | MalformedClaimException e) {
-            return false;
+            return 0;
         }
     }
 
-    private static JwtConsumer verifier(JwtSettings settings, IssuerKeys keys) {
+    private static JwtConsumer verifier(JwtSettings settings, Optional<String> audience, IssuerKeys keys) {
         JwtConsumerBuilder builder = new JwtConsumerBuilder()
                 .setRequireExpirationTime()
                 .setRequireSubject()
@@ -130,7 +159,7 @@ final class SignedTokens implements HealthCheck {
                 .setJwsAlgorithmConstraints(ConstraintType.PERMIT, ALGORITHMS)
                 .setVerificationKeyResolver(keys);
         settings.issuer().ifPresent(builder::setExpectedIssuer);
-        settings.audience().ifPresentOrElse(builder::setExpectedAudience, builder::setSkipDefaultAudienceValidation);
+        audience.ifPresentOrElse(builder::setExpectedAudience, builder::setSkipDefaultAudienceValidation);
         return builder.build();
     }
 }

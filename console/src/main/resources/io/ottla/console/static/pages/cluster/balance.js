@@ -1,8 +1,19 @@
-import { consoleApi } from '../../core/api.js';
+import { consoleApi, request } from '../../core/api.js';
 import { formatBytes, formatCount, formatDuration } from '../../core/format.js';
-import { usePolling } from '../../core/polling.js';
+import { usePolling, useRight } from '../../core/polling.js';
 import { h } from '../../core/view.js';
-import { badge, card, figures, linkTo, loaded, notice, pageHeader } from '../../widgets/blocks.js';
+import {
+  badge,
+  button,
+  card,
+  figures,
+  linkTo,
+  loaded,
+  notice,
+  pageHeader,
+  primaryButton,
+} from '../../widgets/blocks.js';
+import { confirmChange } from '../../widgets/dialog.js';
 import { column, numberColumn, proseColumn, table } from '../../widgets/table.js';
 
 const change = (now, after) => (now === after ? formatCount(now) : `${formatCount(now)} → ${formatCount(after)}`);
@@ -33,17 +44,50 @@ function notices(plan, moves) {
     unmet.map(({ goal, message }) => notice('warning', `The goal “${goal}” is unreachable.`, `${message}.`)),
     draining.map((directory) => notice(null, `The directory ${directory} is being drained.`)),
     moves === 0 && !paused && unmet.length === 0 && notice('good', 'The cluster is balanced.'),
-    moves > 0 &&
-      mode === 'plan' &&
-      !executing &&
-      notice(null, 'This plan waits for an operator.', h('code', null, 'ottla cluster balance --execute')),
+    moves > 0 && mode === 'plan' && !executing && notice(null, 'This plan waits for an operator.', 'Execute runs it.'),
+  ];
+}
+
+function execute(plan) {
+  confirmChange({
+    title: 'Execute the plan',
+    effect: `Copies ${formatBytes(plan.bytes_remaining)} at the balancer's rate. An old replica stays until its new one is in sync.`,
+    verb: 'Execute',
+    run: () => request('POST', consoleApi('balance/execute'), {}).then(() => 'The plan is running.'),
+  });
+}
+
+function cancel({ mode, draining }) {
+  confirmChange({
+    title: 'Cancel the moves',
+    effect: [
+      'Takes the running moves back. Finished ones stay.',
+      mode === 'auto' && ' The mode becomes plan, or they would begin again.',
+      draining.length > 0 && ' A directory that is being drained stays cordoned.',
+    ],
+    verb: 'Cancel moves',
+    run: () => request('POST', consoleApi('balance/cancel'), {}),
+  });
+}
+
+function orders(plan) {
+  const active = plan.executing || plan.running_moves > 0 || plan.draining.length > 0;
+  return [
+    active && button('Cancel moves', () => cancel(plan)),
+    !plan.executing && plan.planned_moves > 0 && plan.mode !== 'off' && primaryButton('Execute', () => execute(plan)),
   ];
 }
 
 export function BalancePage() {
+  const result = usePolling(consoleApi('balance'), 3000);
+  const mayAlter = useRight('ALTER');
   return [
-    pageHeader('Balance', 'The moves that spread replicas over racks, disks and nodes.'),
-    loaded(usePolling(consoleApi('balance'), 3000), (plan) => {
+    pageHeader(
+      'Balance',
+      'The moves that spread replicas over racks, disks and nodes.',
+      mayAlter && result.data && orders(result.data),
+    ),
+    loaded(result, (plan) => {
       const moves = plan.planned_moves + plan.running_moves;
       return [
         notices(plan, moves),

@@ -1,0 +1,96 @@
+package io.ottla.console.api;
+
+import io.ottla.clients.admin.Elections;
+import io.ottla.clients.admin.MovePlanner;
+import io.ottla.clients.admin.Moves;
+import io.ottla.clients.admin.Units;
+import io.ottla.web.endpoint.Endpoint;
+import io.ottla.web.endpoint.HttpError;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
+
+/** Moves of replicas and elections of leaders, as {@code ottla partition} has them. */
+record ReplicaEndpoints(Backend backend) {
+    record Plan(List<Moves.Move> moves) {}
+
+    record Elected(List<Elections.Outcome> outcomes) {}
+
+    List<Endpoint> all() {
+        return List.of(
+                backend.get(
+                                "/moves",
+                                "List the running moves",
+                                call -> backend.withAdmin(call, admin -> new Moves(admin).status()))
+                        .answering("ConsoleRunningMoves"),
+                ChangeRequest.post(backend, "/moves/plan", "Plan the moves of a topic's replicas", this::plan)
+                        .taking("ConsoleMoveWish")
+                        .answering("ConsoleMovePlan"),
+                ChangeRequest.post(backend, "/moves", "Start the moves of a plan", ReplicaEndpoints::start)
+                        .taking("ConsoleMovePlan"),
+                ChangeRequest.post(backend, "/moves/cancel", "Take back the running moves of a topic", this::cancel)
+                        .taking("ConsolePartitionChoice"),
+                ChangeRequest.post(
+                                backend,
+                                "/moves/throttle",
+                                "Change the limit of the running moves",
+                                ReplicaEndpoints::throttle)
+                        .taking("ConsoleThrottle"),
+                ChangeRequest.post(backend, "/elections", "Elect leaders", this::elect)
+                        .taking("ConsolePartitionChoice")
+                        .answering("ConsoleElections"));
+    }
+
+    private Plan plan(Admin admin, ChangeRequest request) {
+        Integer factor = request.has("factor") ? Integer.valueOf(request.number("factor")) : null;
+        return new Plan(new MovePlanner(admin)
+                .plan(new MovePlanner.Wish(
+                        topic(request),
+                        request.numbers("partitions"),
+                        factor,
+                        request.numbers("nodes"),
+                        request.numbers("replicas"))));
+    }
+
+    private static Object start(Admin admin, ChangeRequest request) {
+        List<Moves.Move> plan = request.objects("moves").stream()
+                .map(move -> new Moves.Move(
+                        move.text("topic"), move.number("partition"), move.numbers("from"), move.numbers("to"), 0))
+                .toList();
+        if (plan.isEmpty() || plan.stream().anyMatch(move -> move.to().isEmpty())) {
+            throw HttpError.of(400, "The field moves must list moves, each with replicas to move to");
+        }
+        new Moves(admin).start(plan, rate(request));
+        return ChangeRequest.DONE;
+    }
+
+    private Object cancel(Admin admin, ChangeRequest request) {
+        new Moves(admin).cancel(topic(request), request.numbers("partitions"));
+        return ChangeRequest.DONE;
+    }
+
+    private static Object throttle(Admin admin, ChangeRequest request) {
+        new Moves(admin).throttle(rate(request));
+        return ChangeRequest.DONE;
+    }
+
+    private static @Nullable Long rate(ChangeRequest request) {
+        return request.has("throttle") ? Long.valueOf(Units.bytes("The throttle", request.text("throttle"))) : null;
+    }
+
+    private Elected elect(Admin admin, ChangeRequest request) {
+        Elections elections = new Elections(admin);
+        List<Integer> partitions = request.numbers("partitions");
+        if (request.flag("unclean")) {
+            return new Elected(elections.unclean(elections.leaderless(topic(request), partitions)));
+        }
+        return new Elected(
+                request.has("topic") || !partitions.isEmpty()
+                        ? elections.preferred(topic(request), partitions)
+                        : elections.preferred());
+    }
+
+    private String topic(ChangeRequest request) {
+        return backend.topic(request.text("topic")).name();
+    }
+}

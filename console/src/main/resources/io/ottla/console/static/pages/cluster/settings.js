@@ -1,0 +1,106 @@
+import { consoleApi } from '../../core/api.js';
+import { usePolling } from '../../core/polling.js';
+import { h } from '../../core/view.js';
+import { badge, button, card, loaded } from '../../widgets/blocks.js';
+import { confirmChange } from '../../widgets/dialog.js';
+import { column, pagedTable, pageOf, proseColumn, SearchBox } from '../../widgets/table.js';
+import { post, rowButton, withActions } from './actions.js';
+
+const SOURCES = ['node', 'cluster', 'file', 'default'];
+const LEVELS = ['ERROR', 'WARN', 'INFO', 'DEBUG', 'TRACE'];
+const UNITS = 'Times and sizes may have units, such as 7d or 1GiB.';
+
+const isHidden = (row) => row.secret && row.source !== 'default';
+const SETTINGS = [
+  proseColumn('Setting', (row) => h('code', { title: row.documentation }, row.name)),
+  proseColumn('Value', (row) => (isHidden(row) ? h('span.muted', null, 'Hidden') : h('code', null, row.value))),
+  column('Source', (row) => (row.source === 'default' ? h('span.muted', null, 'default') : badge(row.source))),
+];
+
+/** Without a row, the user names the setting. */
+function change(node, row) {
+  confirmChange({
+    title: row ? `Change ${row.name}` : 'Set a value',
+    effect: "Applies at once, and outlasts restarts. A node's own value overrides the cluster's, and both its file.",
+    verb: 'Change',
+    initial: {
+      name: row?.name,
+      value: row?.value ?? '',
+      scope: node && row?.source !== 'cluster' ? 'node' : 'cluster',
+    },
+    fields: (field, { name = '' }) => [
+      !row && field('name', 'Setting', { required: true }),
+      field('value', 'Value', {
+        type: row?.secret || /password|secret/.test(name) ? 'password' : 'text',
+        required: row?.secret,
+        autocomplete: 'off',
+        hint: `${row?.documentation ?? ''} ${UNITS}`,
+      }),
+      node && field('scope', 'For', { options: { node: `Node ${node}`, cluster: 'All nodes' } }),
+    ],
+    run: ({ name, value, scope }) =>
+      post('settings', { node: scope === 'node' ? Number(node) : null, name: name.trim(), value }),
+  });
+}
+
+function unset(node, { name, source }) {
+  confirmChange({
+    title: `Unset ${name}`,
+    effect:
+      source === 'node'
+        ? `Node ${node} then uses the value of the cluster, of its file or the default.`
+        : 'Each node without a value of its own then uses that of its file, or the default.',
+    verb: 'Unset',
+    run: () => post('settings', { node: source === 'node' ? Number(node) : null, name, value: null }),
+  });
+}
+
+function settingsTable(label, columns, rows, empty) {
+  const sorted = rows.toSorted((one, other) => SOURCES.indexOf(one.source) - SOURCES.indexOf(other.source));
+  const page = pageOf(sorted, (row) => row.name);
+  return pagedTable(label, columns, page, empty);
+}
+
+/** The settings of a node, with those that were set first. Without a node, the values for the whole cluster. */
+export function SettingsCard({ node }) {
+  const result = usePolling(consoleApi('settings', { node }), 5000);
+  const editable = result.data?.editable;
+  const columns = withActions(SETTINGS, editable, (row) => {
+    const dynamic = row.source === 'node' || row.source === 'cluster';
+    if (row.read_only && !dynamic) return h('small', null, 'Needs a restart');
+    return [
+      dynamic && rowButton('Unset', row.name, () => unset(node, row)),
+      rowButton('Change', row.name, () => change(node, row)),
+    ];
+  });
+  return card(
+    node ? 'Settings' : 'Settings of all nodes',
+    [h(SearchBox), editable && button('Set a value', () => change(node))],
+    loaded(result, ({ data }) => settingsTable('Settings', columns, data, 'No value is set for all nodes.')),
+  );
+}
+
+function changeLevel(node, { name, value }) {
+  confirmChange({
+    title: `Change the level of ${name}`,
+    effect: `Applies to node ${node} until it restarts.`,
+    verb: 'Change',
+    initial: { value },
+    fields: (field) => field('value', 'Level', { options: LEVELS }),
+    run: (values) => post('settings', { node: Number(node), loggers: true, name, value: values.value }),
+  });
+}
+
+export function LogLevelsCard({ node }) {
+  const result = usePolling(consoleApi('settings', { node, loggers: true }), 5000);
+  const columns = withActions(
+    [proseColumn('Logger', (row) => h('code', null, row.name)), column('Level', (row) => row.value)],
+    result.data?.editable,
+    (row) => rowButton('Change', row.name, () => changeLevel(node, row)),
+  );
+  return card(
+    'Log levels',
+    h(SearchBox),
+    loaded(result, ({ data }) => settingsTable('Log levels', columns, data)),
+  );
+}

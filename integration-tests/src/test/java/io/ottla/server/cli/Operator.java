@@ -1,0 +1,59 @@
+package io.ottla.server.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.testkit.OttlaCluster;
+import io.ottla.web.Json;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Base64;
+
+/** Uses a cluster through the command line, and through the endpoints of the console. */
+record Operator(OttlaCluster cluster) {
+    private static final HttpClient CLIENT =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** Runs space-separated arguments, checks the exit code, and returns the output with single spaces. */
+    String run(int exitCode, String line) {
+        return typing("", exitCode, line);
+    }
+
+    /** The same at a terminal, if there is something to type. */
+    String typing(String answer, int exitCode, String line) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream both = new PrintStream(bytes, true, UTF_8);
+        Console console = new Console(new ByteArrayInputStream(answer.getBytes(UTF_8)), both, both, !answer.isEmpty());
+        String addressed = line.contains(" --bootstrap") ? line : line + " -b " + cluster.bootstrapServers(1);
+        int actual = new OttlaCli(console, line.split(" ", 2)[0]).execute(addressed.split(" "));
+        assertThat(actual).as("%s: %s", line, bytes.toString(UTF_8)).isEqualTo(exitCode);
+        return bytes.toString(UTF_8).replaceAll(" +", " ");
+    }
+
+    /** Calls the console as a user. An empty body makes it a GET. Single quotes in the body stand for double ones. */
+    JsonNode call(int status, String user, String path, String body) throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(cluster.httpUrl(1) + "/console/api/" + path))
+                .header("Content-Type", "application/json")
+                .header(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString((user + ":secret").getBytes(UTF_8)));
+        if (!body.isEmpty()) {
+            request.POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+        }
+        HttpResponse<String> response = CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as("%s: %s", path, response.body()).isEqualTo(status);
+        return Json.mapper().readTree(response.body());
+    }
+
+    /** The message of a refusal. */
+    String refusal(int status, String path, String body) throws IOException, InterruptedException {
+        return call(status, "admin", path, body).path("message").asText();
+    }
+}
