@@ -55,8 +55,11 @@ function unset(node, { name, source }) {
   });
 }
 
-function settingsTable(label, columns, rows, empty) {
-  const sorted = rows.toSorted((one, other) => SOURCES.indexOf(one.source) - SOURCES.indexOf(other.source));
+const bySource = (row) => SOURCES.indexOf(row.source);
+const ownLoggersFirst = ({ name }) => (name === 'root' ? 0 : name.startsWith('io.ottla') ? 1 : 2);
+
+function settingsTable(label, columns, rows, rank, empty) {
+  const sorted = rows.toSorted((one, other) => rank(one) - rank(other));
   const page = pageOf(sorted, (row) => row.name);
   return pagedTable(label, columns, page, empty);
 }
@@ -76,7 +79,7 @@ export function SettingsCard({ node }) {
   return card(
     node ? 'Settings' : 'Settings of all nodes',
     [h(SearchBox), editable && button('Set a value', () => change(node))],
-    loaded(result, ({ data }) => settingsTable('Settings', columns, data, 'No value is set for all nodes.')),
+    loaded(result, ({ data }) => settingsTable('Settings', columns, data, bySource, 'No value is set for all nodes.')),
   );
 }
 
@@ -101,6 +104,6 @@ export function LogLevelsCard({ node }) {
   return card(
     'Log levels',
     h(SearchBox),
-    loaded(result, ({ data }) => settingsTable('Log levels', columns, data)),
+    loaded(result, ({ data }) => settingsTable('Log levels', columns, data, ownLoggersFirst)),
   );
 }
