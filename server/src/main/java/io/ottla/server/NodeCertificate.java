@@ -3,6 +3,7 @@ package io.ottla.server;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.server.certificates.JoinToken;
+import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ final class NodeCertificate {
             throw StartFailure.usage(existing + " is not a writable folder: change " + FOLDER);
         }
         try {
-            JoinToken.parse(Files.readString(Path.of(tokenFile.get()))).redeem(folder);
+            JoinToken.parse(TextFiles.read(Path.of(tokenFile.get()))).redeem(folder);
         } catch (IOException e) {
             // The value is not quoted: it may be the token itself.
             throw StartFailure.usage("cannot read " + TOKEN_FILE + ": name a file that holds the token");

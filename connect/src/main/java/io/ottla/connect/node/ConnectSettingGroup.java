@@ -2,6 +2,7 @@ package io.ottla.connect.node;
 
 import io.ottla.parts.SettingGroup;
 import io.ottla.parts.stall.StallRule;
+import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ public final class ConnectSettingGroup {
         String file = settings.getString("password.file");
         try {
             return given.isEmpty() && !file.isEmpty()
-                    ? Files.readString(Path.of(file)).lines().findFirst().orElse("")
+                    ? TextFiles.read(Path.of(file)).lines().findFirst().orElse("")
                     : given;
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigException("ottla.connect.password.file=" + file

@@ -10,6 +10,7 @@ import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Unit;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.RequestText;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -30,7 +31,7 @@ record Request(Call call, ByteString body, ConnectNode node) {
 
     /** Numbers follow the rules of Connect's topics, because offsets and settings are stored there. */
     static JsonNode parse(ByteString body) {
-        JsonNode json = ConnectJson.parse(body.utf8String());
+        JsonNode json = ConnectJson.parse(RequestText.of(body));
         if (!json.isObject()) {
             throw HttpError.of(400, "The request body must be a JSON object");
         }

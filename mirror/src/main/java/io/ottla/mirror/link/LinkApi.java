@@ -16,6 +16,7 @@ import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.Endpoints;
 import io.ottla.web.endpoint.Handler;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.RequestText;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -82,7 +83,7 @@ public final class LinkApi implements AutoCloseable {
 
     private Handler handler(Function<LinkRequest, HttpResponse> work) {
         BiFunction<Call, ByteString, HttpResponse> serving =
-                (call, body) -> serve(call, parse(body.utf8String()), work);
+                (call, body) -> serve(call, parse(RequestText.of(body)), work);
         Handler read = Endpoint.blockingWithBody(reads, serving);
         Handler change = Endpoint.blockingWithBody(changes, serving);
         return call -> (call.request().method().equals(HttpMethods.GET) ? read : change).handle(call);

@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -80,9 +81,18 @@ public final class Json {
         }
     }
 
-    /** The document in these bytes; empty if they are not exactly one. */
-    public static Optional<JsonNode> parse(ByteString bytes) {
-        return parse(bytes.toArrayUnsafe());
+    /** The document in a request's body, which may have any encoding of a user's file; empty if it is not exactly one. */
+    public static Optional<JsonNode> parse(ByteString body) {
+        byte[] bytes = body.toArrayUnsafe();
+        return parse(bytes).or(() -> TextFiles.isUtf8(bytes) ? Optional.empty() : parseDecoded(bytes));
+    }
+
+    private static Optional<JsonNode> parseDecoded(byte[] bytes) {
+        try {
+            return parse(TextFiles.decode(bytes, "the body").getBytes(StandardCharsets.UTF_8));
+        } catch (IOException binary) {
+            return Optional.empty();
+        }
     }
 
     /** A tree, record, map or list as UTF-8. */

@@ -4,8 +4,8 @@ import io.ottla.keys.UsedCertificates;
 import io.ottla.protocol.tls.Certificates;
 import io.ottla.protocol.tls.Pem;
 import io.ottla.protocol.tls.ServerTls;
+import io.ottla.text.TextFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyException;
@@ -26,9 +26,9 @@ record NodeCertificates(SSLContext context, ServerTls listenerTls, UsedCertifica
 
     /** Reads a folder. Fails if its certificate has expired, does not match its key, or was signed by another CA. */
     static NodeCertificates read(Path folder) throws IOException, GeneralSecurityException {
-        List<X509Certificate> authorities = Pem.certificates(Files.readString(folder.resolve(ClusterTls.CA_FILE)));
+        List<X509Certificate> authorities = Pem.certificates(TextFiles.read(folder.resolve(ClusterTls.CA_FILE)));
         TrustManagerFactory trust = trusting(authorities);
-        String pem = Files.readString(folder.resolve(ClusterTls.NODE_FILE));
+        String pem = TextFiles.read(folder.resolve(ClusterTls.NODE_FILE));
         PrivateKey key = Pem.privateKey(pem, Optional.empty());
         List<X509Certificate> given = Pem.certificates(pem);
         X509Certificate[] chain = Certificates.chain(key, given).toArray(X509Certificate[]::new);

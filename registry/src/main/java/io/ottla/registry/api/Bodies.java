@@ -17,6 +17,7 @@ import io.ottla.schemas.TagChange;
 import io.ottla.schemas.Tagged;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.RequestText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -47,7 +48,7 @@ final class Bodies {
 
     private static ObjectNode parsed(ByteString bytes) {
         try {
-            if (JsonText.parse(bytes.utf8String()) instanceof ObjectNode object) {
+            if (JsonText.parse(RequestText.of(bytes)) instanceof ObjectNode object) {
                 convertStringMaps(object);
                 return object;
             }

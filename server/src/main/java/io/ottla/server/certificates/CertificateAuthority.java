@@ -2,6 +2,7 @@ package io.ottla.server.certificates;
 
 import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.protocol.tls.Pem;
+import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -56,8 +57,8 @@ public final class CertificateAuthority {
 
     private CertificateAuthority(Path folder) throws IOException, GeneralSecurityException {
         this.folder = folder;
-        this.key = Pem.privateKey(Files.readString(folder.resolve(KEY_FILE)), Optional.empty());
-        this.trusted = Files.readString(folder.resolve(ClusterTls.CA_FILE));
+        this.key = Pem.privateKey(TextFiles.read(folder.resolve(KEY_FILE)), Optional.empty());
+        this.trusted = TextFiles.read(folder.resolve(ClusterTls.CA_FILE));
         this.certificate = Pem.certificates(trusted).get(0);
     }
 

@@ -2,16 +2,20 @@ package io.ottla.server.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.text.TextFiles;
 import io.ottla.web.Json;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads the files that the {@code connect} commands send. */
 final class ConnectFiles {
+
+    private static final Pattern LEADING_COMMENTS = Pattern.compile("(?:\\s++|(?:#|//)[^\\n]*+|/\\*(?s:.*?)\\*/)*+");
 
     private ConnectFiles() {}
 
@@ -29,17 +33,22 @@ final class ConnectFiles {
 
     static JsonNode read(Path file) {
         try {
-            String text = Files.readString(file);
-            if (text.stripLeading().startsWith("{")) {
-                return Json.first(text);
+            String text = TextFiles.read(file);
+            Matcher comments = LEADING_COMMENTS.matcher(text);
+            int start = comments.lookingAt() ? comments.end() : 0;
+            if (text.startsWith("{", start)) {
+                // The line ends stay, so that a mistake has its line number.
+                return Json.first(text.substring(0, start).replaceAll("[^\n]", "") + text.substring(start));
             }
             Properties properties = new Properties();
             properties.load(new StringReader(text));
             return Json.mapper().valueToTree(properties);
         } catch (JsonProcessingException e) {
-            throw new CommandFailure(file + " is not valid JSON: " + e.getOriginalMessage(), e);
+            String line =
+                    e.getLocation() == null ? "" : " at line " + e.getLocation().getLineNr();
+            throw new CommandFailure(file + " is not valid JSON" + line + ": " + e.getOriginalMessage(), e);
         } catch (IOException | IllegalArgumentException e) {
-            throw new CommandFailure("cannot read " + file + ": name a JSON or properties file in UTF-8", e);
+            throw new CommandFailure("cannot read " + file + ": " + FailureMessages.of(e), e);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.ottla.server.cli;
 
 import io.ottla.serdes.registry.RegistryCredentials;
+import io.ottla.text.TextFiles;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,10 +39,10 @@ final class RegistryAccess {
     /** The settings without the prefix that sets them apart from those of a client's own connection. */
     private static Map<String, String> read(Path file) {
         Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
+        try {
+            properties.load(new StringReader(TextFiles.read(file)));
         } catch (IOException | IllegalArgumentException e) {
-            throw new CommandFailure("cannot read --registry-config " + file + ": " + e);
+            throw new CommandFailure("cannot read --registry-config " + file + ": " + FailureMessages.of(e), e);
         }
         Map<String, String> settings = new HashMap<>();
         for (String name : properties.stringPropertyNames()) {
@@ -51,7 +51,7 @@ final class RegistryAccess {
                 throw new CommandFailure("--registry-config " + file + ": unknown setting " + name + "; known are "
                         + USER + ", " + TOKEN + " and " + PREFIX + SSL + "*");
             }
-            settings.put(plain, properties.getProperty(name));
+            settings.put(plain, properties.getProperty(name).strip());
         }
         return settings;
     }

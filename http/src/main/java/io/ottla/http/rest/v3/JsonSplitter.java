@@ -1,6 +1,7 @@
 package io.ottla.http.rest.v3;
 
 import akka.stream.scaladsl.Framing.FramingException;
+import io.ottla.text.TextChunks;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ final class JsonSplitter {
     private static final byte[] NO_BYTES = {};
 
     private final int maxObjectBytes;
+    private final TextChunks text = new TextChunks();
     private byte[] chunk = NO_BYTES;
     private int position;
     private int depth;
@@ -29,7 +31,7 @@ final class JsonSplitter {
 
     /** Takes the next chunk, after {@link #next} has returned null. */
     void offer(byte[] bytes) {
-        chunk = bytes;
+        chunk = text.toUtf8(bytes);
         position = 0;
     }
 

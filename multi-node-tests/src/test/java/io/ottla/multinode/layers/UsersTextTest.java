@@ -1,0 +1,76 @@
+package io.ottla.multinode.layers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Users' files and request bodies become text in the module {@code text} alone, which knows their encodings and byte order marks. */
+class UsersTextTest {
+    private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+    private static final Pattern DECODING = Pattern.compile(
+            "Files\\s*(\\.|::)(readString|readAllLines|newBufferedReader|lines)\\b|new (FileReader|InputStreamReader|Scanner)\\(|(\\.|::)(utf8String|decodeString)\\b");
+
+    /** They read what Ottla, its child processes or the kernel wrote. */
+    private static final Set<String> OWN_TEXT = Set.of(
+            "Checkpoint",
+            "CleanShutdown",
+            "DevNode",
+            "HeldLogs",
+            "JsonError",
+            "KnownLogDirs",
+            "MetaProperties",
+            "Pipe",
+            "ProcessIo",
+            "ProduceEndpoints",
+            "Promise",
+            "Refusals",
+            "SettingTable",
+            "StateDirectory",
+            "StreamAnswer",
+            "Utf8Arguments",
+            "VotersFile");
+
+    /** It only looks whether a key store is binary. */
+    private static final String BYTES = "ReloadingEngines";
+
+    @Test
+    void noOtherModuleDecodesThem() throws IOException {
+        Set<String> decoding = new TreeSet<>();
+        List<String> modules = Pattern.compile("<module>(.*)</module>")
+                .matcher(Files.readString(ROOT.resolve("pom.xml")))
+                .results()
+                .map(module -> module.group(1))
+                .toList();
+        for (String module : modules) {
+            Path folder = ROOT.resolve(module).resolve("src/main/java");
+            if (Files.isDirectory(folder)
+                    && !Set.of("platform/text", "benchmarks").contains(module)) {
+                addDecoding(folder, decoding);
+            }
+        }
+        decoding.remove(BYTES);
+
+        assertThat(decoding)
+                .as("use TextFiles for a file, and RequestText or Json.parse for a body")
+                .containsExactlyInAnyOrderElementsOf(OWN_TEXT);
+    }
+
+    private static void addDecoding(Path folder, Set<String> decoding) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                if (DECODING.matcher(Files.readString(file)).find()) {
+                    decoding.add(file.getFileName().toString().replace(".java", ""));
+                }
+            }
+        }
+    }
+}
