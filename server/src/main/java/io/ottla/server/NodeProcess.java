@@ -117,6 +117,8 @@ public final class NodeProcess {
                     node.kafka(),
                     node.http(),
                     HttpAccess.scheme(node.settings()),
+                    Roles.select(node.settings()).stream()
+                            .anyMatch(part -> part.name().equals("console")),
                     ProcessAge.seconds(Instant.now()),
                     launcher));
             out.flush();

@@ -1,6 +1,7 @@
 package io.ottla.server.cli;
 
 import io.ottla.server.NodeFlags;
+import io.ottla.server.ReadyLine;
 import io.ottla.server.address.HostAndPort;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -117,12 +118,13 @@ final class DevNodes {
         String bootstrap = nodes.stream().map(node -> node.kafka().toString()).collect(Collectors.joining(","));
         say(String.format(
                 Locale.ROOT,
-                "Ottla is ready in %.1f s: %d nodes, Kafka at %s, HTTP at %s. Try: kill -9 %d; %s cluster describe"
+                "Ottla is ready in %.1f s: %d nodes, Kafka at %s, HTTP at %s.%s Try: kill -9 %d; %s cluster describe"
                         + " --bootstrap %s",
                 (System.nanoTime() - begunNanos) / 1e9,
                 nodes.size(),
                 bootstrap,
                 url(nodes.get(0)),
+                ReadyLine.CONSOLE,
                 nodes.get(0).pid(),
                 Launcher.name(),
                 nodes.get(nodes.size() - 1).kafka()));
