@@ -30,6 +30,7 @@
     <module>platform/clients</module>
     <module>platform/web</module>
     <module>platform/schemas</module>
+    <module>platform/records</module>
     <module>serdes</module>
     <module>platform/parts</module>
     <module>streams</module>
@@ -212,6 +213,11 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>schemas</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>records</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -1,37 +1,155 @@
 // The tour's steps with records. The last one leaves the first record of the topic "orders" open.
 const assert = require('node:assert/strict');
+const { readFileSync } = require('node:fs');
+const { eventually } = require('./browser');
+const callNode = require('./node');
 const capture = require('./screenshots');
+
+const RECORDS = process.env.LONG === 'true' ? 1_000_000 : 24_000;
+const BATCH = 4000;
+const PAYMENT = {
+  type: 'record',
+  name: 'Payment',
+  fields: [
+    { name: 'amount', type: { type: 'bytes', logicalType: 'decimal', precision: 12, scale: 2 } },
+    { name: 'day', type: { type: 'int', logicalType: 'date' } },
+    { name: 'note', type: ['null', 'string'], default: null },
+  ],
+};
+
+const post = (path, body, type = 'application/json') =>
+  callNode(path, { method: 'POST', headers: { 'Content-Type': type }, body: JSON.stringify(body) });
+const rows = ({ page }) => page.getByRole('table', { name: 'Records' }).locator('tbody tr');
+const topicsPath = async () => `/v3/clusters/${(await callNode('/console/api/session')).cluster_id}/topics`;
+
+async function withTopics(names, steps) {
+  const topics = await topicsPath();
+  for (const name of names) {
+    await eventually(async () => {
+      await post(topics, { topic_name: name, partitions_count: 3 });
+      const { data } = await callNode(`/console/api/topics/${name}/partitions`);
+      assert.ok(data.every(({ end }) => end === 0));
+    });
+  }
+  await steps();
+  // A deletion has no body.
+  for (const name of names) await callNode(`${topics}/${name}`, { method: 'DELETE' }).catch(() => null);
+}
+
+async function download(tab, file) {
+  await tab.ask('Download');
+  await tab.choose('File', file);
+  const saved = tab.page.waitForEvent('download', { timeout: 600_000 });
+  await tab.press('Download');
+  return readFileSync(await (await saved).path(), 'utf8');
+}
+
+async function search(tab, fields) {
+  for (const [label, text] of Object.entries({ 'Key equals': '', 'Contains text': '', Fields: '', ...fields }))
+    await tab.fill(label, text);
+  await tab.press('Search');
+}
+
+const findAndDownload = (tab) =>
+  withTopics(['clicks'], async () => {
+    for (let first = 0; first < RECORDS; first += BATCH) {
+      const records = Array.from({ length: BATCH }, (_, index) => first + index).map((id) => ({
+        key: `k${id}`,
+        value: { id, city: id % 10_000 === 7 ? 'Köln' : 'Bonn', page: `/shop/articles/${id % 97}` },
+      }));
+      const { offsets } = await post('/topics/clicks', { records }, 'application/vnd.kafka.json.v2+json');
+      assert.ok(offsets.every(({ offset }) => typeof offset === 'number'));
+    }
+    await tab.visit('topics', { name: 'clicks' });
+    await rows(tab).nth(49).waitFor();
+    await capture(tab, 'records');
+    await tab.press('Older');
+    await rows(tab).nth(99).waitFor();
+
+    await search(tab, { 'Key equals': 'k3' });
+    await tab.sees(/1 shown of .* This is the beginning/, { timeout: 600_000 });
+    await search(tab, { Fields: 'city = Köln and id > 7' });
+    await tab.sees(`${Math.min(50, Math.ceil(RECORDS / 10_000) - 1)} shown of`, { timeout: 600_000 });
+    assert.equal((await download(tab, 'csv')).trimEnd().split('\r\n').length, Math.ceil(RECORDS / 10_000));
+
+    await search(tab, {});
+    await rows(tab).nth(49).waitFor();
+    const lines = (await download(tab, 'jsonl')).trimEnd().split('\n').map(JSON.parse);
+    assert.equal(new Set(lines.map((line) => line.decoded.value.id)).size, RECORDS);
+    assert.equal(lines.length, RECORDS);
+    const times = lines.map((line) => Date.parse(line.timestamp));
+    assert.ok(times.every((time, index) => index === 0 || times[index - 1] <= time));
+  });
+
+const repairDeadLetters = (tab) =>
+  withTopics(['payments', 'payments-dlt'], async () => {
+    await post('/subjects/payments-value/versions', { schema: JSON.stringify(PAYMENT) });
+    await tab.visit('topics', { name: 'payments' });
+    await tab.ask('Produce');
+    assert.match(await tab.page.getByLabel('Value', { exact: true }).inputValue(), /"amount": 0\.00/);
+    await tab.choose('Key format', 'long');
+    await tab.fill('Key', '20000000');
+    await tab.fill('Value', '{"amount": 19.999, "day": "2026-12-26"}');
+    await tab.submit('Produce', { text: 'the field amount has more than 2 digits' });
+    await capture(tab, 'produce');
+    await tab.fill('Value', '{"amount": "19.99", "day": "2026-12-26"}');
+    await tab.submit('Produce');
+    await tab.sees('{"amount":19.99,"day":"2026-12-26","note":null}');
+    await tab.sees('long?');
+
+    await rows(tab).first().getByText('20000000').click();
+    await tab.sees('version 1');
+    await tab.ask('Produce again');
+    await tab.fill('Topic', 'payments-dlt');
+    await tab.fill('Value', '{"amount": 21.84, "day": "2026-12-27", "note": "edited"}');
+    await tab.choose('Headers of the record', 'typed');
+    await tab.fill('Headers', 'kafka_dlt-original-topic=payments\nkafka_dlt-exception-message=Too late');
+    await tab.press('Produce');
+    await tab.sees('Written to partition');
+
+    await tab.visit('topics', { name: 'payments-dlt' });
+    await tab.sees('"amount":21.84');
+    await tab.ask('Send back');
+    await tab.submit('Dry run', { text: 'Back to' });
+    await capture(tab, 'send-back');
+    await tab.submit('Send back');
+    await tab.visit('topics', { name: 'payments', key: '20000000' });
+    await tab.sees('"amount":21.84');
+    await rows(tab).first().click();
+    await tab.page.getByRole('dialog').getByText('"edited"').waitFor();
+    assert.equal(await tab.page.getByRole('table', { name: 'Headers' }).count(), 0);
+    await tab.press('Next');
+    await tab.page.getByRole('dialog').getByText('19.99').waitFor();
+    await tab.press('Close');
+  });
 
 async function produce(tab, hostile, format, value) {
   await tab.ask('Produce');
-  await tab.choose('Key format', 'STRING');
+  await tab.choose('Key format', 'text');
   await tab.fill('Key', hostile);
   await tab.fill('Headers', `trace=${hostile}`);
   await tab.fill('Partition', '0');
   await tab.choose('Value format', format);
-  if (format === 'SCHEMA') await tab.fill('Value subject', hostile);
+  if (format === 'schema') await tab.fill('Value subject', hostile);
   await tab.fill('Value', value);
   await tab.submit('Produce');
 }
 
 async function followRecords(tab, hostile) {
   await tab.visit('topics', { name: 'orders' });
-  await produce(tab, hostile, 'SCHEMA', '{"id": 9007199254740993, "note": "first"}');
-  await produce(tab, hostile, 'BINARY', 'AAAAAGMC');
-  await produce(tab, hostile, 'STRING', hostile);
-  await tab.page.getByRole('table', { name: 'Records' }).waitFor();
-  await tab.seesOrReloads('9007199254740993');
-  await tab.seesOrReloads('there is no schema 99');
-  await capture(tab, 'records');
-  await tab.fill('Contains text', 'FIRST');
-  await tab.press('Search');
+  await produce(tab, hostile, 'schema', '{"id": 9007199254740993, "note": "first"}');
+  await produce(tab, hostile, 'base64', 'AAAAAGMC');
+  await produce(tab, hostile, 'text', hostile);
+  await tab.sees('9007199254740993');
+  await tab.sees('there is no schema 99');
+  await search(tab, { 'Contains text': 'FIRST' });
   await tab.page.waitForURL(/text=FIRST/);
   await tab.page.reload();
-  await tab.seesOrReloads('9007199254740993');
+  await tab.sees('9007199254740993');
   assert.equal(await tab.page.getByText('there is no schema 99').count(), 0);
-  await tab.page.getByRole('table', { name: 'Records' }).getByRole('link').last().click();
+  await rows(tab).last().click();
   await tab.page.getByRole('table', { name: 'Headers' }).getByText(hostile).waitFor();
   await capture(tab, 'record');
 }
 
-module.exports = [followRecords];
+module.exports = [findAndDownload, repairDeadLetters, followRecords];

@@ -19,7 +19,7 @@ class DependencyTest {
     static final ArchRule usesOnlyLowerModules = noClasses()
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("io[.]ottla[.](?!(console|http|registry|schemas|parts|clients|web|text)[.]).*");
+            .haveNameMatching("io[.]ottla[.](?!(console|http|registry|records|schemas|parts|clients|web|text)[.]).*");
 
     @ArchTest
     static final ArchRule decisionsArePure = noClasses()

@@ -1,14 +1,16 @@
 package io.ottla.console.api;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.ottla.console.records.Cursor;
 import io.ottla.console.records.LogRanges;
-import io.ottla.console.records.PayloadDecoder;
-import io.ottla.console.records.RecordScan;
 import io.ottla.console.records.RecordSearch;
-import io.ottla.console.records.ShownRecord;
 import io.ottla.console.records.Timeline;
-import io.ottla.http.rest.schema.RegistryFormats;
 import io.ottla.parts.ClusterFacts;
-import io.ottla.registry.api.RegistryPart;
+import io.ottla.records.RecordDecoder;
+import io.ottla.records.ShownRecord;
+import io.ottla.records.exchange.Csv;
+import io.ottla.records.exchange.JsonLines;
+import io.ottla.records.search.RecordFilter;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
@@ -16,9 +18,8 @@ import io.ottla.web.endpoint.Right;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
@@ -27,50 +28,122 @@ import org.jspecify.annotations.Nullable;
 final class RecordEndpoints {
     private static final int DEFAULT_LIMIT = 50;
     private static final int MAX_LIMIT = 500;
+    private static final int MAX_DOWNLOAD_LIMIT = 10_000;
     private static final int MAX_MINUTES = 366 * 24 * 60;
 
     private final Backend backend;
-    private @Nullable RegistryFormats formats;
+    private final RecordAccess records;
+
+    /**
+     * A step of a search.
+     *
+     * @param text the matches as lines of a file, in place of {@code records}
+     * @param dropped always 0; earlier versions counted matches beyond the limit here, which are now {@code skipped}
+     * @param undecoded records that did not match, but could not be decoded either
+     */
+    record Found(
+            List<ShownRecord> records,
+            @Nullable String text,
+            int matches,
+            @JsonUnwrapped RecordSearch.Progress progress,
+            long dropped,
+            long undecoded,
+            List<Integer> offline,
+            List<Integer> openTransactions) {}
 
     RecordEndpoints(Backend backend) {
         this.backend = backend;
+        records = backend.node().shared(RecordAccess.class, () -> new RecordAccess(backend));
     }
 
     List<Endpoint> all() {
         Right read = Parameters.onTopic(AclOperation.READ);
-        return List.of(
-                backend.get("/topics/{topic}/records", "Search and decode records", this::search)
-                        .asking("from", "at", "cursor", "partition", "key", "text", "format", "limit")
+        List<Endpoint> all = new ArrayList<>(List.of(
+                backend.get(
+                                "/topics/{topic}/records",
+                                "Search and decode records",
+                                call -> RecordAccess.refusing(() -> search(call)))
+                        .asking(
+                                "from",
+                                "at",
+                                "cursor",
+                                "until",
+                                "partition",
+                                "key",
+                                "text",
+                                "where",
+                                "format",
+                                "key_format",
+                                "value_format",
+                                "limit",
+                                "download")
                         .answering("ConsoleRecords")
                         .needs(read),
                 backend.get("/topics/{topic}/partitions/{partition}/records/{offset}", "Decode one record", this::one)
-                        .asking("format")
+                        .asking("format", "key_format", "value_format")
                         .answering("ConsoleRecord")
                         .needs(read),
                 backend.get("/topics/{topic}/timeline", "Count records over time", this::timeline)
                         .asking("minutes", "partition")
                         .answering("ConsolePoints")
-                        .needs(Parameters.onTopic(AclOperation.DESCRIBE)));
+                        .needs(Parameters.onTopic(AclOperation.DESCRIBE))));
+        all.addAll(new ProduceEndpoints(backend, records).all());
+        return all;
     }
 
-    private RecordSearch.Found search(Call call) {
+    private Found search(Call call) {
         String topic = Parameters.topic(call);
-        String from = Parameters.choice(call, "from", "newest", "end", "beginning", "offset", "timestamp");
+        String from = Parameters.choice(call, "from", "newest", "end", "older", "beginning", "offset", "timestamp");
+        String download = Parameters.choice(call, "download", "no", "jsonl", "csv");
+        boolean listed = download.equals("no");
+        RecordDecoder decoder = records.decoder(call);
+        RecordFilter filter = new RecordFilter(
+                decoder,
+                call.query("key"),
+                call.query("text"),
+                call.query("where").stream().toList());
         RecordSearch search = new RecordSearch(
                 from,
                 Parameters.at(call, from),
-                RecordSearch.parseCursor(call.query("cursor").orElse("")),
-                call.query("key"),
-                call.query("text"),
-                Parameters.count(call, "limit", DEFAULT_LIMIT, MAX_LIMIT));
-        PayloadDecoder decoder = decoder(call);
+                Cursor.parse(call.query("cursor").orElse("")),
+                Cursor.parse(call.query("until").orElse("")),
+                filter,
+                Parameters.count(call, "limit", DEFAULT_LIMIT, listed ? MAX_LIMIT : MAX_DOWNLOAD_LIMIT));
         List<ClusterFacts.Partition> partitions = backend.partitions(topic, call.queryNumber("partition"));
-        return backend.read(
-                call,
-                topic,
-                partitions,
-                ranges -> backend.withConsumer(
-                        call, consumer -> search.run(consumer, ranges, decoder, offline(topic, partitions, ranges))));
+        return backend.read(call, topic, partitions, written -> {
+            LogRanges stable = written.stable();
+            RecordSearch.Step step = records.reading(call, reader -> search.run(reader, stable));
+            return new Found(
+                    listed
+                            ? step.matches().stream()
+                                    .map(record -> decoder.show(record).preview())
+                                    .toList()
+                            : List.of(),
+                    listed
+                            ? null
+                            : lines(
+                                    step.matches(),
+                                    decoder,
+                                    download.equals("csv"),
+                                    search.cursor().offsets().isEmpty()),
+                    step.matches().size(),
+                    step.progress(),
+                    0,
+                    filter.undecoded(),
+                    offline(topic, partitions, written),
+                    stable.endingBefore(written.ends()));
+        });
+    }
+
+    private static String lines(
+            List<ConsumerRecord<byte[], byte[]>> matches, RecordDecoder decoder, boolean csv, boolean first) {
+        StringBuilder text = new StringBuilder(csv && first ? Csv.HEADING : "");
+        matches.forEach(record -> text.append(
+                csv ? Csv.row(record, decoder.show(record)) : JsonLines.write(record, decoder.show(record)) + "\n"));
+        decoder.outage().ifPresent(outage -> {
+            throw outage;
+        });
+        return text.toString();
     }
 
     private static List<Integer> offline(String topic, List<ClusterFacts.Partition> partitions, LogRanges ranges) {
@@ -84,32 +157,10 @@ final class RecordEndpoints {
         if (!call.parameter("offset").matches("\\d{1,18}")) {
             throw HttpError.of(400, "The offset must be a number, and not negative");
         }
+        RecordDecoder decoder = records.decoder(call);
         long offset = Long.parseLong(call.parameter("offset"));
-        String topic = Parameters.topic(call);
-        PayloadDecoder decoder = decoder(call);
-        return backend.read(
-                call,
-                topic,
-                backend.partitions(topic, Optional.of((long) call.number("partition"))),
-                ranges -> backend.withConsumer(call, consumer -> recordAt(consumer, ranges.stable(), decoder, offset)));
-    }
-
-    private static ShownRecord recordAt(
-            Consumer<byte[], byte[]> consumer, LogRanges ranges, PayloadDecoder decoder, long offset) {
-        List<ShownRecord> first = new ArrayList<>();
-        RecordScan scan = new RecordScan(ranges, ranges.locate("offset", offset));
-        scan.run(consumer, Backend.TIMEOUT, record -> {
-            first.add(decoder.show(record).detail());
-            return false;
-        });
-        if (ranges.ends().isEmpty() || (first.isEmpty() && !scan.unfinished().isEmpty())) {
-            throw HttpError.of(503, "The partition has no leader that answers; retry");
-        }
-        return first.stream()
-                .filter(record -> record.offset() == offset)
-                .findFirst()
-                .orElseThrow(() -> HttpError.of(
-                        404, "Offset " + offset + " has no record: it was deleted, compacted or not committed"));
+        return decoder.show(records.recordAt(call, Parameters.topic(call), call.number("partition"), offset))
+                .detail();
     }
 
     private Map<String, Object> timeline(Call call) {
@@ -125,15 +176,5 @@ final class RecordEndpoints {
                         Timeline.count(ranges, System.currentTimeMillis(), spanMs, Backend.TIMEOUT),
                         "offline",
                         offline(topic, partitions, ranges)));
-    }
-
-    /** Looking at records must not create the registry's topic. */
-    private synchronized PayloadDecoder decoder(Call call) {
-        if (formats == null && backend.hasSchemas()) {
-            formats = new RegistryFormats(RegistryPart.registry(backend.node()), false);
-        }
-        return new PayloadDecoder(
-                Parameters.choice(call, "format", "auto", "text", "hex"),
-                Optional.ofNullable(formats).map(shared -> shared.limitedTo(call.rights())));
     }
 }

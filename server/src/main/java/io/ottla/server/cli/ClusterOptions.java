@@ -78,4 +78,9 @@ final class ClusterOptions {
     void requireBroker() {
         BrokerProbe.requireListener(bootstrap(), credentials.settings());
     }
+
+    /** The login and TLS options, for a command that also calls the HTTP port. */
+    CredentialOptions credentials() {
+        return credentials;
+    }
 }

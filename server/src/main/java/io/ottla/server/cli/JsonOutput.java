@@ -18,17 +18,12 @@ final class JsonOutput {
 
     /** One indented document. */
     static void print(PrintStream out, Object value) {
-        out.println(text(value, true));
-    }
-
-    /** One document on one line, for streams of them. */
-    static void printLine(PrintStream out, Object value) {
-        out.println(text(value, false));
+        out.println(indented(value));
     }
 
     /** One indented document with a line's end. */
     static String text(Object value) {
-        return text(value, true) + System.lineSeparator();
+        return indented(value) + System.lineSeparator();
     }
 
     /**
@@ -40,11 +35,9 @@ final class JsonOutput {
         return MAPPER.readValue(text, type);
     }
 
-    private static String text(Object value, boolean indented) {
+    private static String indented(Object value) {
         try {
-            return indented
-                    ? MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value)
-                    : MAPPER.writeValueAsString(value);
+            return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("cannot be written as JSON: " + value, e);
         }

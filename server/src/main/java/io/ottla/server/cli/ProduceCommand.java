@@ -30,6 +30,7 @@ final class ProduceCommand implements Callable<Integer> {
 
     private final Console console;
     private boolean warnedOfEncoding;
+    private int partitions;
 
     @Mixin
     private ClusterOptions cluster;
@@ -80,6 +81,12 @@ final class ProduceCommand implements Callable<Integer> {
             description = "No progress and no summary.")
     private boolean quiet;
 
+    @Mixin
+    private EncodingOptions encoding;
+
+    @Mixin
+    private ReplayOptions replay;
+
     /** The codecs of Kafka. */
     enum Codec {
         NONE,
@@ -96,9 +103,17 @@ final class ProduceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         requireAcks();
+        if (replay.isOn() && (keySeparator != null || nullMarker != null)) {
+            throw new UsageError(
+                    "--json cannot be combined with --key-separator or --null; its lines have keys and nulls");
+        }
+        if (!replay.isOn() && keySeparator == null && encoding.encodesKeys()) {
+            throw new UsageError("lines have keys only with --key-separator or --json");
+        }
         RecordParser parser =
                 new RecordParser(topic, partition, keySeparator, nullMarker, KeyValues.parseAll("--header", headers));
         cluster.requireBroker();
+        RecordLines records = new RecordLines(parser, replay, encoding, cluster, topic);
         ProduceProgress progress = new ProduceProgress(console, topic, quiet);
         Map<String, Object> settings = producerSettings();
         boolean compressed = !"none".equals(settings.get(ProducerConfig.COMPRESSION_TYPE_CONFIG));
@@ -109,18 +124,27 @@ final class ProduceCommand implements Callable<Integer> {
             LineSource lines = new LineSource(binary ? in : TextStreams.withoutMark(in), LINE_BYTES_MAX);
             BatchGuard guard =
                     new BatchGuard(producer, progress, compressed, () -> Topics.maxMessageBytes(cluster, topic));
-            sendAll(lines, parser, guard, progress);
+            sendAll(lines, parser, records, guard, progress);
         }
         progress.end();
+        if (records.ofOtherTopics() > 0) {
+            console.err()
+                    .println("ottla: left out " + Words.count(records.ofOtherTopics(), "dead letter")
+                            + " from other topics");
+        }
         return 0;
     }
 
-    private void sendAll(LineSource lines, RecordParser parser, BatchGuard guard, ProduceProgress progress) {
+    private void sendAll(
+            LineSource lines, RecordParser parser, RecordLines records, BatchGuard guard, ProduceProgress progress) {
         try {
             for (Optional<byte[]> line = lines.next();
                     line.isPresent() && progress.failure().isEmpty();
                     line = lines.next()) {
-                send(line.get(), lines.number(), parser, guard);
+                send(line.get(), lines.number(), records, guard);
+                if (records.sendsBytes() && !binary && !quiet && !parser.skips(line.get())) {
+                    warn(line.get(), lines.number(), parser);
+                }
                 progress.report();
             }
         } catch (CommandFailure | IOException e) {
@@ -133,21 +157,21 @@ final class ProduceCommand implements Callable<Integer> {
         });
     }
 
-    private void send(byte[] line, long number, RecordParser parser, BatchGuard guard) {
-        if (parser.skips(line)) {
-            return;
+    private void send(byte[] line, long number, RecordLines records, BatchGuard guard) {
+        try {
+            records.parse(line, partitions).ifPresent(guard::send);
+        } catch (CommandFailure e) {
+            throw new CommandFailure("line " + number + ": " + e.getMessage(), e);
         }
-        if (number == 1 && !binary && !quiet && parser.hasCarriageReturn(line)) {
+    }
+
+    private void warn(byte[] line, long number, RecordParser parser) {
+        if (number == 1 && parser.hasCarriageReturn(line)) {
             console.err()
                     .println(
                             "ottla: line 1 contains a carriage return, which does not end a record; convert the line ends to LF, or pass --binary");
         }
-        try {
-            guard.send(parser.parse(line));
-        } catch (CommandFailure e) {
-            throw new CommandFailure("line " + number + ": " + e.getMessage(), e);
-        }
-        if (!binary && !quiet && !warnedOfEncoding && !TextFiles.isUtf8(line)) {
+        if (!warnedOfEncoding && !TextFiles.isUtf8(line)) {
             warnedOfEncoding = true;
             console.err()
                     .println(
@@ -159,10 +183,10 @@ final class ProduceCommand implements Callable<Integer> {
     /** Asks for the topic first, which is also what makes the broker create it. */
     private void requireTopic(KafkaProducer<?, ?> producer) {
         try {
-            int count = producer.partitionsFor(topic).size();
-            if (partition != null && (partition < 0 || partition >= count)) {
+            partitions = producer.partitionsFor(topic).size();
+            if (partition != null && (partition < 0 || partition >= partitions)) {
                 throw new CommandFailure(
-                        "topic '" + topic + "' has partitions 0 to " + (count - 1) + ", but no " + partition);
+                        "topic '" + topic + "' has partitions 0 to " + (partitions - 1) + ", but no " + partition);
             }
         } catch (TimeoutException e) {
             throw new CommandFailure(

@@ -71,6 +71,19 @@ final class RecordParser {
         return record(key, value);
     }
 
+    /** A whole record with the partition and the headers of the options. */
+    ProducerRecord<byte @Nullable [], byte @Nullable []> withOptions(
+            ProducerRecord<byte @Nullable [], byte @Nullable []> record) {
+        headers.forEach(record.headers()::add);
+        return new ProducerRecord<>(
+                topic,
+                partition == null ? record.partition() : partition,
+                record.timestamp(),
+                record.key(),
+                record.value(),
+                record.headers());
+    }
+
     private ProducerRecord<byte @Nullable [], byte @Nullable []> record(byte @Nullable [] key, byte[] value) {
         return new ProducerRecord<>(topic, partition, orNull(key), orNull(value), headers);
     }

@@ -1,29 +1,20 @@
 package io.ottla.server.cli;
 
 import java.io.PrintStream;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Prints records until the limit is reached or the output is closed. */
 final class RecordPrinter {
     private final PrintStream out;
-    private final Consumer<ConsumerRecord<byte[], byte[]>> style;
+    private final Function<ConsumerRecord<byte[], byte[]>, byte[]> style;
     private long remaining;
 
-    private RecordPrinter(PrintStream out, long count, Consumer<ConsumerRecord<byte[], byte[]>> style) {
+    /** Prints at most so many records, each as the bytes that the style gives. */
+    RecordPrinter(PrintStream out, long count, Function<ConsumerRecord<byte[], byte[]>, byte[]> style) {
         this.out = out;
         this.style = style;
         this.remaining = count;
-    }
-
-    /** Prints at most so many records by a pattern. */
-    static RecordPrinter text(PrintStream out, long count, RecordFormat format) {
-        return new RecordPrinter(out, count, message -> out.writeBytes(format.format(message)));
-    }
-
-    /** Prints at most so many records, each as a line of JSON. */
-    static RecordPrinter json(PrintStream out, long count) {
-        return new RecordPrinter(out, count, message -> JsonOutput.printLine(out, RecordJson.of(message)));
     }
 
     /** Prints the records, and returns whether more are wanted. */
@@ -32,7 +23,7 @@ final class RecordPrinter {
             if (remaining == 0) {
                 break;
             }
-            style.accept(message);
+            out.writeBytes(style.apply(message));
             remaining--;
         }
         // Flushes too: whoever follows a topic wants to see each record now. An error is a closed pipe, as behind

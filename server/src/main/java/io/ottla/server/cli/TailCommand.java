@@ -1,13 +1,22 @@
 package io.ottla.server.cli;
 
-import java.io.PrintStream;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ottla.records.RecordDecoder;
+import io.ottla.records.SchemaCatalog;
+import io.ottla.records.exchange.Csv;
+import io.ottla.records.exchange.JsonLines;
+import io.ottla.records.search.RecordFilter;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -69,6 +78,19 @@ final class TailCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print each record with its metadata as one line of JSON.")
     private boolean json;
 
+    @Option(names = "--csv", description = "Print the decoded records as CSV, with a heading.")
+    private boolean csv;
+
+    @Option(
+            names = "--isolation",
+            paramLabel = "LEVEL",
+            description =
+                    "read_committed leaves out aborted and open transactions (default: read_uncommitted, or isolation.level of the client config).")
+    private @Nullable IsolationLevel isolation;
+
+    @Mixin
+    private DecodingOptions decoding;
+
     TailCommand(Console console) {
         this.console = console;
     }
@@ -76,12 +98,22 @@ final class TailCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         TailStart start = start();
-        RecordPrinter printer = printer(console.out());
+        RecordDecoder decoder = decoding.decoder(cluster);
+        RecordFilter filter = decoding.filter(decoder);
+        RecordPrinter printer = new RecordPrinter(
+                console.out(), max == null ? Long.MAX_VALUE : max, style(new Decodings(decoder, console.err())));
         cluster.requireBroker();
         try (Consumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(consumerSettings(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             TailReader reader = TailReader.of(cluster, consumer, topic, partition);
-            reader.read(start, follow, printer);
+            console.out().print(csv ? Csv.HEADING : "");
+            if (filter.isEmpty() && !csv && !decoding.decodes()) {
+                reader.read(start, follow, printer);
+            } else {
+                reader.search(start, follow, printer, new TailSearch(console, filter));
+            }
+        } catch (SchemaCatalog.Unavailable outage) {
+            throw new CommandFailure("a record names a schema, but " + outage.getMessage(), outage);
         }
         return 0;
     }
@@ -96,13 +128,21 @@ final class TailCommand implements Callable<Integer> {
         return TailStart.parse(from, new Times(Clock.systemUTC()));
     }
 
-    private RecordPrinter printer(PrintStream out) {
-        long count = max == null ? Long.MAX_VALUE : max;
-        if (json) {
-            return RecordPrinter.json(out, count);
+    private Function<ConsumerRecord<byte[], byte[]>, byte[]> style(Decodings decodings) {
+        boolean decodes = decoding.decodes();
+        if (csv && (json || format != null)) {
+            throw new UsageError("--csv cannot be combined with --json or --format");
         }
-        String pattern = format == null ? RecordFormat.pattern(timestamps, headers, keys) : format;
-        return RecordPrinter.text(out, count, RecordFormat.parse(pattern));
+        if (csv) {
+            return record -> Csv.row(record, decodings.show(record)).getBytes(UTF_8);
+        }
+        if (json) {
+            return record -> (JsonLines.write(record, decodes ? decodings.show(record) : null) + System.lineSeparator())
+                    .getBytes(UTF_8);
+        }
+        RecordFormat pattern =
+                RecordFormat.parse(format == null ? RecordFormat.pattern(timestamps, headers, keys) : format);
+        return record -> pattern.format(decodes ? decodings.asText(record) : record);
     }
 
     private Map<String, Object> consumerSettings() {
@@ -111,6 +151,10 @@ final class TailCommand implements Callable<Integer> {
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MS);
-        return cluster.clientSettings(settings);
+        Map<String, Object> all = cluster.clientSettings(settings);
+        if (isolation != null) {
+            all.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation.toString());
+        }
+        return all;
     }
 }

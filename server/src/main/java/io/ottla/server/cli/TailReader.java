@@ -1,5 +1,7 @@
 package io.ottla.server.cli;
 
+import io.ottla.records.search.Range;
+import io.ottla.records.search.RangeReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -64,6 +66,21 @@ final class TailReader {
         boolean wantsMore = begin(start, printer);
         while (wantsMore && (follow || isBeforeEnd())) {
             wantsMore = printer.print(consumer.poll(POLL));
+        }
+    }
+
+    /** The same for the matches of a search, which come in order of time up to the present end. */
+    void search(TailStart start, boolean follow, RecordPrinter printer, TailSearch search) {
+        Map<TopicPartition, Range> ranges = new HashMap<>();
+        (start instanceof TailStart.LastRecords ? starts : positions(start))
+                .forEach((partition, first) -> ranges.put(partition, new Range(first, Present.in(ends, partition))));
+        boolean wantsMore = start instanceof TailStart.LastRecords last
+                ? search.printLast(RangeReader.of(consumer), ranges, last.count(), printer)
+                : search.printAll(RangeReader.of(consumer), ranges, printer);
+        consumer.resume(consumer.assignment());
+        ends.forEach(consumer::seek);
+        while (wantsMore && follow) {
+            wantsMore = printer.print(search.matches(consumer.poll(POLL)));
         }
     }
 

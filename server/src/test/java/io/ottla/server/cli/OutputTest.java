@@ -3,6 +3,7 @@ package io.ottla.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.records.exchange.JsonLines;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +61,7 @@ class OutputTest {
                 headers,
                 Optional.empty());
 
-        assertThat(printed(out -> JsonOutput.printLine(out, RecordJson.of(message))))
+        assertThat(printed(out -> out.println(JsonLines.write(message, null))))
                 .isEqualTo(
                         "{\"topic\":\"t\",\"partition\":0,\"offset\":5,\"timestamp\":\"1970-01-01T00:00:01Z\","
                                 + "\"key\":null,\"value\":{\"base64\":\"/w==\"},\"headers\":[{\"key\":\"h\",\"value\":\"1\"}]}\n");
@@ -73,7 +74,7 @@ class OutputTest {
                 .toList();
 
         assertThat(printed(out -> {
-                    RecordPrinter printer = RecordPrinter.text(out, 3, RecordFormat.parse("%o "));
+                    RecordPrinter printer = new RecordPrinter(out, 3, RecordFormat.parse("%o ")::format);
                     assertThat(printer.print(messages.subList(0, 2))).isTrue();
                     assertThat(printer.print(messages.subList(2, 5))).isFalse();
                 }))

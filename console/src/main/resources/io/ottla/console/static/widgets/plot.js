@@ -1,10 +1,11 @@
-import { formatBytes, formatShort, formatTime, sumOf } from '../core/format.js';
+import { formatBytes, formatShort, formatTime, inUtc, sumOf } from '../core/format.js';
 import { activeTheme } from '../core/theme.js';
 import { h, useLayoutEffect, useRef, useState } from '../core/view.js';
 import { card } from './blocks.js';
 
 const { uPlot } = globalThis;
 const BYTE_STEPS = Array.from({ length: 50 }, (_, power) => 2 ** power);
+const WHOLE_STEPS = Array.from({ length: 45 }, (_, step) => [1, 2, 5][step % 3] * 10 ** Math.floor(step / 3));
 const DAY_SECONDS = 86_400;
 
 function timeLabels(_, ticks, _axis, _space, stepSeconds) {
@@ -40,7 +41,8 @@ function options(element, { series, format, bars }, onHover) {
         grid: { stroke: style.borderTopColor, width: 1 },
         size: rem * 5,
         ...(format === formatBytes && { incrs: BYTE_STEPS }),
-        space: rem * 2.2,
+        ...(bars && { incrs: WHOLE_STEPS }),
+        space: rem * (bars ? 1.2 : 2.2),
         values: (_, ticks) => ticks.map(format),
       },
     ],
@@ -49,7 +51,7 @@ function options(element, { series, format, bars }, onHover) {
   };
 }
 
-/** A card that plots one or two fields of `points` over their `time`. `series` maps fields to labels. */
+/** A card that plots one or two fields of `points` over their `time`. `series` maps fields to labels, or to functions that label a value. */
 export function Plot({ title, tools, points, series, format = formatShort, bars, onPick }) {
   const element = useRef();
   const chart = useRef();
@@ -70,16 +72,17 @@ export function Plot({ title, tools, points, series, format = formatShort, bars,
       resizes.disconnect();
       chart.current.destroy();
     };
-  }, [activeTheme.use()]);
+  }, [activeTheme.use(), inUtc.use()]);
   useLayoutEffect(() => {
     chart.current.setData(data);
   }, [points]);
 
   const picked = points[hovered];
   const current = (name) => (bars ? sumOf(points, name) : points.at(-1)?.[name]);
-  const legend = names.map((name) =>
-    h('span.legend', null, `${format(picked ? picked[name] : current(name))} ${series[name]}`),
-  );
+  const legend = names.map((name) => {
+    const value = picked ? picked[name] : current(name);
+    return h('span.legend', null, `${format(value)} ${series[name].call?.(null, value) ?? series[name]}`);
+  });
   const peak = format(Math.max(0, ...data.slice(1).flat()));
   return card(
     picked ? formatTime(picked.time) : title,

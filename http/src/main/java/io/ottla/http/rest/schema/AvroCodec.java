@@ -1,7 +1,8 @@
 package io.ottla.http.rest.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.http.rest.schema.DataCodec.UnfitData;
+import io.ottla.records.codec.DataCodec;
+import io.ottla.records.codec.UnfitData;
 import io.ottla.web.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

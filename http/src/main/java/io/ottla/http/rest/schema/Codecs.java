@@ -1,16 +1,19 @@
 package io.ottla.http.rest.schema;
 
+import io.ottla.records.codec.DataCodec;
+import io.ottla.records.codec.JsonSchemaCodec;
+import io.ottla.records.codec.ProtobufCodec;
 import io.ottla.registry.SchemaRegistry;
+import io.ottla.registry.state.Refused;
 import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.state.SchemaVersion;
+import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.LruCache;
-import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.ParsedSchema;
 import io.ottla.schemas.SchemaType;
 import io.ottla.schemas.avro.AvroSchema;
 import io.ottla.schemas.protobuf.ProtobufSchema;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** Creates and caches the codec of each schema. Thread-safe. */
 final class Codecs {
@@ -37,12 +40,17 @@ final class Codecs {
         ParsedSchema parsed = registry.schemas().read(image, schema);
         return switch (schema.content().type()) {
             case AVRO -> new AvroCodec(((AvroSchema) parsed).schema());
-            case JSON ->
-                new JsonSchemaCodec(
-                        schema.content().text(),
-                        registry.schemas().references(image, schema).stream()
-                                .collect(Collectors.toMap(NamedSchema::name, NamedSchema::text)));
+            case JSON -> jsonSchema(image, schema);
             case PROTOBUF -> new ProtobufCodec(((ProtobufSchema) parsed).file(), schema.isFromLevel1());
         };
+    }
+
+    private DataCodec jsonSchema(RegistryImage image, SchemaVersion schema) {
+        try {
+            return new JsonSchemaCodec(
+                    schema.content().text(), registry.schemas().references(image, schema));
+        } catch (InvalidSchema invalid) {
+            throw Refused.invalidSchema(String.valueOf(invalid.getMessage()));
+        }
     }
 }

@@ -6,7 +6,7 @@ import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.format.SchemaFormats.Encoded;
 import io.ottla.http.rest.format.SchemaFormats.Field;
 import io.ottla.http.rest.format.SchemaFormats.Written;
-import io.ottla.http.rest.schema.DataCodec.UnfitData;
+import io.ottla.records.codec.UnfitData;
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.api.SubjectRights;
 import io.ottla.registry.state.Lookups;
@@ -118,12 +118,6 @@ public final class RegistryFormats implements SchemaFormats {
                     "The schema does not allow null; to send a null " + (field.key() ? "key" : "value")
                             + ", name no schema for it or set ottla.rest." + ALLOW_NULL + "=true");
         }
-    }
-
-    /** The format of the schema that a record names, for {@link #decode}. */
-    public String formatOf(Written written) {
-        SchemaVersion schema = permitted(named(SubjectName.of(written.subject()), written.framed()));
-        return SchemaNames.format(schema.content().type());
     }
 
     @Override

@@ -1,71 +1,139 @@
-import { path, request } from '../../core/api.js';
-import { indentJson, parseSettings, requireJson, toBase64 } from '../../core/format.js';
+import { consoleApi, path, request } from '../../core/api.js';
+import { indentJson, parseSettings } from '../../core/format.js';
 import { usePolling } from '../../core/polling.js';
 import { h } from '../../core/view.js';
-import { topicApi } from '../topics/changes.js';
-import { codeBlock, loaded } from '../../widgets/blocks.js';
+import { loaded, notice } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
+import { jsonView } from '../../widgets/json.js';
 
-const FORMATS = { STRING: 'Text', JSON: 'JSON', SCHEMA: 'JSON, encoded with a schema', BINARY: 'Base64', NULL: 'Null' };
+const PARTS = ['Key', 'Value'];
+const FORMATS = {
+  schema: 'JSON, encoded with a schema',
+  text: 'Text',
+  json: 'JSON',
+  int: 'Int, 4 bytes',
+  long: 'Long, 8 bytes',
+  double: 'Double, 8 bytes',
+  uuid: 'UUID, 16 bytes',
+  hex: 'Hex',
+  base64: 'Base64',
+  null: 'Null',
+};
+const SAME = { same: 'As in the original' };
+const SAMPLE_TIMEOUT_MS = 5000;
 
-function LatestSchema({ subject }) {
-  return loaded(usePolling(path`subjects/${subject}/versions/latest`, 0), ({ version, schema }) =>
-    h('details', null, h('summary', null, `Schema version ${version}`), codeBlock(indentJson(schema))),
+const sampleUrl = (subject) => consoleApi('sample', { subject });
+const usualSubject = (topic, part) => `${topic}-${part.toLowerCase()}`;
+
+/** Shows the schema that will be used, or warns that the topic's schema will not be. */
+function SchemaHint({ subject, used }) {
+  const result = usePolling(sampleUrl(subject), 0);
+  if (!used)
+    return (
+      result.data?.schema &&
+      notice('warning', `The subject ${subject} exists.`, 'Consumers that expect its schema cannot read this format.')
+    );
+  return loaded(result, ({ schema, text, problem }) =>
+    schema
+      ? h('details', null, h('summary', null, `Sample of version ${schema.version}`), jsonView(text))
+      : notice('warning', problem),
   );
 }
 
-function inputs(field, values, part) {
+function inputs(field, values, part, original) {
   const format = values[`${part}Format`];
   const subject = values[`${part}Subject`];
+  const typed = format !== 'null' && format !== 'same';
   return h(
     'div.stack',
     null,
-    field(`${part}Format`, `${part} format`, { options: FORMATS }),
-    format === 'SCHEMA' && [
-      field(`${part}Subject`, `${part} subject`, { required: true }),
-      subject && h(LatestSchema, { subject }),
-    ],
-    format !== 'NULL' && field(part, part, { rows: 6 }),
+    field(`${part}Format`, `${part} format`, { options: { ...(original && SAME), ...FORMATS } }),
+    format === 'schema' && field(`${part}Subject`, `${part} subject`, { required: true }),
+    typed && field(part, part, { rows: 8 }),
+    format === 'schema' && subject && h(SchemaHint, { subject, used: true }),
+    typed && format !== 'schema' && h(SchemaHint, { subject: usualSubject(values.topic, part) }),
   );
 }
 
-/** The key or the value as JSON text. The user's JSON is inserted unparsed, so that long numbers keep their digits. */
-function encode(values, part) {
-  const type = values[`${part}Format`];
-  const data = values[part] ?? '';
-  if (type === 'NULL') return 'null';
-  if (type === 'STRING' || type === 'BINARY') return JSON.stringify({ type, data });
-  const choice = type === 'JSON' ? '"type":"JSON"' : `"subject":${JSON.stringify(values[`${part}Subject`])}`;
-  return `{${choice},"data":${requireJson(data, part)}}`;
+/** What was not edited keeps its bytes, and what was edited keeps its schema. */
+function draftOf(values, part, initial, original) {
+  const [format, subject, text] = [values[`${part}Format`], values[`${part}Subject`], values[part]];
+  const kept = (name) => original && values[name] === initial[name];
+  if (format === 'null') return null;
+  if (kept(`${part}Format`) && kept(`${part}Subject`) && kept(part)) return { format: 'same' };
+  const schema = kept(`${part}Subject`) ? original[part.toLowerCase()]?.schema : null;
+  return { format, text, subject, schema_id: schema?.id, message: schema?.message };
 }
 
-export function produceRecord({ name, partitions }) {
+function produce(title, initial, original) {
   confirmChange({
-    title: `Produce to ${name}`,
+    title,
     effect: 'Appends one record. Consumers see it at once, and it cannot be taken back.',
     verb: 'Produce',
     wide: true,
-    initial: { KeyFormat: 'NULL', ValueFormat: 'STRING', KeySubject: `${name}-key`, ValueSubject: `${name}-value` },
-    fields: (field, values) =>
+    initial,
+    fields: (field, values) => [
       h(
         'div.columns',
         null,
-        inputs(field, values, 'Key'),
-        inputs(field, values, 'Value'),
-        field('partition', 'Partition', {
-          type: 'number',
-          min: 0,
-          max: partitions - 1,
-          placeholder: 'Chosen by the key',
-        }),
-        field('headers', 'Headers', { rows: 2, hint: 'One name=value on each line.' }),
+        original && field('topic', 'Topic', { required: true }),
+        field('partition', 'Partition', { type: 'number', min: 0, placeholder: 'Chosen by the key' }),
       ),
+      h('div.columns', null, PARTS.map((part) => inputs(field, values, part, original))),
+      original && field('headersFormat', 'Headers of the record', { options: { ...SAME, typed: 'Typed' } }),
+      values.headersFormat === 'typed' && field('headers', 'Headers', { rows: 2, hint: 'One name=value on each line.' }),
+    ],
     async run(values) {
-      const headers = parseSettings(values.headers).map((header) => ({ ...header, value: toBase64(header.value) }));
-      const partition = values.partition ? Number(values.partition) : null;
-      const body = `{"partition_id":${partition},"headers":${JSON.stringify(headers)},"key":${encode(values, 'Key')},"value":${encode(values, 'Value')}}`;
-      const written = await request('POST', topicApi(name, '/records'), body);
-      return `Written to partition ${written.partition_id} at offset ${written.offset}.`;
+      const headers = parseSettings(values.headers).map(({ name, value }) => ({ name, text: value }));
+      const written = await request('POST', consoleApi(path`topics/${values.topic.trim()}/records`), {
+        partition: values.partition ? Number(values.partition) : null,
+        key: draftOf(values, 'Key', initial, original),
+        value: draftOf(values, 'Value', initial, original),
+        headers: values.headersFormat === 'typed' ? headers : null,
+        source: original && { topic: original.topic, partition: original.partition, offset: original.offset },
+      });
+      return `Written to partition ${written.partition} at offset ${written.offset}.`;
     },
   });
+}
+
+/** A topic's subject is chosen at once, with a sample. The form reports a registry that does not answer. */
+export async function produceRecord({ name }) {
+  const initial = { topic: name, headersFormat: 'typed' };
+  const prepare = async (part) => {
+    const subject = usualSubject(name, part);
+    const sample = await request('GET', sampleUrl(subject), undefined, AbortSignal.timeout(SAMPLE_TIMEOUT_MS)).catch(() => null);
+    const plain = part === 'Key' ? 'null' : 'text';
+    initial[`${part}Format`] = sample?.schema || (!sample && part === 'Value') ? 'schema' : plain;
+    initial[`${part}Subject`] = subject;
+    initial[part] = indentJson(sample?.text ?? '');
+  };
+  await Promise.all(PARTS.map(prepare));
+  produce(`Produce to ${name}`, initial);
+}
+
+function formatOf(payload) {
+  if (!payload) return 'null';
+  if (payload.truncated || payload.format === 'internal') return 'same';
+  return payload.schema ? 'schema' : payload.format;
+}
+
+/** A topic that Ottla needs is not offered as the target. */
+export function produceAgain({ summary: { name }, purpose }, record) {
+  const isLine = ({ name: header, value }) => value && !value.truncated && !/[\n=]/.test(header) && !value.text.includes('\n');
+  const initial = {
+    topic: purpose ? '' : name,
+    headersFormat: 'same',
+    headers: record.headers
+      .filter((header) => isLine(header) && ['text', 'json'].includes(header.value.format))
+      .map((header) => `${header.name}=${header.value.text}`)
+      .join('\n'),
+  };
+  for (const part of PARTS) {
+    const payload = record[part.toLowerCase()];
+    initial[`${part}Format`] = formatOf(payload);
+    initial[`${part}Subject`] = payload?.schema?.subject ?? usualSubject(name, part);
+    initial[part] = !payload || payload.truncated ? '' : payload.format === 'text' ? payload.text : indentJson(payload.text);
+  }
+  produce('Produce again', initial, { ...record, topic: name });
 }

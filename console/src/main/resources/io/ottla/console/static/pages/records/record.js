@@ -1,56 +1,92 @@
 import { consoleApi, path } from '../../core/api.js';
-import { formatBytes, formatTime, indentJson } from '../../core/format.js';
+import { formatBytes, formatExactTime } from '../../core/format.js';
 import { usePolling } from '../../core/polling.js';
-import { changeQuery } from '../../core/router.js';
-import { h } from '../../core/view.js';
+import { changeQuery, changedUrl } from '../../core/router.js';
+import { h, useState } from '../../core/view.js';
 import { resetOffsets } from '../groups/reset.js';
-import { badge, button, codeBlock, loaded, notice } from '../../widgets/blocks.js';
+import { downloadRecord, sendRecordBack } from './bulk.js';
+import { formatSelects } from './formats.js';
+import { produceAgain } from './produce.js';
+import { badge, button, codeBlock, linkTo, loaded, notice } from '../../widgets/blocks.js';
 import { Modal } from '../../widgets/dialog.js';
-import { querySelect } from '../../widgets/form.js';
+import { jsonView } from '../../widgets/json.js';
 import { proseColumn, table } from '../../widgets/table.js';
 
-export const PAYLOAD_FORMATS = { auto: 'Decoded', text: 'Text', hex: 'Hex' };
+export const placeOf = ({ partition, offset }) => `${partition}:${offset}`;
 
-const HEADERS = [
-  proseColumn('Header', (header) => header.name),
-  proseColumn('Value', ({ value }) => h('code', null, value?.text ?? 'null', value?.truncated && '…')),
-];
-
-function payloadView(title, payload) {
-  if (!payload) return h('h3', null, `${title}: null`);
-  const { format, size, text, problem, truncated } = payload;
-  return [
-    h('div.row', null, h('h3', null, title), badge(format), h('small', null, formatBytes(size))),
-    problem && notice('warning', problem),
-    truncated && notice(null, `Only the start of ${formatBytes(size)} is shown.`, 'Read all of it with ottla consume.'),
-    codeBlock(format === 'text' || format === 'hex' ? text : indentJson(text)),
-  ];
+function headerValue({ value }) {
+  if (!value) return badge('null');
+  if (value.text.includes('\n')) return codeBlock(value.text + (value.truncated ? '…' : ''));
+  return [h('code', null, value.text, value.truncated && '…'), ' ', value.guess && h('span.badge', { title: value.guess }, `${value.format}?`)];
 }
 
-export function RecordDialog({ topic, place, format }) {
-  const [partition, offset] = place.split(':');
-  const result = usePolling(consoleApi(path`topics/${topic}/partitions/${partition}/records/${offset}`, { format }), 0);
-  const close = () => changeQuery({ record: null });
-  return h(
-    Modal,
-    { title: `Partition ${partition}, offset ${offset}`, wide: true, onClose: close },
+const HEADERS = [proseColumn('Header', (header) => header.name), proseColumn('Value', headerValue)];
+
+/** Browsers offer the clipboard only on https and on localhost. */
+function CopyButton({ what, text }) {
+  const [label, setLabel] = useState('Copy');
+  const copy = () => navigator.clipboard.writeText(text).then(() => setLabel('Copied'), () => setLabel('Not allowed'));
+  return navigator.clipboard && button(label, copy, { 'aria-label': `Copy the ${what}`, onBlur: () => setLabel('Copy') });
+}
+
+function schemaName({ id, subject, version, message }) {
+  return h('small', null, subject && [linkTo('schemas', subject), ` version ${version}, `], `schema ${id}`, message && `, ${message}`);
+}
+
+function payloadView(title, payload, absent) {
+  if (!payload) return h('div.row', null, h('h3', null, title), badge(absent));
+  const { format, size, text, problem, guess, truncated, schema } = payload;
+  return [
     h(
       'div.spread',
       null,
-      formatTime(result.data?.timestamp),
-      querySelect('Show as', 'format', format, PAYLOAD_FORMATS),
+      h('div.row', null, h('h3', null, title), badge(format), h('small', null, formatBytes(size)), schema && schemaName(schema)),
+      !truncated && h(CopyButton, { what: title.toLowerCase(), text }),
     ),
-    loaded(result, ({ key, value, headers, header_count: total }) => [
-      payloadView('Key', key),
-      payloadView('Value', value),
-      total > 0 && table('Headers', HEADERS, headers),
-      total > headers.length && h('small', null, `The first ${headers.length} of ${total} headers.`),
-    ]),
+    problem && notice('warning', problem),
+    guess && notice(null, `Reading this as ${format} is a guess.`, guess),
+    truncated && notice(null, `Only the start of ${formatBytes(size)} is shown.`, 'Download has all of it.'),
+    format === 'text' || format === 'hex' ? codeBlock(text) : jsonView(text),
+  ];
+}
+
+function content({ timestamp, key, value, headers, header_count: total }) {
+  return [
+    h('p', null, formatExactTime(timestamp)),
+    payloadView('Key', key, 'no key'),
+    payloadView('Value', value, 'tombstone'),
+    total > 0 && table('Headers', HEADERS, headers),
+    total > headers.length && h('small', null, `The first ${headers.length} of ${total} headers. Download has all.`),
+  ];
+}
+
+/** One record beside the list, with its neighbours in that list a click away. */
+export function RecordPanel({ topic, place, formats, rows }) {
+  const { name } = topic.summary;
+  const [partition, offset] = place.split(':');
+  const result = usePolling(consoleApi(path`topics/${name}/partitions/${partition}/records/${offset}`, formats), 0);
+  const record = result.data;
+  const close = () => changeQuery({ record: null });
+  const index = rows.findIndex((row) => placeOf(row) === place);
+  const turn = (label, row) => button(label, () => location.replace(changedUrl({ record: placeOf(row) })), { disabled: index < 0 || !row });
+  return h(
+    Modal,
+    { title: `Partition ${partition}, offset ${offset}`, onClose: close },
     h(
-      'footer.row',
+      'div.record-panel.spread',
       null,
-      button('Reset a group to here', () => resetOffsets({ topic, partition, offset, to: 'offset' })),
-      button('Close', close),
+      h('div.row', null, turn('Previous', rows[index - 1]), turn('Next', rows[index + 1]), button('Close', close)),
+      h('div.row', null, formatSelects(formats)),
     ),
+    loaded(result, content),
+    record &&
+      h(
+        'footer.row',
+        null,
+        record.dead_letter_of && button('Send back', () => sendRecordBack(name, record)),
+        button('Produce again', () => produceAgain(topic, record)),
+        button('Download', () => downloadRecord(name, record, formats)),
+        button('Reset a group to here', () => resetOffsets({ topic: name, partition, offset, to: 'offset' })),
+      ),
   );
 }

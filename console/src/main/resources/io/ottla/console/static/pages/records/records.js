@@ -1,15 +1,16 @@
-import { consoleApi, path } from '../../core/api.js';
-import { formatBytes, formatCount, formatTime } from '../../core/format.js';
-import { usePolling } from '../../core/polling.js';
+import { formatAmount, formatBytes, formatCount, formatExactTime, inUtc, parseWallClock, showInUtc, wallClock } from '../../core/format.js';
+import { refreshAll } from '../../core/polling.js';
 import { changeQuery, changedUrl } from '../../core/router.js';
 import { h, useState } from '../../core/view.js';
-import { PAYLOAD_FORMATS, RecordDialog } from './record.js';
+import { downloadMatches, sendMatchesBack } from './bulk.js';
+import { formatSelects, formatsOf } from './formats.js';
+import { RecordPanel, placeOf } from './record.js';
+import { isTail, useSearch } from './search.js';
+import { Timeline } from './timeline.js';
 import { badge, button, card, loaded, notice } from '../../widgets/blocks.js';
-import { querySelect, useForm } from '../../widgets/form.js';
-import { Plot } from '../../widgets/plot.js';
+import { useForm } from '../../widgets/form.js';
 import { column, numberColumn, table } from '../../widgets/table.js';
 
-const MAX_LIVE_ROWS = 200;
 const STARTS = {
   newest: 'Newest',
   end: 'The end',
@@ -17,112 +18,136 @@ const STARTS = {
   offset: 'An offset',
   timestamp: 'A time',
 };
-const SPANS = { 15: '15 minutes', 60: '1 hour', 1440: '24 hours', 10080: '7 days' };
-const NO_POINTS = [];
 
-function preview(payload) {
-  if (!payload) return h('span.muted', null, 'null');
-  return [h('code.preview', null, payload.text), payload.problem && h('small.preview', null, payload.problem)];
+function preview(payload, absent) {
+  if (!payload) return badge(absent);
+  return [
+    h(
+      'div.payload',
+      null,
+      h('code.preview', null, payload.text),
+      payload.guess && h('span.badge', { title: payload.guess }, `${payload.format}?`),
+    ),
+    payload.problem && h('small.preview', { title: payload.problem }, payload.problem),
+  ];
 }
 
 const COLUMNS = [
-  column('Time', (row) =>
-    h('a', { href: changedUrl({ record: `${row.partition}:${row.offset}` }) }, formatTime(row.timestamp)),
-  ),
-  numberColumn('Partition', 'partition'),
-  numberColumn('Offset', 'offset'),
-  column('Key', (row) => preview(row.key)),
-  column('Value', (row) => preview(row.value)),
+  column('Time', (row) => h('a', { href: changedUrl({ record: placeOf(row) }) }, formatExactTime(row.timestamp))),
+  numberColumn('Partition', 'partition', String),
+  numberColumn('Offset', 'offset', String),
+  { ...column('Key', (row) => preview(row.key, 'no key')), kind: 'key' },
+  { ...column('Value', (row) => preview(row.value, 'tombstone')), kind: 'value' },
   numberColumn('Size', 'value', (value) => formatBytes(value?.size)),
 ];
 
-function Timeline({ name, partition, minutes = '60' }) {
-  const { data, error } = usePolling(consoleApi(path`topics/${name}/timeline`, { minutes, partition }), 30_000);
-  return h(Plot, {
-    title: 'Timeline',
-    bars: true,
-    points: data?.points ?? NO_POINTS,
-    series: { value: 'records' },
-    tools: [
-      error && badge('unavailable'),
-      data?.offline.length > 0 && badge('partitions offline'),
-      querySelect('Time span', 'minutes', minutes, SPANS),
-    ],
-    onPick: (at) => changeQuery({ from: 'timestamp', at, cursor: null }),
-  });
+/** A click anywhere in a row follows its link, unless it ends a selection. */
+function openRow({ target }) {
+  if (!target.closest('a') && getSelection().isCollapsed) target.closest('tbody tr')?.querySelector('a').click();
 }
 
+const toggle = (label, on, change) => button(label, () => change(!on), { class: 'switch', role: 'switch', 'aria-checked': on });
+
 function Filters({ search }) {
-  const time = formatTime(search.from === 'timestamp' ? Number(search.at) : Date.now()).replace(' ', 'T');
+  const at = Number(search.at);
+  const time = wallClock(search.from === 'timestamp' && at >= 0 && at < 2.5e14 ? at : Math.floor(Date.now() / 1000) * 1000);
   const { field, values, submit } = useForm({ ...search, time, offset: search.from === 'offset' ? search.at : '0' });
-  const apply = ({ from, partition, key, text, offset, time: chosen }) =>
-    changeQuery({ from, partition, key, text, at: { offset, timestamp: Date.parse(chosen) }[from], cursor: null });
+  const apply = ({ from, partition, key, text, where, offset, time: chosen }) =>
+    changeQuery({ from, partition, key, text, where, at: { offset, timestamp: parseWallClock(chosen) }[from], cursor: null });
   return h(
     'form.toolbar',
     { onSubmit: submit(apply) },
     field('from', 'Start at', { options: STARTS }),
     values.from === 'offset' && field('offset', 'Offset', { type: 'number', min: 0, required: true }),
-    values.from === 'timestamp' && field('time', 'Local time', { type: 'datetime-local', step: 1, required: true }),
+    values.from === 'timestamp' &&
+      field('time', inUtc.get() ? 'Time in UTC' : 'Local time', { type: 'datetime-local', step: 0.001, required: true }),
     field('partition', 'Partition', { type: 'number', min: 0, placeholder: 'All' }),
     field('key', 'Key equals'),
     field('text', 'Contains text'),
+    field('where', 'Fields', { placeholder: 'price > 5 and city = Köln' }),
     h('button', null, 'Search'),
   );
 }
 
-function prepend(old, fresh) {
-  if (!old) return fresh;
-  // Older rows are removed when records are missing after them, so that the table has no hidden gap.
-  const overrun = !old.more && fresh.skipped + fresh.dropped > 0;
-  const records = [...fresh.records, ...(overrun ? [] : old.records)];
-  if (old.more) records.sort((one, other) => other.timestamp - one.timestamp);
-  return {
-    ...fresh,
-    records: records.slice(0, MAX_LIVE_ROWS),
-    dropped: old.dropped + fresh.dropped,
-    scanned: old.scanned + fresh.scanned,
-    skipped: old.skipped + fresh.skipped,
-  };
-}
-
-function results({ records, scanned, skipped, dropped, offline, open_transactions: open, more, cursor }, live) {
-  return [
-    offline.length > 0 &&
-      notice('warning', `Partitions without a leader that answers are left out: ${offline.join(', ')}`),
-    table('Records', COLUMNS, records, live ? 'Waiting for records…' : 'No record matches in this range.'),
+function footer(found, tail, onMore) {
+  const { rows, scanned, remaining, undecoded, passed, searching, last } = found;
+  const open = last.open_transactions;
+  return h(
+    'div.pager.padded.spread',
+    null,
     h(
-      'div.pager.padded.spread',
-      null,
-      `${formatCount(records.length)} shown of ${formatCount(scanned)} read.`,
-      skipped > 0 && ` ${formatCount(skipped)} earlier offsets were not read: start at the beginning to search them.`,
-      dropped > 0 && ` ${formatCount(dropped)} earlier matches did not fit.`,
+      'span',
+      { role: searching ? 'status' : undefined },
+      `${formatCount(rows.length)} shown of ${formatCount(scanned)} read.`,
+      passed > 0 && ` The first ${formatAmount(passed, 'row')} made room.`,
       open.length > 0 && ` An open transaction holds back the last records of partition ${open.join(', ')}.`,
-      live && more && ' Still reading: newer records follow.',
-      !live && (more ? button('Continue', () => changeQuery({ cursor })) : ' This is the end.'),
+      undecoded > 0 && ` ${formatAmount(undecoded, 'record')} could not be decoded, and may match after all.`,
+      remaining > 0 ? ` ${formatAmount(remaining, 'offset')} to go.` : ` This is the ${tail ? 'beginning' : 'end'}.`,
     ),
-  ];
+    searching
+      ? h('div.row', null, h('progress', { 'aria-label': 'Search', value: scanned, max: scanned + remaining }), button('Stop', found.stop))
+      : remaining > 0 && button(tail ? 'Older' : 'Continue', onMore),
+  );
 }
 
-export function RecordsTab({ name, query }) {
-  const { from = 'newest', at, partition, key, text, cursor, format = 'auto' } = query;
-  const search = { from, at, partition, key, text, cursor, format };
-  const url = (changes) => consoleApi(path`topics/${name}/records`, { ...search, ...changes });
-  const live = from === 'newest' || from === 'end';
-  const [paused, setPaused] = useState(false);
-  const following = { next: (last) => url({ cursor: last.cursor, limit: MAX_LIVE_ROWS }), merge: prepend };
-  const found = usePolling(url(), live && !paused && !query.record ? 1500 : 0, live ? following : {});
+function emptyText({ searching, remaining }, search, live) {
+  if (searching) return 'Searching…';
+  if (search.from === 'end' && live) return 'Waiting for records…';
+  if (remaining > 0) return 'No record matches so far.';
+  return search.key || search.text || search.where ? 'No record matches.' : 'There is no record here yet.';
+}
+
+function Results({ name, topic, search, formats, query }) {
+  const tail = isTail(search);
+  const [live, setLive] = useState(true);
+  const whole = { ...search, ...formats };
+  const found = useSearch(name, whole, live && !query.record);
+  const { rows = [], error, last } = found;
+  const more = () => {
+    setLive(false);
+    found.more();
+  };
+  // A phone shows the records first.
+  const [unfolded, setUnfolded] = useState(!tail || Boolean(search.key || search.text || search.where || search.partition));
+  const folding = { class: !unfolded && 'wide-only' };
+  const switchZone = (on) => {
+    showInUtc(on);
+    refreshAll();
+  };
   const tools = [
-    querySelect('Show as', 'format', format, PAYLOAD_FORMATS),
-    live && button('Live', () => setPaused(!paused), { 'aria-pressed': !paused }),
+    button('Filter', () => setUnfolded(!unfolded), { class: 'narrow-only', 'aria-expanded': unfolded }),
+    h('div.row', folding, formatSelects(formats), toggle('UTC', inUtc.get(), switchZone)),
+    tail && toggle('Live', live, setLive),
+    rows.some((row) => row.dead_letter_of) && button('Send back', () => sendMatchesBack(name, whole)),
+    button('Download', () => downloadMatches(name, whole)),
   ];
+  const longestKey = Math.max(0, ...rows.map((row) => row.key?.text.length ?? 0));
   return [
-    h(Timeline, { name, partition, minutes: query.minutes }),
     card(
       'Records',
       tools,
-      h(Filters, { key: url(), search }),
-      loaded(found, (data) => results(data, live)),
+      h('div', folding, h(Filters, { key: inUtc.get(), search })),
+      loaded({ data: last, error }, ({ offline }) => [
+        offline.length > 0 && notice('warning', `Partitions without a leader that answers are left out: ${offline.join(', ')}`),
+        h(
+          'div.records',
+          { class: longestKey > 10 && 'long-keys', onClick: openRow },
+          table('Records', COLUMNS, rows, emptyText(found, search, live)),
+        ),
+        footer(found, tail, more),
+      ]),
     ),
-    query.record && h(RecordDialog, { topic: name, place: query.record, format }),
+    query.record && h(RecordPanel, { topic, place: query.record, formats, rows }),
+  ];
+}
+
+export function RecordsTab({ name, query, topic }) {
+  const { from = 'newest', at, partition, key, text, where, cursor } = query;
+  const search = { from, at, partition, key, text, where, cursor };
+  const formats = formatsOf(query);
+  inUtc.use();
+  return [
+    h(Timeline, { name, partition, minutes: query.minutes }),
+    h(Results, { key: JSON.stringify([search, formats]), name, topic, search, formats, query }),
   ];
 }

@@ -1,0 +1,199 @@
+package io.ottla.console.api;
+
+import akka.actor.typed.DispatcherSelector;
+import io.ottla.console.records.LogRanges;
+import io.ottla.http.rest.schema.RegistryCatalog;
+import io.ottla.parts.PartContext;
+import io.ottla.records.Format;
+import io.ottla.records.RecordDecoder;
+import io.ottla.records.SchemaCatalog;
+import io.ottla.records.codec.UnfitData;
+import io.ottla.records.search.Range;
+import io.ottla.records.search.RangeReader;
+import io.ottla.registry.api.RegistryPart;
+import io.ottla.web.endpoint.AclResource;
+import io.ottla.web.endpoint.Call;
+import io.ottla.web.endpoint.HttpError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads, decodes and writes records with the rights of a caller. The methods block. */
+final class RecordAccess implements AutoCloseable {
+    private static final int MAX_DECODED_MIB = 1;
+    private static final int CLIENT_IDLE_SECONDS = 40;
+    private static final long TIMEOUT_MS = Backend.TIMEOUT.toMillis();
+    private static final Map<String, Object> CONSUMER = Map.of(
+            "isolation.level",
+            "read_committed",
+            "auto.offset.reset",
+            "earliest",
+            "allow.auto.create.topics",
+            false,
+            "enable.metrics.push",
+            false,
+            "fetch.max.wait.ms",
+            20,
+            "fetch.max.bytes",
+            2 << 20,
+            "max.partition.fetch.bytes",
+            256 << 10,
+            "max.poll.records",
+            2_000,
+            "default.api.timeout.ms",
+            (int) TIMEOUT_MS);
+    private static final Map<String, Object> PRODUCER = Map.of(
+            "linger.ms",
+            0,
+            "enable.metrics.push",
+            false,
+            "max.request.size",
+            32 << 20,
+            "max.block.ms",
+            TIMEOUT_MS,
+            "request.timeout.ms",
+            (int) TIMEOUT_MS,
+            "delivery.timeout.ms",
+            2 * (int) TIMEOUT_MS);
+
+    private final Backend backend;
+    private final IdleClients<Consumer<byte[], byte[]>> consumers;
+    private final IdleClients<Producer<byte[], byte[]>> producers;
+
+    RecordAccess(Backend backend) {
+        this.backend = backend;
+        PartContext node = backend.node();
+        Executor later = CompletableFuture.delayedExecutor(
+                CLIENT_IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                node.system().dispatchers().lookup(DispatcherSelector.blocking()));
+        AtomicInteger number = new AtomicInteger();
+        Supplier<String> clientId =
+                () -> "ottla-console-records-" + node.peers().ownId() + "-" + number.incrementAndGet();
+        consumers = new IdleClients<>(caller -> node.clients().as(caller).consumer(clientId.get(), CONSUMER), later);
+        producers = new IdleClients<>(caller -> node.clients().as(caller).producer(clientId.get(), PRODUCER), later);
+    }
+
+    /** Turns the refusals of decoders and encoders into HTTP's. */
+    static <R> R refusing(Supplier<R> work) {
+        try {
+            return work.get();
+        } catch (UnfitData | SchemaCatalog.Missing refusal) {
+            throw HttpError.of(400, String.valueOf(refusal.getMessage()));
+        } catch (SchemaCatalog.Unavailable outage) {
+            throw HttpError.of(503, String.valueOf(outage.getMessage()));
+        }
+    }
+
+    /** Looking at records must not create the registry's topic. */
+    SchemaCatalog schemas(Call call) {
+        return backend.hasSchemas()
+                ? new RegistryCatalog(RegistryPart.registry(backend.node()), call.rights())
+                : SchemaCatalog.EMPTY;
+    }
+
+    RecordDecoder decoder(Call call) {
+        return new RecordDecoder(
+                format(call, "key_format"), format(call, "value_format"), schemas(call), MAX_DECODED_MIB);
+    }
+
+    private static Format format(Call call, String parameter) {
+        String[] labels = Stream.of(Format.values()).map(Format::label).toArray(String[]::new);
+        return Format.labelled(
+                        Parameters.choice(call, call.query(parameter).isPresent() ? parameter : "format", labels))
+                .orElseThrow();
+    }
+
+    <R> R reading(Call call, Function<RangeReader, R> work) {
+        return consumers.use(call.caller(), consumer -> {
+            try {
+                return work.apply(RangeReader.of(consumer));
+            } finally {
+                // This frees what was fetched ahead.
+                consumer.unsubscribe();
+            }
+        });
+    }
+
+    /** The committed record at an offset. */
+    ConsumerRecord<byte[], byte[]> recordAt(Call call, String topic, int number, long offset) {
+        TopicPartition partition = new TopicPartition(topic, number);
+        LogRanges logs =
+                backend.read(call, topic, backend.partitions(topic, Optional.of((long) number)), LogRanges::stable);
+        if (logs.ends().isEmpty()) {
+            throw unanswered();
+        }
+        return reading(call, reader -> recordAt(reader, logs, partition, offset));
+    }
+
+    static ConsumerRecord<byte[], byte[]> recordAt(
+            RangeReader reader, LogRanges logs, TopicPartition partition, long offset) {
+        List<ConsumerRecord<byte[], byte[]>> found = new ArrayList<>();
+        long deadline = System.nanoTime() + Backend.TIMEOUT.toNanos();
+        if (logs.clamp(partition, offset) == offset && offset < logs.end(partition)) {
+            Map<TopicPartition, Long> reached = reader.read(
+                    Map.of(partition, new Range(offset, offset + 1)),
+                    found::add,
+                    () -> System.nanoTime() - deadline > 0);
+            if (reached.containsValue(offset)) {
+                throw unanswered();
+            }
+        }
+        return found.stream()
+                .findFirst()
+                .orElseThrow(() -> HttpError.of(
+                        404, "Offset " + offset + " has no record: it was deleted, compacted or not committed"));
+    }
+
+    private static HttpError unanswered() {
+        return HttpError.of(503, "The partition has no leader that answers; retry");
+    }
+
+    /** Returns when the record is acknowledged. */
+    @SuppressWarnings("NullAway") // Kafka's producer takes null keys and values.
+    RecordMetadata send(Call call, ProducerRecord<byte @Nullable [], byte @Nullable []> record) {
+        call.rights().require(AclOperation.WRITE, AclResource.topic(record.topic()));
+        backend.partitions(
+                record.topic(), Optional.ofNullable(record.partition()).map(Long::valueOf));
+        return producers.use(call.caller(), producer -> {
+            try {
+                return producer.send(record).get();
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof TimeoutException) {
+                    throw HttpError.of(
+                            504,
+                            "The record was not acknowledged in time; check whether it was written before you retry");
+                }
+                throw e.getCause() instanceof KafkaException refusal ? refusal : new KafkaException(e.getCause());
+            } catch (InterruptedException e) {
+                throw new InterruptException(e);
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        consumers.close();
+        producers.close();
+    }
+}

@@ -1,0 +1,122 @@
+package io.ottla.console.records;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ottla.records.Format;
+import io.ottla.records.KnownSchema;
+import io.ottla.records.SchemaCatalog;
+import io.ottla.records.codec.Bytes;
+import io.ottla.records.codec.JsonData;
+import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.Framing;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record that somebody has typed, or edited from another.
+ *
+ * @param headers null for those of the source
+ * @param source the record that it was edited from
+ */
+public record RecordDraft(
+        @Nullable Integer partition,
+        @Nullable Part key,
+        @Nullable Part value,
+        @Nullable List<TypedHeader> headers,
+        @Nullable Place source) {
+    /**
+     * A key or a value.
+     *
+     * @param format {@code schema}, {@code json}, {@code base64}, {@code same} for the bytes of the source, or a {@link Format}
+     * @param schemaId chooses the schema in place of the subject's newest
+     */
+    public record Part(
+            @Nullable String format,
+            @Nullable String text,
+            @Nullable String subject,
+            @Nullable Integer schemaId,
+            @Nullable String message) {}
+
+    /** A header with a text. */
+    public record TypedHeader(
+            @Nullable String name, @Nullable String text) {}
+
+    /** Where a record is. */
+    public record Place(@Nullable String topic, int partition, long offset) {}
+
+    /**
+     * The record to send.
+     *
+     * @throws UnfitData if a part is not of its format
+     */
+    public ProducerRecord<byte @Nullable [], byte @Nullable []> encode(
+            String topic, SchemaCatalog schemas, Optional<ConsumerRecord<byte[], byte[]>> original) {
+        RecordHeaders written = new RecordHeaders();
+        if (headers == null) {
+            original.ifPresent(record -> record.headers().forEach(written::add));
+        }
+        for (TypedHeader header : headers == null ? List.<TypedHeader>of() : headers) {
+            if (header == null || header.name() == null) {
+                throw new UnfitData("A header needs a name");
+            }
+            written.add(
+                    header.name(), header.text() == null ? null : header.text().getBytes(UTF_8));
+        }
+        return new ProducerRecord<>(
+                topic,
+                partition,
+                encode(true, topic, schemas, original, written),
+                encode(false, topic, schemas, original, written),
+                written);
+    }
+
+    private byte @Nullable [] encode(
+            boolean isKey,
+            String topic,
+            SchemaCatalog schemas,
+            Optional<ConsumerRecord<byte[], byte[]>> original,
+            RecordHeaders written) {
+        Part part = isKey ? key : value;
+        String naming = Framing.header(isKey);
+        if (part != null && "same".equals(part.format())) {
+            ConsumerRecord<byte[], byte[]> record =
+                    original.orElseThrow(() -> new UnfitData("The format 'same' needs a source"));
+            Optional.ofNullable(record.headers().lastHeader(naming)).ifPresent(header -> {
+                if (headers != null) {
+                    written.remove(naming).add(header);
+                }
+            });
+            return isKey ? record.key() : record.value();
+        }
+        // That header would name the schema of the former bytes.
+        written.remove(naming);
+        try {
+            return part == null ? null : bytes(part, topic + (isKey ? "-key" : "-value"), schemas);
+        } catch (UnfitData | SchemaCatalog.Missing refusal) {
+            throw new UnfitData((isKey ? "Key: " : "Value: ") + refusal.getMessage());
+        }
+    }
+
+    private static byte[] bytes(Part part, String usualSubject, SchemaCatalog schemas) {
+        String text = Objects.requireNonNullElse(part.text(), "");
+        String format = Objects.requireNonNullElse(part.format(), "text");
+        String subject = Objects.requireNonNullElse(part.subject(), usualSubject);
+        Integer id = part.schemaId();
+        return switch (format) {
+            case "schema" ->
+                new KnownSchema(id == null ? schemas.latest(subject) : schemas.byId(subject, id))
+                        .write(JsonData.require(text), part.message());
+            case "json" -> JsonData.text(JsonData.require(text)).getBytes(UTF_8);
+            case "base64" -> Bytes.of(JsonData.NODES.objectNode().put("base64", text.replaceAll("\\s", "")), "");
+            default ->
+                Format.labelled(format)
+                        .orElseThrow(() -> new UnfitData("there is no format " + format))
+                        .write(text);
+        };
+    }
+}

@@ -1,0 +1,87 @@
+package io.ottla.records;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ottla.records.codec.Bytes;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** The headers that Spring, Connect, Streams, Quarkus and share groups add to a record that failed. */
+public final class DeadLetters {
+    /** The starts of the headers that end in "topic" and "partition". */
+    private static final List<String> ORIGINS = List.of(
+            "kafka_dlt-original-",
+            "kafka_original-",
+            "x-original-",
+            "__connect.errors.",
+            "__streams.errors.",
+            "__dlq.errors.",
+            "dead-letter-");
+
+    private static final Pattern OF_FAILURE = Pattern.compile(
+            "(kafka_dlt-|kafka_original-|kafka_(key-)?exception-|retry_topic-|x-(original|exception)-|__(connect|streams|dlq)\\.errors\\.|dead-letter-).*"
+                    + "|kafka_deliveryAttempt|springDeserializerException(Key|Value)");
+    private static final Pattern NUMBER = Pattern.compile(
+            "(kafka_dlt-|kafka_|x-)original-(partition|offset|timestamp)|retry_topic-(attempts|backoff-timestamp|original-timestamp)|kafka_deliveryAttempt");
+
+    private DeadLetters() {}
+
+    /** The topic in which the record first failed. */
+    public static Optional<String> origin(ConsumerRecord<?, ?> record) {
+        return first(record, "topic")
+                .flatMap(header -> Bytes.printable(header.value()))
+                .filter(topic -> !topic.isEmpty());
+    }
+
+    /**
+     * The record as it was before it failed.
+     *
+     * @param partitions how many the topic has; the record returns to its partition if that exists
+     */
+    public static ProducerRecord<byte @Nullable [], byte @Nullable []> restored(
+            ConsumerRecord<byte[], byte[]> record, String topic, int partitions) {
+        Integer partition = first(record, "partition")
+                .map(header -> number(header).orElseGet(() -> new String(header.value(), UTF_8)))
+                .filter(text -> text.matches("\\d{1,9}"))
+                .map(Integer::valueOf)
+                .filter(number -> number < partitions)
+                .orElse(null);
+        List<Header> own = Stream.of(record.headers().toArray())
+                .filter(header -> !OF_FAILURE.matcher(header.key()).matches())
+                .toList();
+        return new ProducerRecord<>(topic, partition, record.key(), record.value(), own);
+    }
+
+    /** The number in a header that Spring writes as big-endian bytes. */
+    static Optional<String> number(Header header) {
+        byte[] bytes = header.value();
+        boolean binary = bytes != null
+                && bytes.length > 0
+                && bytes.length <= Long.BYTES
+                && NUMBER.matcher(header.key()).matches();
+        // Other programs set the same headers as text.
+        return binary && !new String(bytes, UTF_8).matches("\\d+")
+                ? Optional.of(new BigInteger(bytes).toString())
+                : Optional.empty();
+    }
+
+    /** Spring appends such headers at each failure. */
+    private static Optional<Header> first(ConsumerRecord<?, ?> record, String part) {
+        for (Header header : record.headers()) {
+            String name = header.key();
+            if (header.value() != null
+                    && name.endsWith(part)
+                    && ORIGINS.contains(name.substring(0, name.length() - part.length()))) {
+                return Optional.of(header);
+            }
+        }
+        return Optional.empty();
+    }
+}

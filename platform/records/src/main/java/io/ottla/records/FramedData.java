@@ -1,0 +1,116 @@
+package io.ottla.records;
+
+import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.Framing;
+import io.ottla.schemas.LruCache;
+import io.ottla.schemas.MalformedRecord;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes keys and values that may name a schema. It does not repeat a lookup that failed, because each one waits. */
+final class FramedData {
+    private static final int ID_FRAME_BYTES = 5;
+    private static final int GUID_FRAME_BYTES = 17;
+    private static final int CACHED_LOOKUPS = 1_000;
+    private static final int QUOTED_CHARS = 200;
+
+    /** Registries count their ids up from 1 or 100,000. The second byte of a larger long or of a UUID is seldom zero. */
+    private static final int LIKELY_ID_LIMIT = 1 << 24;
+
+    private final SchemaCatalog catalog;
+    private final int maxDecodedMib;
+    private final LruCache<List<Object>, Lookup> lookups = new LruCache<>(CACHED_LOOKUPS);
+    private SchemaCatalog.@Nullable Unavailable outage;
+
+    private record Lookup(@Nullable KnownSchema schema, String problem) {}
+
+    FramedData(SchemaCatalog catalog, int maxDecodedMib) {
+        this.catalog = catalog;
+        this.maxDecodedMib = maxDecodedMib;
+    }
+
+    Optional<SchemaCatalog.Unavailable> outage() {
+        return Optional.ofNullable(outage);
+    }
+
+    /** {@code header} names the schema if the bytes do not. */
+    Payload show(String subject, byte @Nullable [] header, byte[] bytes) {
+        if (header == null && !looksFramed(bytes)) {
+            return Guesses.of(bytes);
+        }
+        boolean mayBeOther = header == null && mayBeNumberOrUuid(bytes);
+        try {
+            ByteBuffer data = ByteBuffer.wrap(Framing.join(header, bytes));
+            KnownSchema schema = Framing.read(
+                    data,
+                    id -> find(subject, id, () -> catalog.byId(subject, id)),
+                    guid -> find(subject, guid, () -> catalog.byGuid(subject, guid)));
+            if (bytes.length > (long) maxDecodedMib << 20) {
+                throw new UnfitData("it is larger than " + maxDecodedMib + " MiB");
+            }
+            Payload decoded = schema.read(subject, data, bytes.length);
+            // Every subject naming strategy but the topic's leaves it open which reading is meant.
+            return mayBeOther && !schema.isIn(subject) ? bothReadings(decoded, bytes) : decoded;
+        } catch (UnfitData | SchemaCatalog.Missing | MalformedRecord failure) {
+            String reason = (failure instanceof MalformedRecord ? "the record " : "") + failure.getMessage();
+            return mayBeOther
+                    ? Guesses.ofBinary(bytes).asGuess("It may also name a schema, but " + lowered(reason))
+                    : Guesses.of(bytes).withProblem("Not decoded: " + lowered(reason));
+        }
+    }
+
+    private static Payload bothReadings(Payload decoded, byte[] bytes) {
+        int id = Objects.requireNonNull(decoded.schema()).id();
+        Payload plain = Guesses.ofBinary(bytes);
+        return bytes.length == Long.BYTES
+                ? plain.asGuess("With schema " + id + ", which is not of this topic: "
+                        + Payload.prefix(decoded.text(), QUOTED_CHARS))
+                : decoded.asGuess("As a " + plain.format() + ": " + plain.text());
+    }
+
+    private static String lowered(String sentence) {
+        return sentence.startsWith("The ") ? "t" + sentence.substring(1) : sentence;
+    }
+
+    private KnownSchema find(String subject, Object name, Supplier<SchemaCatalog.Entry> ask) {
+        Lookup lookup = lookups.get(List.of(subject, name), unused -> lookUp(ask));
+        KnownSchema schema = lookup.schema();
+        if (schema == null) {
+            throw new SchemaCatalog.Missing(lookup.problem());
+        }
+        return schema;
+    }
+
+    private Lookup lookUp(Supplier<SchemaCatalog.Entry> ask) {
+        try {
+            if (outage == null) {
+                return new Lookup(new KnownSchema(ask.get()), "");
+            }
+        } catch (SchemaCatalog.Missing missing) {
+            return new Lookup(null, String.valueOf(missing.getMessage()));
+        } catch (SchemaCatalog.Unavailable unavailable) {
+            outage = unavailable;
+        }
+        return new Lookup(null, String.valueOf(outage.getMessage()));
+    }
+
+    /** A small long also starts with a zero byte, but would name the schema 0. */
+    private static boolean looksFramed(byte[] bytes) {
+        if (bytes.length >= GUID_FRAME_BYTES && bytes[0] == 1) {
+            return true;
+        }
+        int id = bytes.length >= ID_FRAME_BYTES && bytes[0] == 0
+                ? ByteBuffer.wrap(bytes).getInt(1)
+                : 0;
+        return id > 0 && (id < LIKELY_ID_LIMIT || !mayBeNumberOrUuid(bytes));
+    }
+
+    private static boolean mayBeNumberOrUuid(byte[] bytes) {
+        return bytes.length == Long.BYTES
+                || (bytes.length == 2 * Long.BYTES && Guesses.ofBinary(bytes).guess() != null);
+    }
+}

@@ -1,0 +1,84 @@
+package io.ottla.records;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.records.codec.JsonData;
+import io.ottla.records.codec.PlainCodec;
+import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.DataRules;
+import io.ottla.schemas.Framing;
+import io.ottla.schemas.InvalidSchema;
+import io.ottla.schemas.SchemaType;
+import java.nio.ByteBuffer;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/** A parsed schema of the registry, which reads and writes keys and values. */
+public final class KnownSchema {
+    private final SchemaCatalog.Entry entry;
+    private final PlainCodec codec;
+
+    /**
+     * Parses the schema.
+     *
+     * @throws SchemaCatalog.Missing if it cannot be parsed
+     */
+    public KnownSchema(SchemaCatalog.Entry entry) {
+        this.entry = entry;
+        try {
+            codec = PlainCodec.of(entry.type(), entry.text(), entry.references(), entry.fromLevel1());
+        } catch (InvalidSchema invalid) {
+            throw new SchemaCatalog.Missing("schema " + entry.id() + " cannot be read: " + invalid.getMessage());
+        }
+    }
+
+    /**
+     * The schema's id, followed by the data.
+     *
+     * @param message the Protobuf message; null for the first of the file
+     * @throws UnfitData with the path of a field that does not fit
+     */
+    public byte[] write(JsonNode data, @Nullable String message) {
+        requireNoRule(DataRules.WRITE);
+        try {
+            return Framing.withId(entry.id(), codec.write(new PlainCodec.Data(data, message)));
+        } catch (InvalidSchema invalid) {
+            throw new UnfitData("schema " + entry.id() + " cannot check data: " + invalid.getMessage());
+        }
+    }
+
+    /** Data that shows the fields. */
+    public String sample() {
+        return JsonData.text(codec.sample());
+    }
+
+    /** Its id, and its version in this subject or else in another. */
+    public Payload.Source source(String subject, @Nullable String message) {
+        SortedMap<String, Integer> versions = entry.versions();
+        String named =
+                isIn(subject) ? subject : versions.keySet().stream().findFirst().orElse(null);
+        return new Payload.Source(entry.id(), named, named == null ? null : versions.get(named), message);
+    }
+
+    boolean isIn(String subject) {
+        return entry.versions().containsKey(subject);
+    }
+
+    Payload read(String subject, ByteBuffer data, int size) {
+        requireNoRule(DataRules.READ);
+        PlainCodec.Data read = codec.read(data);
+        String format = entry.type() == SchemaType.JSON
+                ? "jsonschema"
+                : entry.type().name().toLowerCase(Locale.ROOT);
+        return new Payload(
+                format, size, JsonData.text(read.json()), false, null, null, source(subject, read.message()));
+    }
+
+    private void requireNoRule(DataRules rules) {
+        rules.firstRequired(entry.ruleSet(), Map.of()).ifPresent(rule -> {
+            throw new UnfitData(
+                    "schema " + entry.id() + " has " + rule + ", which only a client with its executor can follow");
+        });
+    }
+}

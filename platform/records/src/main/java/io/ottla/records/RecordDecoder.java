@@ -1,0 +1,94 @@
+package io.ottla.records;
+
+import io.ottla.records.codec.JsonData;
+import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.Framing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** Turns records into text. Bytes that cannot be decoded are shown as they are, with the reason. For one thread. */
+public final class RecordDecoder {
+    private static final List<TopicFormat> TOPIC_FORMATS =
+            ServiceLoader.load(TopicFormat.class, TopicFormat.class.getClassLoader()).stream()
+                    .map(ServiceLoader.Provider::get)
+                    .toList();
+
+    private final Format keys;
+    private final Format values;
+    private final FramedData framed;
+
+    /**
+     * A decoder.
+     *
+     * @param maxDecodedMib larger keys and values are not decoded with their schema, because their JSON takes many times the memory
+     */
+    public RecordDecoder(Format keys, Format values, SchemaCatalog schemas, int maxDecodedMib) {
+        this.keys = keys;
+        this.values = values;
+        framed = new FramedData(schemas, maxDecodedMib);
+    }
+
+    /** The whole record as text. */
+    public ShownRecord show(ConsumerRecord<byte[], byte[]> record) {
+        List<ShownRecord.ShownHeader> headers = new ArrayList<>();
+        record.headers()
+                .forEach(header -> headers.add(
+                        new ShownRecord.ShownHeader(header.key(), header.value() == null ? null : show(header))));
+        return new ShownRecord(
+                record.partition(),
+                record.offset(),
+                record.timestamp(),
+                show(record, true),
+                show(record, false),
+                headers,
+                headers.size(),
+                DeadLetters.origin(record).orElse(null));
+    }
+
+    /** Why the registry could not be asked for a record so far. */
+    public Optional<SchemaCatalog.Unavailable> outage() {
+        return framed.outage();
+    }
+
+    private Payload show(Header header) {
+        byte[] bytes = header.value();
+        if (values == Format.HEX) {
+            return Payload.hex(bytes);
+        }
+        return DeadLetters.number(header)
+                .map(number -> Payload.of("long", bytes, number))
+                .orElseGet(() -> Guesses.of(bytes));
+    }
+
+    private @Nullable Payload show(ConsumerRecord<byte[], byte[]> record, boolean key) {
+        byte[] bytes = key ? record.key() : record.value();
+        Format format = key ? keys : values;
+        if (bytes == null || format != Format.AUTO) {
+            return bytes == null ? null : format.show(bytes);
+        }
+        for (TopicFormat own : TOPIC_FORMATS) {
+            if (own.covers(record.topic()) && record.key() != null) {
+                return show(own, record, key);
+            }
+        }
+        Header naming = record.headers().lastHeader(Framing.header(key));
+        return framed.show(record.topic() + (key ? "-key" : "-value"), naming == null ? null : naming.value(), bytes);
+    }
+
+    private static Payload show(TopicFormat format, ConsumerRecord<byte[], byte[]> record, boolean key) {
+        byte[] bytes = key ? record.key() : record.value();
+        try {
+            TopicFormat.Read read = format.read(record.topic(), record.key(), key ? null : bytes);
+            return Payload.of(
+                    "internal", bytes, JsonData.text(key ? read.key() : Objects.requireNonNull(read.value())));
+        } catch (UnfitData unfit) {
+            return Payload.hex(bytes).withProblem("Not decoded: " + unfit.getMessage());
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.ottla.records;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.schemas.NamedSchema;
+import io.ottla.schemas.SchemaType;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Finds schemas in a registry, with the rights of one user. The methods block, and throw {@link Missing} or {@link Unavailable}. */
+public interface SchemaCatalog {
+    /** The catalog of a cluster in which nobody has registered a schema. */
+    SchemaCatalog EMPTY = new SchemaCatalog() {
+        @Override
+        public Entry byId(String subject, int id) {
+            throw new Missing("there is no schema " + id);
+        }
+
+        @Override
+        public Entry byGuid(String subject, UUID guid) {
+            throw new Missing("there is no schema " + guid);
+        }
+
+        @Override
+        public Entry latest(String subject) {
+            throw new Missing("there is no subject " + subject);
+        }
+    };
+
+    /** The schema with an id in the context of a subject. */
+    Entry byId(String subject, int id);
+
+    /** The schema with a guid. */
+    Entry byGuid(String subject, UUID guid);
+
+    /** The newest version of a subject. */
+    Entry latest(String subject);
+
+    /**
+     * A schema with all that its data needs.
+     *
+     * @param fromLevel1 whether it was registered at {@code ottla.version} 1
+     * @param versions its version in each subject that has it
+     */
+    record Entry(
+            int id,
+            SchemaType type,
+            String text,
+            List<NamedSchema> references,
+            @Nullable JsonNode ruleSet,
+            boolean fromLevel1,
+            SortedMap<String, Integer> versions) {}
+
+    /** The registry has no such schema for this user. */
+    final class Missing extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** With a message for the user. */
+        public Missing(String message) {
+            super(message, null, false, false);
+        }
+    }
+
+    /** The registry gives no answer. */
+    final class Unavailable extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** With a message for the user. */
+        public Unavailable(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.ottla.records.codec;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.util.Optional;
+
+/** The JSON of keys and values. Numbers keep their digits; nesting and lengths are bounded. */
+public final class JsonData {
+    /** Creates the nodes of trees. */
+    public static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    private static final int MAX_DEPTH = 500;
+    private static final int MAX_TEXT = 64 << 20;
+    private static final int MAX_PLAIN_SCALE = 100;
+    private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(MAX_DEPTH)
+                            .maxStringLength(MAX_TEXT)
+                            .build())
+                    .build())
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .build();
+
+    private JsonData() {}
+
+    /** The document in these bytes; empty if they are not exactly one. */
+    public static Optional<JsonNode> parse(byte[] bytes) {
+        try {
+            return Optional.ofNullable(MAPPER.readTree(bytes)).filter(node -> !node.isMissingNode());
+        } catch (IOException | NumberFormatException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether the bytes are exactly one document. Builds no tree. */
+    public static boolean isValid(byte[] bytes) {
+        try (JsonParser parser = MAPPER.createParser(bytes)) {
+            return parser.nextToken() != null && parser.skipChildren().nextToken() == null;
+        } catch (IOException malformed) {
+            return false;
+        }
+    }
+
+    /**
+     * The document that somebody wrote.
+     *
+     * @throws UnfitData with the place of the mistake
+     */
+    public static JsonNode require(String text) {
+        try {
+            JsonNode node = MAPPER.reader()
+                    .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .readTree(text);
+            if (node.isMissingNode()) {
+                throw new UnfitData("the text is empty, but must be JSON");
+            }
+            return node;
+        } catch (JsonProcessingException e) {
+            JsonLocation at = e.getLocation();
+            String line = at == null || at.getLineNr() < 2 ? "" : "line " + at.getLineNr() + ", ";
+            String place = at == null ? "" : " at " + line + "column " + at.getColumnNr();
+            throw new UnfitData("the text is not JSON" + place + ": "
+                    + e.getOriginalMessage().replaceAll(" \\((start marker|bound as).*", ""));
+        } catch (NumberFormatException e) {
+            throw new UnfitData("the text has a number that is too large");
+        }
+    }
+
+    /** A tree as UTF-8. */
+    public static byte[] bytes(JsonNode value) {
+        try {
+            return MAPPER.writeValueAsBytes(value);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A tree on one line. A small decimal has its zeros instead of an exponent. */
+    public static String text(JsonNode value) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator out = new PlainDecimals(MAPPER.createGenerator(text))) {
+            MAPPER.writeTree(out, value);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
+    }
+
+    private static final class PlainDecimals extends JsonGeneratorDelegate {
+        PlainDecimals(JsonGenerator target) {
+            super(target, false);
+        }
+
+        @Override
+        public void writeNumber(BigDecimal number) throws IOException {
+            boolean plain = number.scale() > 0 && number.scale() <= MAX_PLAIN_SCALE;
+            delegate.writeNumber(plain ? number.toPlainString() : number.toString());
+        }
+    }
+}

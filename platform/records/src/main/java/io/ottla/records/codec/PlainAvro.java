@@ -1,0 +1,81 @@
+package io.ottla.records.codec;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+import org.apache.avro.Schema;
+
+/** Avro as plain JSON. A schema that is just {@code bytes} has no length before them, as Confluent's serializer writes it. */
+record PlainAvro(Schema schema) implements PlainCodec {
+    private static final int SAMPLE_DEPTH = 8;
+
+    @Override
+    public Data read(ByteBuffer bytes) {
+        byte[] all = new byte[bytes.remaining()];
+        bytes.get(all);
+        return new Data(
+                schema.getType() == Schema.Type.BYTES
+                        ? AvroMeanings.ofBytes(schema, all)
+                        : AvroReader.read(schema, all),
+                null);
+    }
+
+    @Override
+    public byte[] write(Data data) {
+        return schema.getType() == Schema.Type.BYTES
+                ? AvroMeanings.toBytes(schema, data.json(), "")
+                : AvroWriter.write(schema, data.json());
+    }
+
+    @Override
+    public JsonNode sample() {
+        return sample(schema, new HashSet<>());
+    }
+
+    /** {@code open} has the records around this place, so that a record that contains itself ends. */
+    private static JsonNode sample(Schema type, Set<String> open) {
+        return switch (type.getType()) {
+            case RECORD -> sampleRecord(type, open);
+            case UNION ->
+                type.getTypes().stream()
+                        .filter(branch -> branch.getType() != Schema.Type.NULL && mayEnter(branch, open))
+                        .findFirst()
+                        .map(branch -> sample(branch, open))
+                        .orElse(NullNode.instance);
+            case ARRAY ->
+                mayEnter(type.getElementType(), open)
+                        ? JsonData.NODES.arrayNode().add(sample(type.getElementType(), open))
+                        : JsonData.NODES.arrayNode();
+            case MAP -> JsonData.NODES.objectNode();
+            case ENUM ->
+                TextNode.valueOf(type.getEnumSymbols().stream().findFirst().orElse(""));
+            case BYTES, FIXED -> AvroMeanings.sampleOfBytes(type);
+            case STRING -> TextNode.valueOf(AvroMeanings.isUuid(type) ? new UUID(0, 0).toString() : "");
+            case INT, LONG -> AvroTimes.show(type, 0);
+            case FLOAT, DOUBLE -> DoubleNode.valueOf(0);
+            case BOOLEAN -> BooleanNode.FALSE;
+            case NULL -> NullNode.instance;
+        };
+    }
+
+    private static boolean mayEnter(Schema type, Set<String> open) {
+        return open.size() < SAMPLE_DEPTH && !open.contains(type.getFullName());
+    }
+
+    private static JsonNode sampleRecord(Schema type, Set<String> open) {
+        ObjectNode fields = JsonData.NODES.objectNode();
+        if (mayEnter(type, open)) {
+            open.add(type.getFullName());
+            type.getFields().forEach(field -> fields.set(field.name(), sample(field.schema(), open)));
+            open.remove(type.getFullName());
+        }
+        return fields;
+    }
+}

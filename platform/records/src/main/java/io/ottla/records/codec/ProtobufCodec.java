@@ -1,0 +1,132 @@
+package io.ottla.records.codec;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UninitializedMessageException;
+import com.google.protobuf.util.JsonFormat;
+import io.ottla.schemas.Framing;
+import io.ottla.schemas.MalformedRecord;
+import io.ottla.schemas.protobuf.DynamicMessages;
+import io.ottla.schemas.protobuf.MessageIndexes;
+import io.ottla.schemas.protobuf.PlainTypes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Converts between Protobuf's JSON mapping and a message behind its indexes. Encodes the first message of the file. */
+public final class ProtobufCodec implements DataCodec {
+    private final FileDescriptor file;
+    private final FileDescriptor plainAny;
+    private final List<FileDescriptor> acceptedForms;
+    private final boolean fromLevel1;
+    private final Optional<Descriptor> first;
+    private final JsonFormat.Parser parser;
+    private final JsonFormat.Printer printer;
+
+    /** {@code fromLevel1} says whether the schema was registered at {@code ottla.version} 1. */
+    public ProtobufCodec(FileDescriptor file, boolean fromLevel1) {
+        this.fromLevel1 = fromLevel1;
+        this.file = file;
+        this.plainAny = PlainTypes.replace(file, "Any");
+        this.acceptedForms = Stream.of(file, plainAny, PlainTypes.replace(plainAny, "FieldMask"))
+                .distinct()
+                .toList();
+        this.first = MessageIndexes.messages(file).stream().findFirst();
+        // An Any may hold the messages of the file and of its imports.
+        JsonFormat.TypeRegistry types = JsonFormat.TypeRegistry.newBuilder()
+                .add(MessageIndexes.messages(file))
+                .build();
+        this.parser = JsonFormat.parser().usingTypeRegistry(types);
+        this.printer = JsonFormat.printer()
+                .usingTypeRegistry(types)
+                .alwaysPrintFieldsWithNoPresence()
+                .omittingInsignificantWhitespace();
+    }
+
+    @Override
+    public Optional<String> recordName() {
+        return first.map(Descriptor::getFullName);
+    }
+
+    @Override
+    public byte[] encode(JsonNode data) {
+        return encode(data, firstMessage());
+    }
+
+    Descriptor firstMessage() {
+        return first.orElseThrow(() -> new UnfitData("The .proto file has no message"));
+    }
+
+    /** Why the JSON mapping of a message does not take the data. */
+    Optional<String> mistake(JsonNode data, Descriptor type) {
+        try {
+            parser.merge(JsonData.text(data), DynamicMessage.newBuilder(type));
+            return Optional.empty();
+        } catch (InvalidProtocolBufferException | UninitializedMessageException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    byte[] encode(JsonNode data, Descriptor type) {
+        List<String> problems = new ArrayList<>();
+        for (FileDescriptor form : acceptedForms) {
+            DynamicMessage.Builder message = DynamicMessage.newBuilder(
+                    MessageIndexes.counterpart(form, type).orElseThrow());
+            try {
+                parser.merge(JsonData.text(data), message);
+                return Framing.join(MessageIndexes.encode(type), message.build().toByteArray());
+            } catch (IOException | UninitializedMessageException e) {
+                problems.add(String.valueOf(e.getMessage()));
+            }
+        }
+        throw new UnfitData("The data does not fit " + type.getFullName() + ": " + problems.get(0));
+    }
+
+    @Override
+    public JsonNode decode(ByteBuffer bytes) {
+        return json(parse(bytes));
+    }
+
+    DynamicMessage parse(ByteBuffer bytes) {
+        CodedInputStream in = CodedInputStream.newInstance(bytes);
+        try {
+            return DynamicMessages.parse(file, MessageIndexes.read(in), in, () -> fromLevel1);
+        } catch (MalformedRecord e) {
+            throw new UnfitData("The record " + e.getMessage());
+        } catch (IOException | IllegalArgumentException e) {
+            throw notAMessage(e);
+        }
+    }
+
+    JsonNode json(DynamicMessage message) {
+        try {
+            return JsonData.parse(print(message).getBytes(StandardCharsets.UTF_8))
+                    .orElseThrow(() -> new UnfitData("The data cannot be represented as JSON"));
+        } catch (IOException | IllegalArgumentException e) {
+            throw notAMessage(e);
+        }
+    }
+
+    private static UnfitData notAMessage(Exception cause) {
+        return new UnfitData("The bytes are not a message of the .proto file: " + cause.getMessage());
+    }
+
+    /** If an Any holds a type that the file lacks, each Any is printed as its type URL and bytes. */
+    private String print(DynamicMessage message) throws IOException {
+        try {
+            return printer.print(message);
+        } catch (InvalidProtocolBufferException unknownType) {
+            Descriptor plain = MessageIndexes.counterpart(plainAny, message.getDescriptorForType())
+                    .orElseThrow();
+            return printer.print(DynamicMessage.parseFrom(plain, message.toByteString()));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.ottla.records.search;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One partition during a search. It is read in windows, which move away from where the search began. A record's rank is its time, or
+ * its negated time when the search goes backwards, so the lowest rank comes next.
+ */
+final class Lane {
+    private static final long WINDOW_BYTES = 4L << 20;
+    private static final long MAX_WINDOW = 50_000;
+    private static final int WIDENING = 4;
+
+    final TopicPartition partition;
+    private final boolean backwards;
+
+    /** Matches that wait for the other partitions, the next one first. */
+    private final Deque<ConsumerRecord<byte[], byte[]>> matches = new ArrayDeque<>();
+
+    private Range unread;
+    private long windowSize;
+
+    /** The rank that the unread records are expected to begin with. */
+    private long expectedRank = Long.MIN_VALUE;
+
+    private Range window = new Range(0, 0);
+    private boolean reading;
+    private long windowBytes;
+    private long heldBytes;
+
+    /** The rank at the far end of the window so far. */
+    private @Nullable Long edgeRank;
+
+    Lane(TopicPartition partition, Range range, boolean backwards, long firstWindow) {
+        this.partition = partition;
+        this.backwards = backwards;
+        unread = range;
+        windowSize = firstWindow;
+    }
+
+    boolean hasMatch() {
+        return !matches.isEmpty();
+    }
+
+    boolean isDone() {
+        return matches.isEmpty() && unread.size() == 0;
+    }
+
+    long rank() {
+        return matches.isEmpty() ? expectedRank : rankOf(matches.getFirst());
+    }
+
+    long heldBytes() {
+        return heldBytes;
+    }
+
+    ConsumerRecord<byte[], byte[]> takeMatch() {
+        heldBytes -= size(matches.getFirst());
+        return matches.removeFirst();
+    }
+
+    /** What the search has not passed yet. */
+    Range rest() {
+        if (matches.isEmpty() || reading) {
+            return unread;
+        }
+        long next = matches.getFirst().offset();
+        return backwards ? new Range(unread.from(), next + 1) : new Range(next, unread.until());
+    }
+
+    Range openWindow() {
+        long size = Math.min(windowSize, unread.size());
+        window = backwards
+                ? new Range(unread.until() - size, unread.until())
+                : new Range(unread.from(), unread.from() + size);
+        reading = true;
+        windowBytes = 0;
+        edgeRank = null;
+        return window;
+    }
+
+    /**
+     * Takes the window's next record, and returns false if it has to stay unread.
+     *
+     * @param full whether the lane may hold no further match
+     */
+    boolean accept(ConsumerRecord<byte[], byte[]> record, boolean matching, boolean full) {
+        windowBytes += size(record);
+        if (!backwards || edgeRank == null) {
+            edgeRank = rankOf(record);
+        }
+        if (!matching) {
+            return true;
+        }
+        if (full && !backwards) {
+            return false;
+        }
+        heldBytes += size(record);
+        if (backwards) {
+            matches.addFirst(record);
+        } else {
+            matches.addLast(record);
+        }
+        if (full) {
+            // The oldest match is left to a later window.
+            ConsumerRecord<byte[], byte[]> oldest = matches.removeLast();
+            heldBytes -= size(oldest);
+            window = new Range(oldest.offset() + 1, window.until());
+            edgeRank = rankOf(oldest);
+        }
+        return true;
+    }
+
+    int matchCount() {
+        return matches.size();
+    }
+
+    /** Going backwards, a window counts only if it was read to its end. */
+    void closeWindow(long reached, int wanted) {
+        reading = false;
+        if (backwards && reached < window.until()) {
+            matches.clear();
+            heldBytes = 0;
+            return;
+        }
+        unread = backwards ? new Range(unread.from(), window.from()) : new Range(reached, unread.until());
+        expectedRank = edgeRank == null ? expectedRank : edgeRank;
+        if (matches.size() < wanted && windowBytes < WINDOW_BYTES) {
+            // Compaction can leave long stretches without any record.
+            windowSize = Math.min(windowSize * WIDENING, windowBytes == 0 ? Long.MAX_VALUE / WIDENING : MAX_WINDOW);
+        }
+    }
+
+    private long rankOf(ConsumerRecord<byte[], byte[]> record) {
+        return backwards ? -record.timestamp() : record.timestamp();
+    }
+
+    static long size(ConsumerRecord<byte[], byte[]> record) {
+        long size = 1 + length(record.key()) + length(record.value());
+        // Reading a header also releases its reference to the fetched batch.
+        for (Header header : record.headers()) {
+            size += header.key().length() + length(header.value());
+        }
+        return size;
+    }
+
+    private static long length(byte @Nullable [] data) {
+        return data == null ? 0 : data.length;
+    }
+}

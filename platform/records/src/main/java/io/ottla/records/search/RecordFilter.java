@@ -1,0 +1,196 @@
+package io.ottla.records.search;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.ottla.records.Payload;
+import io.ottla.records.RecordDecoder;
+import io.ottla.records.SchemaCatalog;
+import io.ottla.records.ShownRecord;
+import io.ottla.records.codec.JsonData;
+import io.ottla.records.codec.UnfitData;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what is shown of a record, and what is meant. All of its parts must hold. For one thread. */
+public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte[]>> {
+    private static final String PUNCTUATION = ":,{}[]";
+
+    private final RecordDecoder decoder;
+    private final Optional<String> key;
+    private final Optional<Wanted> text;
+    private final List<Condition> conditions;
+    private long undecoded;
+
+    /**
+     * A text in the forms that it may have.
+     *
+     * @param inJson as a JSON string has it, and without the white space around JSON's punctuation; empty if that changes nothing
+     */
+    private record Wanted(String plain, List<String> inJson) {
+        static Wanted of(String typed) {
+            String plain = folded(typed);
+            String quoted = JsonData.text(TextNode.valueOf(plain));
+            String escaped = quoted.substring(1, quoted.length() - 1);
+            boolean differs = !escaped.equals(plain)
+                    || plain.chars().anyMatch(one -> PUNCTUATION.indexOf(one) >= 0 || one == '/');
+            return new Wanted(
+                    plain,
+                    differs
+                            ? List.of(squeezed(plain), squeezed(escaped), squeezed(escaped.replace("/", "\\/")))
+                            : List.of());
+        }
+
+        boolean isIn(@Nullable Payload payload, byte @Nullable [] bytes) {
+            if (payload == null || bytes == null) {
+                return false;
+            }
+            String shown = folded(payload.text());
+            if (shown.contains(plain)) {
+                return true;
+            }
+            return switch (payload.format()) {
+                case "text" -> false;
+                case "hex", "int", "long", "double", "uuid" ->
+                    folded(new String(bytes, UTF_8)).contains(plain);
+                default -> !inJson.isEmpty() && inJson.stream().anyMatch(squeezed(shown)::contains);
+            };
+        }
+    }
+
+    /**
+     * A filter.
+     *
+     * @param key the whole key, in any of its readings
+     * @param text a part of the key, the value or a header, in any case
+     * @param where conditions on fields
+     * @throws UnfitData if a condition cannot be read
+     */
+    public RecordFilter(RecordDecoder decoder, Optional<String> key, Optional<String> text, List<String> where) {
+        this.decoder = decoder;
+        this.key = key;
+        this.text = text.map(Wanted::of);
+        conditions = where.stream()
+                .map(String::strip)
+                .flatMap(one -> Condition.parseAll(one).stream())
+                .toList();
+    }
+
+    /** Whether it lets all records pass. */
+    public boolean isEmpty() {
+        return key.isEmpty() && text.isEmpty() && conditions.isEmpty();
+    }
+
+    /** How many rejected records could not be decoded, so that they may match after all. */
+    public long undecoded() {
+        return undecoded;
+    }
+
+    /** Throws {@link SchemaCatalog.Unavailable} if the registry does not answer, because matches would be missed. */
+    @Override
+    public boolean test(ConsumerRecord<byte[], byte[]> record) {
+        if (isEmpty()) {
+            return true;
+        }
+        ShownRecord shown = decoder.show(record);
+        decoder.outage().ifPresent(outage -> {
+            throw outage;
+        });
+        boolean matches =
+                key.map(wanted -> hasKey(wanted, shown.key(), record.key())).orElse(true)
+                        && text.map(wanted -> contains(wanted, shown, record)).orElse(true)
+                        && meetsConditions(shown);
+        undecoded += !matches && shown.hasProblem() ? 1 : 0;
+        return matches;
+    }
+
+    private static boolean hasKey(String wanted, @Nullable Payload key, byte @Nullable [] bytes) {
+        if (key == null || bytes == null) {
+            return false;
+        }
+        if (key.text().equals(wanted)
+                || (bytes.length == Long.BYTES
+                        && wanted.equals(Long.toString(ByteBuffer.wrap(bytes).getLong())))) {
+            return true;
+        }
+        if (key.text().equals(JsonData.text(TextNode.valueOf(wanted)))) {
+            return true;
+        }
+        return switch (key.format()) {
+            case "text" ->
+                bytes.length == Integer.BYTES
+                        && wanted.equals(Integer.toString(ByteBuffer.wrap(bytes).getInt()));
+            case "hex", "uuid" -> key.text().replace(" ", "").equalsIgnoreCase(wanted.replace(" ", ""));
+            default -> squeezed(key.text()).equals(squeezed(wanted)) || Arrays.equals(bytes, wanted.getBytes(UTF_8));
+        };
+    }
+
+    private static boolean contains(Wanted wanted, ShownRecord shown, ConsumerRecord<byte[], byte[]> record) {
+        if (wanted.isIn(shown.key(), record.key()) || wanted.isIn(shown.value(), record.value())) {
+            return true;
+        }
+        Iterator<Header> written = record.headers().iterator();
+        for (ShownRecord.ShownHeader header : shown.headers()) {
+            if (wanted.isIn(header.value(), written.next().value())
+                    || folded(header.name()).contains(wanted.plain())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean meetsConditions(ShownRecord shown) {
+        Map<String, JsonNode> parts = new HashMap<>();
+        return conditions.stream()
+                .allMatch(one -> one.holdsFor(parts.computeIfAbsent(one.part(), name -> part(shown, name))));
+    }
+
+    private static JsonNode part(ShownRecord shown, String name) {
+        if (!name.equals("headers")) {
+            return json(name.equals("key") ? shown.key() : shown.value());
+        }
+        ObjectNode headers = JsonData.NODES.objectNode();
+        shown.headers()
+                .forEach(header -> headers.withArrayProperty(header.name()).add(json(header.value())));
+        return headers;
+    }
+
+    private static JsonNode json(@Nullable Payload payload) {
+        return payload == null ? NullNode.instance : payload.json();
+    }
+
+    private static String folded(String text) {
+        return text.toLowerCase(Locale.ROOT);
+    }
+
+    /** Without white space beside JSON's punctuation, so that indented and compact JSON are the same. */
+    private static String squeezed(String text) {
+        StringBuilder result = new StringBuilder(text.length());
+        boolean afterPunctuation = false;
+        for (int at = 0; at < text.length(); at++) {
+            char one = text.charAt(at);
+            boolean punctuation = PUNCTUATION.indexOf(one) >= 0;
+            while (punctuation && !result.isEmpty() && result.charAt(result.length() - 1) <= ' ') {
+                result.setLength(result.length() - 1);
+            }
+            if (one > ' ' || !afterPunctuation) {
+                result.append(one);
+                afterPunctuation = punctuation;
+            }
+        }
+        return result.toString();
+    }
+}

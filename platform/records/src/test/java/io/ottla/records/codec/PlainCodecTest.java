@@ -1,0 +1,80 @@
+package io.ottla.records.codec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ottla.schemas.SchemaType;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Protobuf and JSON Schema. */
+class PlainCodecTest {
+    private static final PlainCodec PROTOBUF = PlainCodec.of(SchemaType.PROTOBUF, """
+            syntax = "proto3";
+            package shop;
+            import "confluent/type/decimal.proto";
+            import "google/type/date.proto";
+            import "google/protobuf/timestamp.proto";
+            message Order { repeated Item items = 1; map<string, Item> by_name = 2; google.protobuf.Timestamp at = 3; }
+            message Item { confluent.type.Decimal price = 1; google.type.Date day = 2; int32 count = 3; }
+            """, List.of(), false);
+
+    @Test
+    void protobufHasDecimalsAndDatesAtAnyDepth() {
+        String order =
+                "{'items':[{'price':19.99,'day':'2026-12-26','count':1}],'byName':{'a':{'price':-0.50,'count':0}},'at':'2026-12-26T10:00:00Z'}";
+
+        PlainCodec.Data read = PROTOBUF.read(ByteBuffer.wrap(write(PROTOBUF, order, null)));
+
+        assertThat(JsonData.text(read.json())).isEqualTo(order.replace('\'', '"'));
+        assertThat(PROTOBUF.write(new PlainCodec.Data(PROTOBUF.sample(), null))).startsWith(0);
+    }
+
+    @Test
+    void protobufWritesTheNamedMessage() {
+        byte[] item = write(PROTOBUF, "{'price':2.56}", "Item");
+
+        assertThat(HexFormat.of().formatHex(item)).isEqualTo("0202" + "0a08" + "0a020100" + "1003" + "1802");
+        assertThat(PROTOBUF.read(ByteBuffer.wrap(item)).message()).isEqualTo("shop.Item");
+        assertThatThrownBy(() -> write(PROTOBUF, "{}", "Itme")).hasMessageContaining("[shop.Order, shop.Item]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'items':[{},{'count':'many'}]} | the field items[1].count does not fit
+            {'by_name':{'a':{'cuont':1}}} | the field by_name.a.cuont is not in shop.Item
+            {'items':[{'price':'cheap'}]} | the field items[0].price must be a decimal
+            {'at':'yesterday'} | the field at does not fit
+            """)
+    void protobufNamesTheFieldThatDoesNotFit(String data, String message) {
+        assertThatThrownBy(() -> write(PROTOBUF, data, null)).hasMessageContaining(message);
+    }
+
+    @Test
+    void protobufHidesNoFieldThatItsSchemaLacks() {
+        assertThatThrownBy(() -> PROTOBUF.read(ByteBuffer.wrap(HexFormat.of().parseHex("000a024801"))))
+                .hasMessageContaining("[9], which shop.Item lacks");
+    }
+
+    @Test
+    void jsonSchemaGivesASampleThatFitsAndNamesTheFieldThatDoesNot() {
+        PlainCodec codec = PlainCodec.of(SchemaType.JSON, """
+                {"type": "object", "properties": {"day": {"type": "string", "format": "date"}, "item": {"$ref": "#/definitions/item"}},
+                 "definitions": {"item": {"type": "object", "properties": {"price": {"type": ["null", "number"], "minimum": 1}}}}}
+                """, List.of(), false);
+
+        assertThat(new String(codec.write(new PlainCodec.Data(codec.sample(), null)), UTF_8))
+                .isEqualTo("{\"day\":\"1970-01-01\",\"item\":{\"price\":1}}");
+        assertThatThrownBy(() -> write(codec, "{'item':{'price':'19.99'}}", null))
+                .hasMessageContaining("/item/price");
+    }
+
+    private static byte[] write(PlainCodec codec, String data, String message) {
+        return codec.write(new PlainCodec.Data(JsonData.require(data.replace('\'', '"')), message));
+    }
+}

@@ -1,0 +1,88 @@
+package io.ottla.server.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.Framing;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the lines of {@code produce} into records, by all its options. */
+final class RecordLines {
+    private final RecordParser parser;
+    private final ReplayOptions replay;
+    private final EncodingOptions encoding;
+    private final String topic;
+    private final Optional<UnaryOperator<byte[]>> keys;
+    private final Optional<UnaryOperator<byte[]>> values;
+    private long ofOtherTopics;
+
+    RecordLines(
+            RecordParser parser, ReplayOptions replay, EncodingOptions encoding, ClusterOptions cluster, String topic) {
+        this.parser = parser;
+        this.replay = replay;
+        this.encoding = encoding;
+        this.topic = topic;
+        keys = encoding.encoder(cluster, topic, true);
+        values = encoding.encoder(cluster, topic, false);
+    }
+
+    /** Whether a line's bytes go into its record as they are. */
+    boolean sendsBytes() {
+        return !replay.isOn() && values.isEmpty();
+    }
+
+    /** How many dead letters were left out. */
+    long ofOtherTopics() {
+        return ofOtherTopics;
+    }
+
+    /** Empty if the line is left out. */
+    Optional<ProducerRecord<byte @Nullable [], byte @Nullable []>> parse(byte[] line, int partitions) {
+        if (parser.skips(line) || (!sendsBytes() && new String(line, UTF_8).isBlank())) {
+            return Optional.empty();
+        }
+        try {
+            if (!replay.isOn()) {
+                return Optional.of(encoded(parser.parse(line)));
+            }
+            Optional<ProducerRecord<byte @Nullable [], byte @Nullable []>> record =
+                    replay.parse(line, topic, partitions, encoding);
+            ofOtherTopics += record.isEmpty() ? 1 : 0;
+            return record.map(parser::withOptions).map(this::encoded);
+        } catch (UnfitData unfit) {
+            throw new CommandFailure(String.valueOf(unfit.getMessage()), unfit);
+        }
+    }
+
+    private ProducerRecord<byte @Nullable [], byte @Nullable []> encoded(
+            ProducerRecord<byte @Nullable [], byte @Nullable []> record) {
+        if (keys.isEmpty() && values.isEmpty()) {
+            return record;
+        }
+        return new ProducerRecord<>(
+                topic,
+                record.partition(),
+                record.timestamp(),
+                encode(record, true),
+                encode(record, false),
+                record.headers());
+    }
+
+    private byte @Nullable [] encode(ProducerRecord<byte @Nullable [], byte @Nullable []> record, boolean key) {
+        byte[] typed = key ? record.key() : record.value();
+        Optional<UnaryOperator<byte[]>> encoder = key ? keys : values;
+        if (typed == null || encoder.isEmpty()) {
+            return typed;
+        }
+        // That header would name the schema of the former bytes.
+        record.headers().remove(Framing.header(key));
+        try {
+            return encoder.get().apply(typed);
+        } catch (UnfitData unfit) {
+            throw new UnfitData((key ? "key: " : "value: ") + unfit.getMessage());
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package io.ottla.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.server.Node;
+import io.ottla.server.NodeOptions;
+import io.ottla.web.Json;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code tail} and {@code produce} with the registry, and users' files as bodies, against one node in this JVM. */
+class RecordsOnNodeTest {
+    private static final String PAYMENT = """
+            {"type": "record", "name": "Payment", "doc": "Köln", "fields": [
+              {"name": "amount", "type": {"type": "bytes", "logicalType": "decimal", "precision": 12, "scale": 2}},
+              {"name": "note", "type": ["null", "string"], "default": null}]}""";
+
+    @TempDir
+    static Path folder;
+
+    private static Node node;
+
+    @BeforeAll
+    static void start() throws IOException {
+        node = Node.start(NodeOptions.dev(folder.resolve("node")).onFreePorts());
+        CapturedCli.expect(0, "schema register payments-value " + file(PAYMENT) + " --url " + node.httpUrl());
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void producesWithASchemaDecodesAndReplays() throws IOException {
+        String lines = file(
+                "20000000\t{\"amount\": \"19.99\", \"note\": \"Köln\"}\n\n1005\t{\"amount\": 21.84}\n3\t{\"amount\": 1.234}\n");
+
+        assertThat(run(1, "produce payments --schema --key-as long --key-separator \\t --header a=b --file " + lines)
+                        .err())
+                .contains("line 4: value: the field amount has more than 2 digits after the point (2 records sent");
+        CapturedCli decoded = run(0, "tail payments --decode --keys");
+        assertThat(decoded.out())
+                .isEqualTo("20000000\t{\"amount\":19.99,\"note\":\"Köln\"}\n1005\t{\"amount\":21.84,\"note\":null}\n");
+        assertThat(decoded.err()).hasLineCount(1).contains("as long is a guess");
+        assertThat(run(0, "tail payments --where amount>20 --csv").out())
+                .hasLineCount(2)
+                .contains("\"1005\"");
+
+        String original = run(0, "tail payments --json").out();
+        run(0, "produce copy --json --keep-time --file " + file(original));
+        assertThat(run(0, "tail copy --json").out()).isEqualTo(original.replace("\"payments\"", "\"copy\""));
+
+        String edited = run(0, "tail payments --json --decode -n 1").out().replace("21.84", "5");
+        run(0, "produce copy --json --subject payments-value --file " + file(edited));
+        assertThat(run(0, "tail copy --decode -n 1").out()).isEqualTo("{\"amount\":5.00,\"note\":null}\n");
+        assertThat(run(1, "produce copy --schema").err()).contains("there is no subject copy-value");
+    }
+
+    @Test
+    void searchesAllPartitionsInOrderOfTime() {
+        run(0, "topic create steps --partitions 6");
+        try (KafkaProducer<String, String> producer = producer(Map.of("batch.size", 200_000, "linger.ms", 50))) {
+            long start = System.currentTimeMillis() - 100_000;
+            IntStream.range(0, 60_000)
+                    .forEach(step -> producer.send(new ProducerRecord<>(
+                            "steps", step * 7 % 6, start + step, "k" + step % 20_000, "{\"step\":" + step + "}")));
+        }
+
+        assertThat(run(0, "tail steps --from beginning --decode").out().lines())
+                .containsExactlyElementsOf(IntStream.range(0, 60_000)
+                        .mapToObj(step -> "{\"step\":" + step + "}")
+                        .toList());
+        assertThat(run(0, "tail steps --key-equals k7").out().lines())
+                .containsExactly("{\"step\":7}", "{\"step\":20007}", "{\"step\":40007}");
+        assertThat(run(0, "tail steps --where step<100 -n 2").out().lines())
+                .containsExactly("{\"step\":98}", "{\"step\":99}");
+        assertThat(run(2, "tail steps --where step").err()).contains("is no condition");
+    }
+
+    @Test
+    void sendsDeadLettersBackToTheirPartition() throws IOException {
+        run(0, "topic create orders --partitions 3");
+        String letter =
+                "{\"value\":\"%s\",\"headers\":{\"id\":\"1\",\"__connect.errors.topic\":\"%s\",\"__connect.errors.partition\":\"2\"}}\n";
+
+        assertThat(run(
+                                0,
+                                "produce orders --json --send-back --file "
+                                        + file(letter.formatted("mine", "orders") + letter.formatted("other", "bills")))
+                        .err())
+                .contains("1 record to orders", "left out 1 dead letter");
+        assertThat(run(0, "tail orders --format %p:%s:%h").out()).isEqualTo("2:mine:id=1");
+    }
+
+    @Test
+    void leavesOutAbortedRecordsOnRequestAndDecodesTheCoordinatorsTopics() {
+        try (KafkaProducer<String, String> producer = producer(Map.of("transactional.id", "writer"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("ledger", "aborted"));
+            producer.flush();
+            producer.abortTransaction();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("ledger", "kept"));
+            producer.sendOffsetsToTransaction(
+                    Map.of(new TopicPartition("ledger", 0), new OffsetAndMetadata(41)), readers());
+            producer.commitTransaction();
+        }
+
+        assertThat(run(0, "tail ledger").out()).isEqualTo("aborted\nkept\n");
+        await().untilAsserted(() -> assertThat(
+                        run(0, "tail ledger --isolation read_committed").out())
+                .isEqualTo("kept\n"));
+        assertThat(run(0, "tail __consumer_offsets --decode --keys").out())
+                .startsWith(
+                        "{\"type\":\"offset\",\"groupId\":\"readers\",\"topic\":\"ledger\",\"partition\":0}\t{\"offset\":41,");
+        assertThat(run(0, "tail __transaction_state --decode --where key.transactionalId=writer")
+                        .out())
+                .contains("\"partitions\":[{\"topic\":\"ledger\",\"partition\":0}]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "windows-1252"})
+    void readsFilesAndBodiesAsWindowsSavesThem(String encoding) throws Exception {
+        Function<String, byte[]> saved = text ->
+                ((encoding.startsWith("UTF") ? "\uFEFF" : "") + text + "\r\n").getBytes(Charset.forName(encoding));
+        run(0, "topic create " + encoding);
+        String cluster = "/v3/clusters/"
+                + Json.first(send("/v3/clusters", null).body())
+                        .at("/data/0/cluster_id")
+                        .asText();
+
+        assertThat(send("/subjects/payments-value", saved.apply(Json.text(Map.of("schema", PAYMENT))))
+                        .body())
+                .contains("\"version\":1");
+        assertThat(send("/connectors", saved.apply("{\"name\":\"Köln\",\"config\":{\"name\":\"Bonn\"}}"))
+                        .body())
+                .contains("Köln");
+        assertThat(send(cluster + "/links", saved.apply("{\"link_name\":\"Köln\"}"))
+                        .body())
+                .doesNotContain("JSON");
+        send(
+                cluster + "/topics/" + encoding + "/records",
+                saved.apply("{\"value\":{\"type\":\"STRING\",\"data\":\"Köln\"}}"));
+        assertThat(run(0, "tail " + encoding).out()).isEqualTo("Köln\n");
+
+        Path file = folder.resolve(encoding);
+        assertThat(ConnectFiles.read(Files.write(file, saved.apply("file=Köln")))
+                        .path("file")
+                        .asText())
+                .isEqualTo("Köln");
+        assertThat(ConnectFiles.connector(Files.write(file, saved.apply("# ours\r\n{\"name\":\"Köln\"}"))))
+                .contains("Köln");
+        assertThatThrownBy(() -> ConnectFiles.read(Files.write(file, saved.apply("// ours\r\n{\r\nname"))))
+                .hasMessageMatching("(?s).*at line [34]:.*");
+        assertThat(RegistryAccess.of(Files.write(file, saved.apply("bearer.auth.token=abc")))
+                        .authorization())
+                .contains("Bearer abc");
+    }
+
+    private static HttpResponse<String> send(String path, byte[] body) throws Exception {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(node.httpUrl() + path)).version(HttpClient.Version.HTTP_1_1);
+        if (body != null) {
+            request.header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofByteArray(body));
+        }
+        return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static KafkaProducer<String, String> producer(Map<String, Object> own) {
+        Map<String, Object> settings = new HashMap<>(own);
+        settings.put("bootstrap.servers", node.kafka().toString());
+        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    }
+
+    private static ConsumerGroupMetadata readers() {
+        Map<String, Object> settings = Map.of("bootstrap.servers", node.kafka().toString(), "group.id", "readers");
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            return consumer.groupMetadata();
+        }
+    }
+
+    private static String file(String text) throws IOException {
+        return Files.writeString(Files.createTempFile(folder, "input", ""), text)
+                .toString();
+    }
+
+    private static CapturedCli run(int exitCode, String line) {
+        CapturedCli cli = new CapturedCli();
+        String address = " --bootstrap " + node.kafka() + (line.startsWith("topic") ? "" : " --url " + node.httpUrl());
+        int actual = cli.execute((line + address).split(" "));
+        assertThat(actual).as("%s: %s", line, cli.err()).isEqualTo(exitCode);
+        return cli;
+    }
+}
