@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.PoisonPill;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.DispatcherSelector;
 import akka.serialization.SerializationExtension;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.BrokerLink.Content;
@@ -31,6 +33,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.Errors;
@@ -283,6 +287,36 @@ class ControllerOverNodesTest {
         broker1.awaitImage(image -> broker1.controllerEpoch() > epoch);
         create("after");
         assertThat(broker1.image().topics().topic("before")).isPresent();
+    }
+
+    /** The balancer's dispatcher is kept busy, as a plan for a large cluster keeps it. */
+    @Test
+    void anElectionDoesNotWaitForTheBalancer() {
+        create(new Controller.NewTopic("orders", -1, -1, Map.of(0, List.of(2, 1)), Map.of()));
+        Executor planning = first.system().dispatchers().lookup(DispatcherSelector.blocking());
+        int threads = first.system()
+                .settings()
+                .config()
+                .getInt("akka.actor.default-blocking-io-dispatcher.thread-pool-executor.fixed-pool-size");
+        Semaphore gate = new Semaphore(0);
+        TestProbe<Controller.BalanceDescribed> plans = first.createTestProbe();
+        try {
+            IntStream.range(0, threads).forEach(thread -> planning.execute(gate::acquireUninterruptibly));
+            await().atMost(TIMEOUT).until(() -> gate.getQueueLength() == threads);
+            guardian.tell(new Controller.DescribeBalance(plans.ref()));
+
+            broker2.silent(true);
+
+            broker1.awaitImage(image -> image.topics()
+                    .topic("orders")
+                    .flatMap(topic -> topic.partition(0))
+                    .filter(partition -> partition.leader() == 1)
+                    .isPresent());
+            plans.expectNoMessage();
+        } finally {
+            gate.release(threads);
+        }
+        assertThat(plans.receiveMessage(TIMEOUT).status()).isPresent();
     }
 
     private static long images(ListeningBroker broker) {
