@@ -5,15 +5,25 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ottla in a test's own JVM: real brokers on free ports of the loopback interface, with their data in a temporary folder that
@@ -30,6 +40,8 @@ import java.util.stream.Stream;
  * does not share with the others in production it does not share here.
  */
 public final class OttlaCluster implements AutoCloseable {
+    private static final Duration AWAIT_LIMIT = Duration.ofSeconds(30);
+
     private final Path folder;
     private final Map<String, String> settings;
     private final List<TestBroker> brokers;
@@ -40,6 +52,7 @@ public final class OttlaCluster implements AutoCloseable {
         this.brokers = brokers(folder, description);
         try {
             startAll();
+            description.topics.forEach(this::createTopic);
         } catch (RuntimeException failure) {
             close();
             throw failure;
@@ -96,6 +109,39 @@ public final class OttlaCluster implements AutoCloseable {
         return settings;
     }
 
+    /** Creates a topic, and returns when all its partitions serve. With 0 partitions it gets {@code num.partitions}. */
+    public void createTopic(String name, int partitions) {
+        clients().createTopic(name, partitions, false);
+    }
+
+    /** Sends one record of text, and returns when it is acknowledged. */
+    public RecordMetadata send(String topic, @Nullable String key, @Nullable String value) {
+        return send(List.of(new ProducerRecord<>(topic, key, value)), new StringSerializer(), new StringSerializer())
+                .get(0);
+    }
+
+    /** Sends records in order, and returns when all are acknowledged. It closes the serializers, and does not configure them. */
+    public <K, V> List<RecordMetadata> send(
+            List<ProducerRecord<K, V>> records, Serializer<K> keys, Serializer<V> values) {
+        return clients().send(records, keys, values);
+    }
+
+    /** Awaits records of text for 30 seconds; see {@link #awaitRecords(String, int, Duration, Deserializer, Deserializer)}. */
+    public List<ConsumerRecord<String, String>> awaitRecords(String topic, int count) {
+        return awaitRecords(topic, count, AWAIT_LIMIT, new StringDeserializer(), new StringDeserializer());
+    }
+
+    /**
+     * Reads a topic's committed records from its beginning, without a group, until it has at least {@code count}. Each partition's
+     * records are in order. It closes the deserializers, and does not configure them.
+     *
+     * @throws AssertionError if fewer have arrived within the limit
+     */
+    public <K, V> List<ConsumerRecord<K, V>> awaitRecords(
+            String topic, int count, Duration limit, Deserializer<K> keys, Deserializer<V> values) {
+        return clients().await(topic, count, limit, keys, values);
+    }
+
     /** Whether a broker runs. */
     public boolean isRunning(int broker) {
         return broker(broker).isRunning();
@@ -150,6 +196,15 @@ public final class OttlaCluster implements AutoCloseable {
         return broker(broker).controlPort();
     }
 
+    /** Creates a topic unless it exists. */
+    void ensureTopic(String name, int partitions) {
+        clients().createTopic(name, partitions, true);
+    }
+
+    private TestClients clients() {
+        return new TestClients(bootstrapServers());
+    }
+
     private TestBroker broker(int number) {
         if (number < 1 || number > brokers.size()) {
             throw new IllegalArgumentException(
@@ -201,6 +256,7 @@ public final class OttlaCluster implements AutoCloseable {
     public static final class Builder {
         private final Map<String, String> settings = new HashMap<>();
         private final Map<Integer, Map<String, String>> ownSettings = new HashMap<>();
+        private final Map<String, Integer> topics = new LinkedHashMap<>();
         private int brokers = 1;
 
         private Builder() {}
@@ -229,6 +285,12 @@ public final class OttlaCluster implements AutoCloseable {
         /** Settings of all brokers under their Kafka names. */
         public Builder settings(Map<String, String> more) {
             settings.putAll(more);
+            return this;
+        }
+
+        /** A topic that exists when the cluster has started. With 0 partitions it gets {@code num.partitions}. */
+        public Builder topic(String name, int partitions) {
+            topics.put(name, partitions);
             return this;
         }
 

@@ -1,23 +1,46 @@
 package io.ottla.testkit;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Gives every test method that asks for one an {@link OttlaCluster} of its own, and closes it afterwards. Used through {@link
- * OttlaTest}, or with {@code @ExtendWith(OttlaExtension.class)} for a cluster with all defaults.
+ * Gives every test method that asks for one an {@link OttlaCluster}, its own or its class's, and closes it afterwards. Used through
+ * {@link OttlaTest}, or with {@code @ExtendWith(OttlaExtension.class)} for a cluster with all defaults.
  */
-public final class OttlaExtension implements ParameterResolver {
+public final class OttlaExtension implements ParameterResolver, BeforeAllCallback, BeforeEachCallback {
     private static final Namespace NAMESPACE = Namespace.create(OttlaExtension.class);
+    private static final String OWN = "cluster";
+    private static final String SHARED = "shared cluster";
 
     /** Made by JUnit. */
     public OttlaExtension() {}
+
+    @Override
+    public void beforeAll(ExtensionContext type) {
+        Annotations annotations = Annotations.of(type);
+        if (shared(type) != null) {
+            join(type);
+        } else if (annotations.shared()) {
+            OttlaCluster cluster = start(annotations);
+            type.getStore(NAMESPACE).put(SHARED, new ClosedAfterTest(cluster, SpringProperties.set(cluster)));
+        }
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext test) {
+        if (shared(test) != null) {
+            join(test);
+        } else if (Annotations.of(test).shared()) {
+            throw new ExtensionConfigurationException("@OttlaTest(shared = true) belongs on a class, not on a method");
+        }
+    }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext test) {
@@ -26,54 +49,46 @@ public final class OttlaExtension implements ParameterResolver {
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext test) {
-        return test.getStore(NAMESPACE)
-                .getOrComputeIfAbsent(
-                        "cluster",
-                        unused -> new ClosedAfterTest(OttlaCluster.builder()
-                                .brokers(brokers(test))
-                                .settings(settings(test))
-                                .start()),
-                        ClosedAfterTest.class)
-                .cluster();
+        OttlaCluster shared = shared(test);
+        return shared != null
+                ? shared
+                : test.getStore(NAMESPACE)
+                        .getOrComputeIfAbsent(
+                                OWN,
+                                unused -> new ClosedAfterTest(start(Annotations.of(test)), () -> {}),
+                                ClosedAfterTest.class)
+                        .cluster();
     }
 
-    private static Map<String, String> settings(ExtensionContext test) {
-        Map<String, String> result = new HashMap<>();
-        annotations(test).forEach(annotation -> addTo(result, annotation));
-        return result;
+    private static @Nullable OttlaCluster shared(ExtensionContext context) {
+        ClosedAfterTest found = context.getStore(NAMESPACE).get(SHARED, ClosedAfterTest.class);
+        return found == null ? null : found.cluster();
     }
 
-    /** What the method says goes before what the class says. */
-    private static int brokers(ExtensionContext test) {
-        return annotations(test)
-                .map(OttlaTest::brokers)
-                .filter(count -> count > 0)
-                .reduce((ofClass, ofMethod) -> ofMethod)
-                .orElse(1);
-    }
-
-    private static Stream<OttlaTest> annotations(ExtensionContext test) {
-        return Stream.of(test.getTestClass(), test.getTestMethod())
-                .flatMap(element -> AnnotationSupport.findAnnotation(element, OttlaTest.class).stream());
-    }
-
-    private static void addTo(Map<String, String> settings, OttlaTest annotation) {
-        for (String setting : annotation.settings()) {
-            int equals = setting.indexOf('=');
-            if (equals < 1) {
-                throw new IllegalArgumentException("'" + setting + "' is not name=value");
-            }
-            settings.put(
-                    setting.substring(0, equals).strip(),
-                    setting.substring(equals + 1).strip());
+    /** A nested class or a method may add topics to a shared cluster. */
+    private static void join(ExtensionContext context) {
+        Annotations own = Annotations.own(context);
+        if (own.describeBrokers()) {
+            throw new ExtensionConfigurationException(context.getDisplayName()
+                    + " uses the shared cluster of its class, so it cannot have brokers or settings of its own");
+        }
+        if (!own.topics().isEmpty()) {
+            Annotations.of(context).topics().forEach(Objects.requireNonNull(shared(context))::ensureTopic);
         }
     }
 
+    private static OttlaCluster start(Annotations annotations) {
+        OttlaCluster.Builder builder = annotations.builder();
+        annotations.topics().forEach(builder::topic);
+        return builder.start();
+    }
+
     @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource.
-    private record ClosedAfterTest(OttlaCluster cluster)
+    private record ClosedAfterTest(OttlaCluster cluster, Runnable cleanUp)
             implements AutoCloseable, ExtensionContext.Store.CloseableResource {
         @Override
         public void close() {
+            cleanUp.run();
             cluster.close();
         }
     }

@@ -16,6 +16,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 @OttlaTest(settings = "num.partitions=3")
@@ -49,6 +50,14 @@ class OttlaClusterTest {
         assertThat(cluster.settings()).containsEntry("num.partitions", "3");
         assertThatThrownBy(() -> send(cluster, "nobody-made-it", List.of("tea")))
                 .isInstanceOf(ExecutionException.class);
+    }
+
+    @Nested
+    class Inner {
+        @Test
+        void inheritsFromItsEnclosingClass(OttlaCluster cluster) {
+            assertThat(cluster.settings()).containsEntry("num.partitions", "3");
+        }
     }
 
     @Test
