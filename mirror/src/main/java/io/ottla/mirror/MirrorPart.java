@@ -3,6 +3,7 @@ package io.ottla.mirror;
 import io.ottla.mirror.flow.FlowWorker;
 import io.ottla.mirror.flow.MirrorProcess;
 import io.ottla.mirror.job.MirrorMetrics;
+import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
@@ -60,6 +61,7 @@ public final class MirrorPart implements Part, HealthCheck {
                 ? Optional.empty()
                 : Optional.of(new FlowWorker(node, settings.originalsStrings()));
         worker.ifPresent(started -> MirrorMetrics.of(node).add(started::samples));
+        worker.ifPresent(started -> NodeTroubles.of(node).addRemote("flows", started::troubles));
         MirrorRoutes routes = new MirrorRoutes(node, worker);
         node.shared(ApiDescriptions.class, ApiDescriptions::new).add(routes::description);
         return new Running(routes, this, routes);

@@ -6,7 +6,9 @@ import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.remote.NodeActors;
+import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
+import io.ottla.parts.Trouble;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.ClusterTls;
@@ -16,6 +18,7 @@ import io.ottla.server.stats.NodeStats;
 import io.ottla.web.HttpFront;
 import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.Right;
+import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,6 +113,9 @@ final class NodeHttp {
         boolean guarded =
                 HttpAccess.authenticates(settings.broker()) || InternalListener.checksRights(settings.broker());
         checks.add(new WarningsCheck(Warnings.of(system), guarded));
+        NodeTroubles troubles = parts.shared(NodeTroubles.class, NodeTroubles::new);
+        troubles.add("certificates", warnings::troubles);
+        troubles.add("parts", () -> unready(checks));
         HttpFronts fronts = new HttpFronts(
                 system, HttpFronts.sources(system, broker, stats, checks, routes, parts::metrics), access.front());
         parts.export(fronts.metric());
@@ -145,6 +151,16 @@ final class NodeHttp {
                 .map(url -> url.replaceFirst("/$", ""))
                 .orElseGet(() -> HttpAccess.scheme(settings)
                         + (bound.isWildcard() ? new HostAndPort(host, bound.port()) : bound));
+    }
+
+    private static List<Trouble> unready(List<HealthCheck> checks) {
+        List<Trouble> troubles = new ArrayList<>();
+        for (HealthCheck check : checks) {
+            if (check.check() instanceof Health.NotReady unready) {
+                troubles.add(new Trouble(Trouble.NOT_READY, check.name(), unready.reason()));
+            }
+        }
+        return troubles;
     }
 
     private HostAndPort listening(HttpFront front) {

@@ -105,6 +105,19 @@ final class NodeParts {
         return name.equals(Caller.CONNECT_WORKER.toString()) ? Caller.CONNECT_WORKER : HttpUsers.principal(name);
     }
 
+    /** The node's one instance of a service. The first caller creates it. */
+    <T extends AutoCloseable> T shared(Class<T> type, Supplier<T> create) {
+        synchronized (services) {
+            AutoCloseable service = services.get(type);
+            if (service == null) {
+                service = create.get();
+                services.put(type, service);
+                resources.add(service);
+            }
+            return type.cast(service);
+        }
+    }
+
     /** Adds metrics of the node itself. */
     void export(MultiCollector metrics) {
         exported.add(metrics);
@@ -232,15 +245,7 @@ final class NodeParts {
 
         @Override
         public <T extends AutoCloseable> T shared(Class<T> type, Supplier<T> create) {
-            synchronized (services) {
-                AutoCloseable service = services.get(type);
-                if (service == null) {
-                    service = create.get();
-                    services.put(type, service);
-                    resources.add(service);
-                }
-                return type.cast(service);
-            }
+            return NodeParts.this.shared(type, create);
         }
 
         @Override

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
@@ -29,6 +30,7 @@ final class Roles {
      */
     static List<Part> select(BrokerSettings settings) {
         List<String> known = Stream.concat(PLATFORM.stream(), INSTALLED.stream().map(Part::role))
+                .filter(role -> !role.equals(Part.EVERY_NODE))
                 .distinct()
                 .toList();
         List<String> roles = settings.findList(PartSettings.ROLES).orElse(known);
@@ -40,8 +42,9 @@ final class Roles {
         if (roles.isEmpty()) {
             throw StartFailure.failed("a node needs a role: choose from " + String.join(", ", known));
         }
-        INSTALLED.stream().filter(part -> !roles.contains(part.role())).forEach(part -> refuseSettings(part, settings));
-        return INSTALLED.stream().filter(part -> roles.contains(part.role())).toList();
+        Predicate<Part> runs = part -> part.role().equals(Part.EVERY_NODE) || roles.contains(part.role());
+        INSTALLED.stream().filter(runs.negate()).forEach(part -> refuseSettings(part, settings));
+        return INSTALLED.stream().filter(runs).toList();
     }
 
     /** The roles of a node without a broker; empty for a node with one. */

@@ -4,6 +4,7 @@ import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.parts.Trouble;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import java.time.Duration;
@@ -65,14 +66,30 @@ final class SecurityWarnings implements HealthCheck {
     /** Logs each new problem. The result gives no details, because it needs no login. */
     @Override
     public Health check() {
-        List<String> problems = new ArrayList<>(setup.problems(broker.metadata().image()));
-        Duration notice = Duration.ofDays(broker.settings().get().getInt(EXPIRY_NOTICE));
-        problems.addAll(certificates.expiring(broker.clock().instant(), notice));
-        secret.problem().ifPresent(problems::add);
+        List<String> problems = problems();
         List<String> known = Objects.requireNonNull(logged.getAndSet(problems));
         problems.stream().filter(problem -> !known.contains(problem)).forEach(LOG::warn);
         return problems.isEmpty() && !certificates.isOutdated().getAsBoolean()
                 ? Health.ready()
                 : new Health.Warning("a security setting or certificate needs attention: see the log");
+    }
+
+    /** The details, for those who may describe the cluster. */
+    List<Trouble> troubles() {
+        List<String> problems = problems();
+        if (certificates.isOutdated().getAsBoolean()) {
+            problems.add("a changed certificate or TLS setting could not be applied: see the node's log");
+        }
+        return problems.stream()
+                .map(problem -> new Trouble(Trouble.SECURITY, "", problem))
+                .toList();
+    }
+
+    private List<String> problems() {
+        List<String> problems = new ArrayList<>(setup.problems(broker.metadata().image()));
+        Duration notice = Duration.ofDays(broker.settings().get().getInt(EXPIRY_NOTICE));
+        problems.addAll(certificates.expiring(broker.clock().instant(), notice));
+        secret.problem().ifPresent(problems::add);
+        return problems;
     }
 }

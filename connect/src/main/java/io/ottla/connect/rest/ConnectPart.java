@@ -3,6 +3,7 @@ package io.ottla.connect.rest;
 import akka.actor.Cancellable;
 import io.ottla.connect.node.ConnectSettingGroup;
 import io.ottla.connect.node.ConnectSettings;
+import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
@@ -47,6 +48,7 @@ public final class ConnectPart implements Part {
     public Running start(PartContext node) {
         ConnectService connect = new ConnectService(node);
         node.export(connect);
+        NodeTroubles.of(node).add("connectors", connect::troubles);
         node.peers().onNewKey(connect::signOwnersAgain);
         node.shared(ApiDescriptions.class, ApiDescriptions::new).add(connect::description);
         Cancellable check = node.system()

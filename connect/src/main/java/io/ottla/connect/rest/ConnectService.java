@@ -10,7 +10,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.connect.node.ConnectNode;
 import io.ottla.connect.node.ConnectSettingGroup;
 import io.ottla.connect.node.ConnectSettings;
+import io.ottla.connect.state.Status;
+import io.ottla.connect.state.Unit;
 import io.ottla.parts.PartContext;
+import io.ottla.parts.Trouble;
 import io.ottla.web.ConsoleRequests;
 import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.Endpoints;
@@ -18,7 +21,10 @@ import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.OpenApi;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
@@ -86,6 +92,28 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
     public MetricSnapshots collect() {
         ConnectNode loaded = connect;
         return loaded == null ? MetricSnapshots.of() : new ConnectMetrics(loaded).collect();
+    }
+
+    /** The failed and stalled units that this node answers for. */
+    List<Trouble> troubles() {
+        ConnectNode loaded = connect;
+        if (loaded == null) {
+            return List.of();
+        }
+        List<Trouble> troubles = new ArrayList<>();
+        loaded.obstacle().ifPresent(reason -> troubles.add(new Trouble(Trouble.NOT_READY, "connect", reason)));
+        loaded.judged().forEach((unit, stored) -> trouble(unit, stored.status()).ifPresent(troubles::add));
+        return troubles;
+    }
+
+    private static Optional<Trouble> trouble(Unit unit, Status status) {
+        String task = unit.hasTask() ? "task " + unit.task() + ": " : "";
+        return status.stall()
+                .map(stall -> new Trouble(Trouble.CONNECTOR, unit.connector(), task + stall.reason(), stall.sinceMs()))
+                .or(() -> status.state() == Status.State.FAILED
+                        ? Optional.of(new Trouble(
+                                Trouble.CONNECTOR, unit.connector(), task + "it has failed: " + status.error()))
+                        : Optional.empty());
     }
 
     @Override

@@ -52,7 +52,8 @@ public record Status(State state, @Nullable String trace, String version, Map<St
                 .map(since -> new Stall(since, String.valueOf(progress.get("stalled_reason"))));
     }
 
-    String error() {
+    /** The last error in one line; empty if there was none. */
+    public String error() {
         return progress.getOrDefault(
                 "last_error", Objects.toString(trace, "").lines().findFirst().orElse(""));
     }

@@ -1,10 +1,13 @@
 package io.ottla.mirror.flow;
 
 import io.ottla.mirror.job.Sample;
+import io.ottla.parts.Trouble;
 import io.ottla.parts.stall.Stall;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,5 +39,20 @@ public record FlowReport(
                 own,
                 lag.isPresent() ? Long.valueOf(lag.getAsLong()) : null,
                 flow.stall().map(Stall::document).orElse(null));
+    }
+
+    /** Its stall, then its problems. */
+    Stream<Trouble> troubles() {
+        String name = source + "->" + target;
+        return Stream.concat(
+                Stream.ofNullable(stalled)
+                        .map(stall -> new Trouble(
+                                Trouble.FLOW,
+                                name,
+                                String.valueOf(stall.get("reason")),
+                                Instant.parse(String.valueOf(stall.get("since")))
+                                        .toEpochMilli())),
+                problems.entrySet().stream()
+                        .map(problem -> new Trouble(Trouble.FLOW, name, problem.getKey() + ": " + problem.getValue())));
     }
 }

@@ -5,11 +5,12 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import io.ottla.mirror.job.Sample;
 import io.ottla.parts.PartContext;
+import io.ottla.parts.Trouble;
 import io.ottla.parts.worker.WorkerProcess;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.io.IOException;
-import java.util.Arrays;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -47,20 +48,32 @@ public final class FlowWorker {
     /** The metrics of all flows; none if the worker does not answer in two seconds. Blocks. */
     public List<Sample> samples() {
         try {
-            byte[] body = get("/mirror/flows")
-                    .thenCompose(answer -> answer.entity().toStrict(SCRAPE_TIMEOUT_MS, MAX_REPORT_BYTES, node.system()))
-                    .toCompletableFuture()
-                    .get(SCRAPE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                    .getData()
-                    .toArray();
-            return Arrays.stream(Json.mapper().readValue(body, FlowReport[].class))
+            return reports().toCompletableFuture().get(SCRAPE_TIMEOUT_MS, TimeUnit.MILLISECONDS).stream()
                     .flatMap(flow -> flow.metrics().stream())
                     .toList();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException | ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException e) {
             LOG.debug("The mirror worker sent no metrics", e);
         }
         return List.of();
+    }
+
+    /** The stalls and problems of all flows. It fails if the worker does not answer. */
+    public CompletionStage<List<Trouble>> troubles() {
+        return reports()
+                .thenApply(flows -> flows.stream().flatMap(FlowReport::troubles).toList());
+    }
+
+    private CompletionStage<List<FlowReport>> reports() {
+        return get("/mirror/flows")
+                .thenCompose(answer -> answer.entity().toStrict(SCRAPE_TIMEOUT_MS, MAX_REPORT_BYTES, node.system()))
+                .thenApply(body -> {
+                    try {
+                        return List.of(Json.mapper().readValue(body.getData().toArray(), FlowReport[].class));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException("the mirror worker is not running", e);
+                    }
+                });
     }
 }

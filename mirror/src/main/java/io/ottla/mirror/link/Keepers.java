@@ -11,7 +11,12 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ottla.mirror.job.JobActor;
 import io.ottla.mirror.job.Problems;
 import io.ottla.mirror.job.Sample;
+import io.ottla.parts.MirrorState;
 import io.ottla.parts.PartContext;
+import io.ottla.parts.Trouble;
+import io.ottla.parts.stall.Stall;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +26,15 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Keepers implements AutoCloseable {
     /** A thread for each keeper, so that a slow source delays neither other links nor the broker. */
     private static final String OWN_THREAD = "akka.io.pinned-dispatcher";
+
+    /** The states in which a partition does not copy, although nobody has asked for that. */
+    private static final Set<MirrorState> BROKEN = EnumSet.of(
+            MirrorState.SOURCE_LOST,
+            MirrorState.SOURCE_CHANGED,
+            MirrorState.FAILED,
+            MirrorState.DIVERGED,
+            MirrorState.GAP,
+            MirrorState.STALE);
 
     private final PartContext node;
     private final KeeperClients clients;
@@ -79,6 +93,26 @@ final class Keepers implements AutoCloseable {
                 Map.of("link", link),
                 keeper.stalls().seconds(System.currentTimeMillis()))));
         return samples;
+    }
+
+    /** The stalls and problems of the links that this node keeps, and the broken partitions that it leads. */
+    List<Trouble> troubles() {
+        List<Trouble> troubles = new ArrayList<>();
+        running.forEach((link, keeper) -> {
+            Map<String, Stall> stalls = keeper.stalls().current();
+            stalls.forEach((subject, stall) ->
+                    troubles.add(new Trouble(Trouble.LINK, link, subject + ": " + stall.reason(), stall.sinceMs())));
+            keeper.problems().current().forEach((subject, reason) -> {
+                if (!stalls.containsKey(subject)) {
+                    troubles.add(new Trouble(Trouble.LINK, link, subject + ": " + reason));
+                }
+            });
+        });
+        node.mirrors().progress().stream()
+                .filter(one -> BROKEN.contains(one.state()))
+                .forEach(one -> troubles.add(new Trouble(
+                        Trouble.LINK, one.link(), one.topic() + "-" + one.partition() + " is " + one.state())));
+        return troubles;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.ottla.mirror.link;
 import akka.actor.Cancellable;
 import akka.http.javadsl.server.Directives;
 import io.ottla.mirror.job.MirrorMetrics;
+import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
@@ -71,6 +72,7 @@ public final class LinkPart implements Part, HealthCheck {
         private final PartContext node;
         private final MirrorMetrics metrics;
         private final NodeStalls stalls;
+        private final NodeTroubles troubles;
         private @Nullable Keepers keepers;
         private boolean stopped;
 
@@ -78,6 +80,7 @@ public final class LinkPart implements Part, HealthCheck {
             this.node = node;
             metrics = MirrorMetrics.of(node);
             stalls = NodeStalls.of(node);
+            troubles = NodeTroubles.of(node);
         }
 
         @Override
@@ -86,6 +89,7 @@ public final class LinkPart implements Part, HealthCheck {
             if (keepers == null && !links.isEmpty()) {
                 keepers = new Keepers(node, stalls);
                 metrics.add(keepers::samples);
+                troubles.add("links", keepers::troubles);
             }
             if (keepers != null) {
                 keepers.keep(links);

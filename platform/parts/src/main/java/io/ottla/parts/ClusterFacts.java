@@ -22,6 +22,9 @@ public interface ClusterFacts {
     /** This node's log directories. Blocks. */
     List<Disk> disks();
 
+    /** The partitions that this node leads and in which a transaction is open. */
+    List<OpenTransaction> openTransactions();
+
     /** This node's counters. Some of them block. */
     BrokerStats stats();
 
@@ -54,4 +57,7 @@ public interface ClusterFacts {
 
     /** A log directory and the file system that holds it. */
     record Disk(String path, boolean failed, long totalBytes, long freeBytes) {}
+
+    /** The first open transaction of a partition. Readers of committed records stop at its offset. */
+    record OpenTransaction(String topic, int partition, long offset) {}
 }

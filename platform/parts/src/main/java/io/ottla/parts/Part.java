@@ -10,6 +10,9 @@ import org.apache.kafka.common.config.AbstractConfig;
  * settings before anything starts, and starts those whose role it has.
  */
 public interface Part {
+    /** The role of a part that runs on every node. */
+    String EVERY_NODE = "*";
+
     /** The name in metrics and log lines, such as {@code rest}. */
     String name();
 

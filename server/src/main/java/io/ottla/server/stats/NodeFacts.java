@@ -10,15 +10,23 @@ import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionView;
 import io.ottla.parts.ClusterFacts;
+import io.ottla.server.Node;
+import io.ottla.storage.Disk;
 import io.ottla.web.metrics.BrokerStats;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Utils;
 
 /** Shows parts the node's metadata and counters. */
@@ -125,6 +133,22 @@ public final class NodeFacts implements ClusterFacts {
         return broker.logDirs().describe().stream()
                 .map(one -> new Disk(one.path(), one.failed(), one.totalBytes(), one.usableBytes()))
                 .toList();
+    }
+
+    @Override
+    public List<OpenTransaction> openTransactions() {
+        List<OpenTransaction> open = new ArrayList<>();
+        for (PartitionHandle replica : broker.partitions().all()) {
+            PartitionView view = replica.view();
+            if (view != null
+                    && view.leads()
+                    && view.log().lastStableOffset() < view.log().highWatermark()) {
+                TopicPartition id = replica.id().topicPartition();
+                open.add(new OpenTransaction(
+                        id.topic(), id.partition(), view.log().lastStableOffset()));
+            }
+        }
+        return open;
     }
 
     @Override

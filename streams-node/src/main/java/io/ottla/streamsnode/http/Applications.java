@@ -3,6 +3,7 @@ package io.ottla.streamsnode.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.parts.Trouble;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ record Applications(List<JsonNode> answers) {
     /** An application has the first of these states that any of its instances has. */
     private static final List<String> STATES =
             List.of("ERROR", "PENDING_ERROR", "REBALANCING", "CREATED", "RUNNING", "PENDING_SHUTDOWN", "NOT_RUNNING");
+
+    private static final List<String> STOPPED = List.of("PENDING_SHUTDOWN", "NOT_RUNNING");
 
     List<String> unreachable() {
         return answers.stream()
@@ -56,6 +59,23 @@ record Applications(List<JsonNode> answers) {
                             "Application " + id + " was not found, but " + String.join(", ", unreachable())
                                     + "; retry");
         }
+    }
+
+    /** The processes that do not answer, and the instances that do not process although nobody has stopped them. */
+    List<Trouble> troubles() {
+        return Stream.concat(
+                        unreachable().stream()
+                                .map(reason -> new Trouble(Trouble.UNKNOWN, "stream applications", reason)),
+                        instances()
+                                .filter(one ->
+                                        !STOPPED.contains(one.path("state").asText()))
+                                .filter(one -> !one.path("state").asText().equals("RUNNING")
+                                        || !one.path("reason").asText().isEmpty())
+                                .map(one -> new Trouble(
+                                        Trouble.APPLICATION,
+                                        one.path("application").asText(),
+                                        one.path("reason").asText())))
+                .toList();
     }
 
     JsonNode list(Predicate<String> visible) {

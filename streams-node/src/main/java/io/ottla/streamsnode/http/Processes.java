@@ -93,7 +93,8 @@ final class Processes {
                         .response());
     }
 
-    private CompletionStage<List<JsonNode>> askLocal(InternalRequest request) {
+    /** Asks the processes beside this node. */
+    CompletionStage<List<JsonNode>> askLocal(InternalRequest request) {
         return registered()
                 .thenCompose(all -> gather(
                         all.stream()

@@ -3,9 +3,12 @@ package io.ottla.streamsnode.http;
 import akka.http.javadsl.server.Directives;
 import akka.http.javadsl.server.Route;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
+import io.ottla.parts.Trouble;
+import io.ottla.streamsnode.wire.Wire;
 import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.ApiDescriptions;
 import io.ottla.web.endpoint.Endpoint;
@@ -16,6 +19,8 @@ import io.ottla.web.health.HealthCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
 
@@ -60,12 +65,14 @@ public final class StreamsPart implements Part, HealthCheck {
     public Running start(PartContext node) {
         LazyRoutes routes = new LazyRoutes(node);
         node.shared(ApiDescriptions.class, ApiDescriptions::new).add(routes::description);
+        NodeTroubles.of(node).addRemote("stream applications", routes::troubles);
         return new Running(routes, this, () -> {});
     }
 
     private static final class LazyRoutes implements RouteSource {
         private final PartContext node;
         private @Nullable Route built;
+        private @Nullable Processes local;
 
         LazyRoutes(PartContext node) {
             this.node = node;
@@ -83,6 +90,15 @@ public final class StreamsPart implements Part, HealthCheck {
 
         ObjectNode description() {
             return OpenApi.describe("Streams", routes().endpoints(), "/io/ottla/streamsnode/schemas.json");
+        }
+
+        synchronized CompletionStage<List<Trouble>> troubles() {
+            if (local == null) {
+                // A late process must be named before all troubles of this source are given up.
+                local = new Processes(node, NodeTroubles.TIMEOUT_MS * 2 / 3);
+            }
+            return local.askLocal(new InternalRequest(Wire.STATUS, Map.of(), "Node:streams"))
+                    .thenApply(answers -> new Applications(answers).troubles());
         }
 
         private StreamsRoutes routes() {
