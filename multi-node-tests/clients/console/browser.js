@@ -57,6 +57,17 @@ async function openTab(browser, url) {
       await tab.press(name);
       await page.locator('dialog form').waitFor();
     },
+    /** Opens the dialog of a button in the page's menu. */
+    async askInMenu(name) {
+      await tab.press('More');
+      await tab.ask(name);
+    },
+    /** Types the name that a deletion asks for. Until then its button must be disabled. */
+    async confirm(name) {
+      await dialog.getByLabel('Type the name to confirm').waitFor();
+      assert.ok(await dialog.locator('button.primary').isDisabled());
+      await tab.fill('Type the name to confirm', name);
+    },
     /**
      * Submits the dialog until it shows the text, or else until it closes. `repeated` matches the refusal of a retry
      * whose first attempt timed out but took effect.

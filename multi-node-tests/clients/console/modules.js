@@ -5,6 +5,7 @@ async function observe(base) {
   const { formatCount, indentJson, parseExactly, sumOf } = await import(`${base}/core/format.js`);
   const { applyReset, storedUndo } = await import(`${base}/core/undo.js`);
   const { loaded } = await import(`${base}/widgets/blocks.js`);
+  const { parseConnector } = await import(`${base}/pages/connectors/files.js`);
   const changes = parseExactly('[{"from":9223372036854775807,"to":1}]');
   const nested = '['.repeat(490) + '0,'.repeat(60_000) + '0' + ']'.repeat(490);
   const realFetch = fetch;
@@ -21,6 +22,10 @@ async function observe(base) {
     indented: indentJson('{"a":1.0,"a":[ ],"1":"\\",{"}'),
     nestedIsUnchanged: indentJson(nested) === nested,
     undo: JSON.stringify(storedUndo('undo-check')),
+    connectors: [
+      '\uFEFF# a comment\r\nname = a\r\ntopics: x,\\\r\n  y\n! another\npath=C:\\\\K\\u00f6ln',
+      '# a comment\n{"name": "a", "config": {"max": 9007199254740993}}',
+    ].map((text) => parseConnector(text)),
     timeoutIsShown: Boolean(loaded({ data: {}, error }, () => null)[0]),
   };
 }
@@ -31,6 +36,10 @@ module.exports = async function checkModules({ page }) {
     indented: '{\n  "a": 1.0,\n  "a": [],\n  "1": "\\",{"\n}',
     nestedIsUnchanged: true,
     undo: '[{"from":1,"to":9223372036854775807}]',
+    connectors: [
+      { name: 'a', topics: 'x,y', path: 'C:\\Köln' },
+      { name: 'a', max: '9007199254740993' },
+    ],
     timeoutIsShown: true,
   });
 };

@@ -41,6 +41,11 @@ function responses(name) {
     [/^\/connectors$/, { [name]: { status } }],
     [/^\/connectors\//, status],
     [
+      /^\/connectors\/.*\/config$/,
+      { name, 'connector.class': 'Sink', 'connection.password': 'hunter2', pin: '4711', size: '1' },
+    ],
+    [/^\/connector-plugins\//, [{ name: 'pin', type: 'PASSWORD' }]],
+    [
       /\/links$/,
       {
         data: [
@@ -68,6 +73,23 @@ function responses(name) {
   ];
 }
 
+/** The secrets are masked, and an edit sends only what has changed. */
+async function editConnector(tab) {
+  assert.equal(await tab.page.getByRole('button', { name: 'Resume' }).count(), 0);
+  await tab.page.getByRole('link', { name: 'Settings' }).click();
+  await tab.sees('connection.password');
+  assert.doesNotMatch(await tab.page.locator('main').innerText(), /hunter2|4711/);
+  await capture(tab, 'connector-settings');
+  await tab.ask('Edit');
+  const shown = await tab.page.getByRole('dialog').getByLabel('Settings').inputValue();
+  await tab.fill('Settings', shown.replace('"size": "1"', '"size": 2'));
+  const patch = tab.page.waitForRequest((request) => request.method() === 'PATCH');
+  await tab.submit('Save');
+  assert.deepEqual((await patch).postDataJSON(), { size: '2' });
+  await tab.press('Show secrets');
+  await tab.sees('hunter2');
+}
+
 module.exports = async function operateServices(tab, name) {
   const changes = [];
   for (const [pattern, json] of responses(name)) {
@@ -91,6 +113,7 @@ module.exports = async function operateServices(tab, name) {
     await tab.page.getByRole('link', { name }).click();
     await tab.sees(text);
     await capture(tab, `${section}-detail`);
+    if (section === 'connectors') await editConnector(tab);
     if (section === 'mirrors') {
       await tab.sees('The topic exists here already');
       await tab.sees('The source does not answer');
@@ -103,6 +126,7 @@ module.exports = async function operateServices(tab, name) {
     await tab.submit(command);
   }
   assert.deepEqual(changes, [
+    'PATCH /config',
     'PUT /pause',
     'POST /mirrors:truncate-and-restore?validate_only=true',
     'POST /mirrors:truncate-and-restore',

@@ -2,6 +2,7 @@
 const assert = require('node:assert/strict');
 const { eventually, openTab, runTour } = require('./browser');
 const clusterSteps = require('./cluster');
+const deletionSteps = require('./deletions');
 const checkModules = require('./modules');
 const callNode = require('./node');
 const recordSteps = require('./records');
@@ -15,7 +16,7 @@ const MAX_TRANSFERRED_BYTES = 300_000;
 
 const order = (...more) =>
   JSON.stringify({ type: 'record', name: 'Order', fields: [{ name: 'id', type: 'long' }, ...more] });
-const seesLag = ({ page }, lag) => page.locator('.figures div', { hasText: new RegExp(`^Lag${lag}$`) }).waitFor();
+const seesLag = ({ page }, lag) => page.locator('.figures .lag span', { hasText: new RegExp(`^${lag}$`) }).waitFor();
 
 async function signIn(tab) {
   await tab.signIn('wrong');
@@ -47,9 +48,11 @@ async function createTopic(tab) {
   await tab.visit('topics', { name: 'orders' });
   await tab.page.getByRole('link', { name: 'Settings' }).click();
   await tab.ask('Change retention.ms');
-  await tab.fill('Value', '129600000');
+  await tab.fill('Value', '36h');
   await tab.submit('Change');
   await tab.sees('1.5 d');
+  await tab.sees('129600000');
+  await tab.sees('never');
   await capture(tab, 'settings');
 }
 
@@ -69,6 +72,11 @@ async function evolveSchema(tab) {
   await tab.submit('Register');
   await tab.sees(/\+\s+"name": "note"/);
   await capture(tab, 'subject');
+  await tab.page
+    .getByRole('button', { name: /^Show \d+ equal lines$/ })
+    .first()
+    .click();
+  await tab.page.getByRole('table', { name: 'Differences' }).getByText('"Order"').first().waitFor();
 }
 
 async function resetGroup(tab) {
@@ -92,6 +100,8 @@ async function resetGroup(tab) {
   await tab.ask('Undo reset');
   await tab.submit('Undo');
   await seesLag(tab, written);
+  // The first reset can still be undone.
+  await tab.page.getByRole('button', { name: 'Undo reset' }).waitFor();
   await capture(tab, 'group');
 }
 
@@ -145,13 +155,6 @@ async function reconnect(tab) {
   await tab.sees('written meanwhile');
 }
 
-async function deleteTopic(tab) {
-  await tab.ask('Delete');
-  await tab.submit('Delete', { repeated: /not exist|not host|not found|no topic/i });
-  await tab.visit('topics');
-  await tab.sees('There are no topics yet');
-}
-
 async function signOut(tab) {
   await tab.press('Sign out');
   await tab.page.getByRole('heading', { name: 'Sign in' }).waitFor();
@@ -170,7 +173,7 @@ runTour(
     ...clusterSteps,
     loseNode,
     reconnect,
-    deleteTopic,
+    ...deletionSteps,
     operateServices,
     signOut,
   ],

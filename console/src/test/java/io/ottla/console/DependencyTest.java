@@ -24,7 +24,7 @@ class DependencyTest {
     @ArchTest
     static final ArchRule decisionsArePure = noClasses()
             .that()
-            .haveNameMatching(".*[.](Diagnosis|PartitionHealth|LagHistory)([$].*)?")
+            .haveNameMatching(".*[.](Diagnosis|PartitionHealth|LagHistory|LagGrowth|TroubleProblems)([$].*)?")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("akka..", "java.nio.file..", "java.net..", "java.util.concurrent..")

@@ -67,10 +67,10 @@ class PartSettingsTest {
     void rolesSelectParts() {
         assertThat(Roles.select(BrokerSettings.defaults()))
                 .extracting(Part::name)
-                .containsExactly("connect", "console", "links", "mirror", "registry", "rest", "streams");
+                .containsExactly("connect", "console", "links", "mirror", "problems", "registry", "rest", "streams");
         assertThat(Roles.select(BrokerSettings.of(Map.of("ottla.roles", "broker,http"))))
                 .extracting(Part::name)
-                .containsExactly("links", "rest");
+                .containsExactly("links", "problems", "rest");
     }
 
     @Test

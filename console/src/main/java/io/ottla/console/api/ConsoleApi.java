@@ -29,24 +29,20 @@ public final class ConsoleApi implements AutoCloseable {
     /** Starts no thread and no client. */
     public ConsoleApi(PartContext node) {
         backend = new Backend(node);
-        OverviewEndpoints overview = new OverviewEndpoints(backend);
         described = Stream.of(
-                        overview.all(),
+                        new OverviewEndpoints(backend).all(),
                         List.of(new RightsEndpoint(backend).endpoint()),
                         new ClusterAdministration(backend).all(),
                         new TopicViews(backend).all(),
                         new RecordEndpoints(backend).all(),
                         new GroupViews(backend).all(),
-                        new OffsetResets(backend).all())
+                        new OffsetResets(backend).all(),
+                        new GroupDeletions(backend).all(),
+                        new RecordDeletions(backend).all())
                 .flatMap(List::stream)
                 .map(endpoint -> endpoint.below(PREFIX))
                 .toList();
-        route = new Endpoints(
-                        node.system(),
-                        node.observer(),
-                        Stream.concat(described.stream(), Stream.of(overview.forPeers()))
-                                .toList())
-                .route();
+        route = new Endpoints(node.system(), node.observer(), described).route();
     }
 
     /** Serves the endpoints. */

@@ -1,5 +1,6 @@
 package io.ottla.console.api;
 
+import io.ottla.clients.admin.PartitionLag;
 import io.ottla.console.records.OffsetLookup;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.web.endpoint.Call;
@@ -10,9 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
@@ -48,8 +52,8 @@ record GroupReader(Backend backend, Call call) {
         return offsets;
     }
 
-    /** The high watermarks of those partitions that exist and whose leader answers. */
-    Map<TopicPartition, Long> ends(Set<TopicPartition> partitions) {
+    /** The group's place in each partition. Its range is unknown if it does not exist or its leader does not answer. */
+    Map<TopicPartition, PartitionLag> places(Set<TopicPartition> partitions, Map<TopicPartition, Long> committed) {
         List<TopicPartition> wanted = new ArrayList<>();
         for (String name :
                 partitions.stream().map(TopicPartition::topic).distinct().toList()) {
@@ -60,6 +64,15 @@ record GroupReader(Backend backend, Call call) {
                     .filter(partitions::contains)
                     .forEach(wanted::add);
         }
-        return backend.withAdmin(call, admin -> OffsetLookup.of(admin).highWatermarks(wanted));
+        return backend.withAdmin(call, admin -> {
+            OffsetLookup lookup = OffsetLookup.of(admin);
+            Map<TopicPartition, Long> ends = lookup.highWatermarks(wanted);
+            Map<TopicPartition, Long> starts = OffsetLookup.offsets(
+                    lookup.available(ends.keySet(), OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED));
+            Map<TopicPartition, PartitionLag> places = new TreeMap<>(BY_NAME);
+            partitions.forEach(
+                    one -> places.put(one, new PartitionLag(committed.get(one), starts.get(one), ends.get(one))));
+            return places;
+        });
     }
 }

@@ -1,9 +1,11 @@
 package io.ottla.console.api;
 
 import io.ottla.clients.KafkaResults;
+import io.ottla.clients.admin.PartitionLag;
 import io.ottla.console.monitor.ClusterSample;
 import io.ottla.console.monitor.LagHistory;
 import io.ottla.console.records.OffsetLookup;
+import io.ottla.parts.Trouble;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
@@ -15,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,7 +38,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Groups with their members and their lag, now and over the last hour. An unknown lag is -1. */
 record GroupViews(Backend backend) {
-    record GroupRow(String name, String state, @Nullable Integer members, long lag) {}
+    /** The change is that of the lag over the last two minutes. A lag that only grows is a problem of the overview. */
+    record GroupRow(
+            String name,
+            String state,
+            @Nullable Integer members,
+            long lag,
+            @Nullable Long change,
+            boolean growing) {}
+
+    /** The sum over a topic. {@code notes} counts the partitions that have one. */
+    record TopicRow(
+            String topic,
+            int partitions,
+            long lag,
+            @Nullable Long change,
+            long notes) {}
 
     /** A page of groups. It is incomplete if a coordinator did not answer. */
     record Groups(List<GroupRow> data, int total, int page, int pageSize, boolean incomplete) {}
@@ -58,9 +76,19 @@ record GroupViews(Backend backend) {
             @Nullable Long committed,
             @Nullable Long end,
             long lag,
-            @Nullable String client) {}
+            @Nullable String client,
+            @Nullable Long start,
+            @Nullable String note) {}
 
-    record Group(String state, long lag, boolean mayReset, List<MemberRow> members, Page<OffsetRow> offsets) {}
+    record Group(
+            String state,
+            long lag,
+            boolean mayReset,
+            List<MemberRow> members,
+            Page<OffsetRow> offsets,
+            List<TopicRow> topics,
+            @Nullable Long change,
+            boolean growing) {}
 
     List<Endpoint> all() {
         Right describe = Parameters.onGroup(AclOperation.DESCRIBE);
@@ -76,7 +104,8 @@ record GroupViews(Backend backend) {
                 backend.getMonitored("/group/lag", "Show a group's lag over the last hour", this::history)
                         .asking("group", "topic", "partition")
                         .answering("ConsolePoints")
-                        .needs(describe));
+                        .needs(describe),
+                new GroupDelays(backend).endpoint());
     }
 
     private Groups list(Call call) {
@@ -88,6 +117,7 @@ record GroupViews(Backend backend) {
         sample.lags().stream()
                 .filter(lag -> Backend.sees(call, lag.topic()))
                 .forEach(lag -> lags.merge(lag.group(), lag.records(), ClusterSample::addLags));
+        Set<String> growing = sample.inTrouble(Trouble.LAG);
         Listing listed = backend.withAdmin(call, Listing::of);
         List<GroupRow> rows = listed.groups().stream()
                 .filter(group -> search.test(group.groupId())
@@ -96,10 +126,19 @@ record GroupViews(Backend backend) {
                         group.groupId(),
                         group.groupState().orElse(GroupState.UNKNOWN).toString(),
                         members.get(group.groupId()),
-                        lags.getOrDefault(group.groupId(), -1L)))
+                        lags.getOrDefault(group.groupId(), -1L),
+                        null,
+                        growing.contains(group.groupId())))
                 .sorted(Comparator.comparing(GroupRow::name))
                 .toList();
-        Page<GroupRow> shown = page(call, rows, GroupRow::lag);
+        Page<GroupRow> shown = page(call, rows, GroupRow::lag)
+                .map(row -> new GroupRow(
+                        row.name(),
+                        row.state(),
+                        row.members(),
+                        row.lag(),
+                        change(call, row.name(), topic -> true),
+                        row.growing()));
         return new Groups(shown.data(), shown.total(), shown.page(), shown.pageSize(), listed.incomplete());
     }
 
@@ -116,32 +155,55 @@ record GroupViews(Backend backend) {
         Set<TopicPartition> partitions = Stream.concat(committed.keySet().stream(), owners.keySet().stream())
                 .filter(partition -> Backend.sees(call, partition.topic()))
                 .collect(Collectors.toSet());
-        Map<TopicPartition, Long> ends = reader.ends(partitions);
-        List<OffsetRow> rows = partitions.stream()
-                .sorted(GroupReader.BY_NAME)
-                .map(partition ->
-                        offsetRow(partition, committed.get(partition), ends.get(partition), owners.get(partition)))
+        List<OffsetRow> rows = reader.places(partitions, committed).entrySet().stream()
+                .map(place -> offsetRow(place.getKey(), place.getValue(), owners.get(place.getKey())))
                 .toList();
-        long lag = rows.stream()
-                .filter(row -> row.committed() != null)
-                .mapToLong(OffsetRow::lag)
-                .reduce(ClusterSample::addLags)
-                .orElse(-1);
+        List<TopicRow> topics = new ArrayList<>();
+        rows.stream()
+                .collect(Collectors.groupingBy(OffsetRow::topic, TreeMap::new, Collectors.toList()))
+                .forEach((topic, own) -> topics.add(new TopicRow(
+                        topic,
+                        own.size(),
+                        lag(own),
+                        change(call, reader.name(), topic::equals),
+                        own.stream().filter(row -> row.note() != null).count())));
         return new Group(
                 group.groupState().toString(),
-                lag,
+                lag(rows),
                 call.rights().may(AclOperation.READ, AclResource.group(reader.name())),
                 group.members().stream()
                         .map(member -> memberRow(member, partitions))
                         .sorted(Comparator.comparing(MemberRow::id))
                         .toList(),
-                page(call, rows, OffsetRow::lag));
+                page(call, rows, OffsetRow::lag),
+                topics,
+                change(call, reader.name(), topic -> true),
+                backend.monitor().latest().inTrouble(Trouble.LAG).contains(reader.name()));
     }
 
-    private static OffsetRow offsetRow(
-            TopicPartition partition, @Nullable Long committed, @Nullable Long end, @Nullable String client) {
-        long lag = committed == null || end == null ? -1 : Math.max(0, end - committed);
-        return new OffsetRow(partition.topic(), partition.partition(), committed, end, lag, client);
+    private static long lag(List<OffsetRow> rows) {
+        return rows.stream()
+                .filter(row -> row.committed() != null)
+                .mapToLong(OffsetRow::lag)
+                .reduce(ClusterSample::addLags)
+                .orElse(-1);
+    }
+
+    private @Nullable Long change(Call call, String group, Predicate<String> topics) {
+        return backend.monitor()
+                .lags()
+                .change(
+                        System.currentTimeMillis(),
+                        series -> series.partition() == LagHistory.ALL
+                                && series.group().equals(group)
+                                && topics.test(series.topic())
+                                && Backend.sees(call, series.topic()));
+    }
+
+    private static OffsetRow offsetRow(TopicPartition id, PartitionLag place, @Nullable String client) {
+        long lag = Objects.requireNonNullElse(place.lag(), -1L);
+        return new OffsetRow(
+                id.topic(), id.partition(), place.committed(), place.end(), lag, client, place.start(), place.note());
     }
 
     private static MemberRow memberRow(MemberDescription member, Set<TopicPartition> visible) {
@@ -152,7 +214,8 @@ record GroupViews(Backend backend) {
                 .forEach(one -> assignment
                         .computeIfAbsent(one.topic(), topic -> new ArrayList<>())
                         .add(one.partition()));
-        return new MemberRow(member.consumerId(), member.clientId(), member.host(), assignment);
+        return new MemberRow(
+                member.consumerId(), member.clientId(), member.host().replaceFirst("^/", ""), assignment);
     }
 
     private static <T> Page<T> page(Call call, List<T> byName, ToLongFunction<T> lag) {

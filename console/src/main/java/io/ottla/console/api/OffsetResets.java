@@ -7,10 +7,10 @@ import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,13 +62,45 @@ record OffsetResets(Backend backend) {
     }
 
     private Plan plan(Call call) {
-        String topic = Parameters.required(call, "topic");
+        GroupReader group = new GroupReader(backend, call);
+        Map<TopicPartition, Long> committed = group.committed();
+        Set<String> warnings = new LinkedHashSet<>();
+        Map<TopicPartition, Long> targets = new HashMap<>();
+        topics(call, committed).forEach(topic -> targets.putAll(targets(call, topic, warnings)));
+        if (group.describe().isEmpty()) {
+            warnings.add("This group does not exist. The reset creates it; check the name.");
+        }
+        List<Change> changes = targets.keySet().stream()
+                .sorted(GroupReader.BY_NAME)
+                .map(one -> new Change(one.topic(), one.partition(), committed.get(one), targets.get(one)))
+                .toList();
+        return new Plan(changes, hasMembers(group) ? ACTIVE : null, List.copyOf(warnings));
+    }
+
+    /** The topic that the call names, or else all in which the group has offsets. */
+    private List<String> topics(Call call, Map<TopicPartition, Long> committed) {
+        Optional<String> named = call.query("topic").filter(topic -> !topic.isEmpty());
+        if (named.isPresent()) {
+            return List.of(named.get());
+        }
+        List<String> all = committed.keySet().stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .filter(topic -> backend.node().hasTopic(topic))
+                .toList();
+        if (all.isEmpty() || call.queryNumber("partition").isPresent()) {
+            throw HttpError.of(
+                    400, all.isEmpty() ? "The group has no offsets yet; name a topic" : "A partition needs a topic");
+        }
+        return all;
+    }
+
+    private Map<TopicPartition, Long> targets(Call call, String topic, Set<String> warnings) {
         call.rights().require(AclOperation.DESCRIBE, AclResource.topic(topic));
         String to = Parameters.choice(call, "to", "beginning", "end", "offset", "timestamp");
         long at = Parameters.at(call, to);
         List<ClusterFacts.Partition> partitions = backend.partitions(topic, call.queryNumber("partition"));
-        List<String> warnings = new ArrayList<>();
-        Map<TopicPartition, Long> targets = backend.read(call, topic, partitions, ranges -> {
+        return backend.read(call, topic, partitions, ranges -> {
             if (ranges.ends().size() < partitions.size()) {
                 throw HttpError.of(
                         503,
@@ -81,16 +113,6 @@ record OffsetResets(Backend backend) {
             }
             return located;
         });
-        GroupReader group = new GroupReader(backend, call);
-        if (group.describe().isEmpty()) {
-            warnings.add("This group does not exist. The reset creates it; check the name.");
-        }
-        Map<TopicPartition, Long> committed = group.committed();
-        List<Change> changes = targets.keySet().stream()
-                .sorted(GroupReader.BY_NAME)
-                .map(one -> new Change(topic, one.partition(), committed.get(one), targets.get(one)))
-                .toList();
-        return new Plan(changes, hasMembers(group) ? ACTIVE : null, warnings);
     }
 
     private Map<String, Object> apply(Call call, List<Change> changes) {

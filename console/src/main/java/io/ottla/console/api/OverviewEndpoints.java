@@ -3,17 +3,13 @@ package io.ottla.console.api;
 import io.ottla.console.monitor.ClusterMonitor;
 import io.ottla.console.monitor.Diagnosis;
 import io.ottla.console.monitor.NodeSample;
-import io.ottla.console.monitor.PeerSamples;
-import io.ottla.console.monitor.WarningProblems;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
-import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Right;
 import io.ottla.web.endpoint.Rights;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +29,9 @@ record OverviewEndpoints(Backend backend) {
             int partitions,
             List<NodeRow> nodes,
             List<ClusterMonitor.Rates> history,
-            boolean hasSchemas) {}
+            boolean hasSchemas,
+            long internalTopics,
+            List<ClusterMonitor.ErrorCount> errors) {}
 
     record NodeRow(
             int id,
@@ -54,19 +52,13 @@ record OverviewEndpoints(Backend backend) {
                 backend.getMonitored("/overview", "Show problems, nodes and traffic", this::overview)
                         .asking("history")
                         .answering("ConsoleOverview")
-                        .needs(Right.NONE));
-    }
-
-    Endpoint forPeers() {
-        return backend.getLocal(
-                        PeerSamples.PATH,
-                        "Sample this node",
-                        call -> NodeSample.of(backend.node().facts()))
-                .needs(call -> {
-                    if (!call.caller().equals(PeerSamples.PRINCIPAL)) {
-                        throw HttpError.of(403, "Only nodes of the cluster may call this; use /console/api/overview");
-                    }
-                });
+                        .needs(Right.NONE),
+                backend.getMonitored(
+                                "/problems",
+                                "List what is wrong",
+                                call -> Map.of("problems", new Problems(backend, call).list()))
+                        .answering("ConsoleProblems")
+                        .needs(Right.to(AclOperation.DESCRIBE, call -> AclResource.CLUSTER)));
     }
 
     private Session session(Call call) {
@@ -88,18 +80,12 @@ record OverviewEndpoints(Backend backend) {
         List<ClusterFacts.Topic> topics = backend.visibleTopics(call);
         List<ClusterFacts.Partition> partitions =
                 topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
-        List<Diagnosis.Problem> problems =
-                new ArrayList<>(Diagnosis.ofQuorum(backend.monitor().voters()));
-        problems.addAll(Diagnosis.ofNodes(shown, samples));
-        problems.addAll(WarningProblems.of(shown, samples));
-        problems.addAll(Diagnosis.ofTopics(topics, nodes));
-        problems.sort(Comparator.comparing(Diagnosis.Problem::severity));
         Map<Integer, Long> leaders = partitions.stream()
                 .collect(Collectors.groupingBy(ClusterFacts.Partition::leader, Collectors.counting()));
         Map<Integer, Long> replicas = new HashMap<>();
         partitions.forEach(one -> one.replicas().forEach(id -> replicas.merge(id, 1L, Long::sum)));
         return new Overview(
-                problems,
+                new Problems(backend, call).list(),
                 topics.size(),
                 partitions.size(),
                 shown.stream()
@@ -110,7 +96,9 @@ record OverviewEndpoints(Backend backend) {
                                 replicas.getOrDefault(node.id(), 0L)))
                         .toList(),
                 withHistory ? backend.monitor().traffic() : List.of(),
-                backend.hasSchemas());
+                backend.hasSchemas(),
+                topics.stream().filter(topic -> topic.name().startsWith("_")).count(),
+                withHistory ? backend.monitor().errors() : List.of());
     }
 
     /** Shows the node's fullest disk. Several directories may share one, so a sum would mislead. */
@@ -120,7 +108,7 @@ record OverviewEndpoints(Backend backend) {
                 .flatMap(one -> one.disks().stream())
                 .filter(one -> !one.failed())
                 .min(Comparator.comparingLong(ClusterFacts.Disk::freeBytes));
-        String unfenced = known.isPresent() || !node.hasBroker() ? "up" : "not_answering";
+        String unfenced = known.isPresent() ? "up" : "not_answering";
         return new NodeRow(
                 node.id(),
                 node.address(),

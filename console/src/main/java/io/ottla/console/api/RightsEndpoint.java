@@ -12,7 +12,7 @@ import org.apache.kafka.common.acl.AclOperation;
 /** Tells callers which changes they may make, so that pages offer only those. It does not reveal what exists. */
 record RightsEndpoint(Backend backend) {
     private static final List<AclOperation> CHANGES =
-            List.of(AclOperation.ALTER, AclOperation.DELETE, AclOperation.WRITE);
+            List.of(AclOperation.ALTER, AclOperation.DELETE, AclOperation.WRITE, AclOperation.ALTER_CONFIGS);
 
     record Allowed(List<String> operations) {}
 

@@ -1,11 +1,16 @@
 package io.ottla.console.api;
 
+import io.ottla.clients.admin.InvalidChoiceException;
+import io.ottla.clients.admin.TopicPurpose;
+import io.ottla.clients.admin.TopicUse;
+import io.ottla.clients.admin.Units;
 import io.ottla.console.monitor.ClusterSample;
 import io.ottla.console.monitor.PartitionHealth;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
+import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Right;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +30,15 @@ record TopicViews(Backend backend) {
     private static final List<AclOperation> OPERATIONS = List.of(
             AclOperation.READ, AclOperation.WRITE, AclOperation.ALTER, AclOperation.ALTER_CONFIGS, AclOperation.DELETE);
 
+    /** The settings that people look for first. */
+    private static final List<String> USUAL = List.of(
+            "cleanup.policy",
+            "retention.ms",
+            "retention.bytes",
+            "min.insync.replicas",
+            "max.message.bytes",
+            "compression.type");
+
     record TopicRow(
             String name,
             PartitionHealth state,
@@ -32,6 +46,12 @@ record TopicViews(Backend backend) {
             int replicas,
             long sizeBytes,
             @Nullable Double recordsPerSecond) {}
+
+    /** The purpose says what breaks without a topic that Ottla needs. */
+    record Topic(
+            TopicRow summary,
+            List<AclOperation> operations,
+            @Nullable String purpose) {}
 
     record PartitionRow(
             int partition,
@@ -54,6 +74,16 @@ record TopicViews(Backend backend) {
                 backend.getMonitored("/topics/{topic}", "Show a topic and the caller's rights", this::one)
                         .answering("ConsoleTopic")
                         .needs(describe),
+                backend.get("/topics/{topic}/use", "Show a topic's record count, last write and groups", this::use)
+                        .answering("ConsoleTopicUse")
+                        .needs(describe),
+                backend.getLocal(
+                                "/plain-setting",
+                                "Turn a value with a unit into the number of a setting",
+                                TopicViews::plain)
+                        .asking("name", "value")
+                        .answering("ConsolePlainSetting")
+                        .needs(Right.NONE),
                 backend.get("/topics/{topic}/partitions", "List partitions by page", this::partitions)
                         .asking("page", "page_size")
                         .answering("ConsolePartitions")
@@ -103,15 +133,22 @@ record TopicViews(Backend backend) {
                 sample.rate(node -> node.topicRecords().getOrDefault(topic.name(), 0L)));
     }
 
-    private Map<String, Object> one(Call call) {
+    private Topic one(Call call) {
         String name = Parameters.topic(call);
-        return Map.of(
-                "summary",
+        return new Topic(
                 row(backend.topic(name), backend.monitor().sample()),
-                "operations",
                 OPERATIONS.stream()
                         .filter(operation -> call.rights().may(operation, AclResource.topic(name)))
-                        .toList());
+                        .toList(),
+                TopicPurpose.of(name).orElse(null));
+    }
+
+    private TopicUse use(Call call) {
+        String name = Parameters.topic(call);
+        List<TopicPartition> partitions = backend.topic(name).partitions().stream()
+                .map(one -> new TopicPartition(name, one.id()))
+                .toList();
+        return backend.withAdmin(call, admin -> TopicUse.of(admin, partitions));
     }
 
     private Page<PartitionRow> partitions(Call call) {
@@ -148,8 +185,19 @@ record TopicViews(Backend backend) {
                         .map(TopicViews::setting)
                         .sorted(Comparator.comparing(SettingRow::overridden)
                                 .reversed()
+                                .thenComparing(
+                                        row -> USUAL.contains(row.name()) ? USUAL.indexOf(row.name()) : USUAL.size())
                                 .thenComparing(SettingRow::name))
                         .toList());
+    }
+
+    private static Map<String, String> plain(Call call) {
+        String name = Parameters.required(call, "name");
+        try {
+            return Map.of("name", name, "value", Units.expand(name, Parameters.required(call, "value")));
+        } catch (InvalidChoiceException e) {
+            throw HttpError.of(400, String.valueOf(e.getMessage()));
+        }
     }
 
     /** Kafka's documentation of settings has HTML tags, which are removed. */

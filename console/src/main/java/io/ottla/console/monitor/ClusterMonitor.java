@@ -2,8 +2,12 @@ package io.ottla.console.monitor;
 
 import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.PartContext;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +22,7 @@ public final class ClusterMonitor {
     private final PeerSamples peers;
     private final ReentrantLock sampling = new ReentrantLock();
     private final LagHistory lags = new LagHistory();
+    private final NavigableMap<Long, Map<String, Long>> errorsByTime = new ConcurrentSkipListMap<>();
     private volatile List<Rates> traffic = List.of();
     private volatile List<ClusterFacts.Voter> voters = List.of();
     private volatile ClusterSample latest = ClusterSample.NONE;
@@ -29,6 +34,9 @@ public final class ClusterMonitor {
             @Nullable Double bytesIn,
             @Nullable Double bytesOut,
             @Nullable Double errors) {}
+
+    /** How often a request was answered with an error code. */
+    public record ErrorCount(String request, String error, long count) {}
 
     /** Takes no sample yet. */
     public ClusterMonitor(PartContext node) {
@@ -54,6 +62,11 @@ public final class ClusterMonitor {
         }
     }
 
+    /** The last sample, however old. Does not block. */
+    public ClusterSample latest() {
+        return latest;
+    }
+
     /** The metadata voters at the last sample. They are asked only while a node sends no sample. */
     public List<ClusterFacts.Voter> voters() {
         return voters;
@@ -62,6 +75,17 @@ public final class ClusterMonitor {
     /** The last ten minutes of traffic, oldest first. */
     public List<Rates> traffic() {
         return traffic;
+    }
+
+    /** The errors in that traffic, the most frequent first. */
+    public List<ErrorCount> errors() {
+        Map<String, Long> sums = new TreeMap<>();
+        errorsByTime.values().forEach(errors -> errors.forEach((key, count) -> sums.merge(key, count, Long::sum)));
+        return sums.entrySet().stream()
+                .map(sum -> new ErrorCount(
+                        sum.getKey().replaceFirst(" .*", ""), sum.getKey().replaceFirst(".* ", ""), sum.getValue()))
+                .sorted(Comparator.comparingLong(ErrorCount::count).reversed())
+                .toList();
     }
 
     /** The last hour of lag. */
@@ -92,6 +116,8 @@ public final class ClusterMonitor {
         Stream<Rates> recent =
                 traffic.stream().filter(old -> old.time() < nowMs && old.time() > nowMs - TRAFFIC_SPAN_MS);
         traffic = Stream.concat(recent, Stream.of(rates)).toList();
+        errorsByTime.keySet().removeIf(time -> time > nowMs || time <= nowMs - TRAFFIC_SPAN_MS);
+        errorsByTime.put(nowMs, sample.newErrors());
         lags.add(nowMs, sample.lags());
         latest = sample;
     }

@@ -1,8 +1,12 @@
 package io.ottla.console.monitor;
 
+import io.ottla.parts.Trouble;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The samples of the nodes that answered, by node id, and their previous ones for rates. */
@@ -31,6 +35,30 @@ public record ClusterSample(long timeMs, Map<Integer, NodeSample> nodes, Map<Int
             }
         }
         return Math.rint(sum * 100) / 100;
+    }
+
+    /** The errors since the previous sample, by request and code. */
+    Map<String, Long> newErrors() {
+        Map<String, Long> increases = new HashMap<>();
+        nodes.forEach((id, now) -> {
+            NodeSample before = previous.get(id);
+            if (before != null) {
+                now.errors()
+                        .forEach((key, count) -> increases.merge(
+                                key, Math.max(0, count - before.errors().getOrDefault(key, 0L)), Long::sum));
+            }
+        });
+        increases.values().removeIf(count -> count == 0);
+        return increases;
+    }
+
+    /** The names of what has troubles of a kind. */
+    public Set<String> inTrouble(String kind) {
+        return nodes.values().stream()
+                .flatMap(node -> node.troubles().stream())
+                .filter(trouble -> trouble.kind().equals(kind))
+                .map(Trouble::name)
+                .collect(Collectors.toSet());
     }
 
     /** The bytes of all replicas of a topic. */

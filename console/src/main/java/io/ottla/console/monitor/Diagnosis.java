@@ -16,17 +16,37 @@ public final class Diagnosis {
     private static final int MAX_TOPICS = 4;
     private static final double MIN_FREE_SHARE = 0.1;
 
-    /** One problem. {@code since} is when it began or the node that causes it went down, in epoch milliseconds. */
+    /**
+     * One problem.
+     *
+     * @param since when it began or the node that causes it went down, in epoch milliseconds
+     * @param page the section of the console that says more
+     * @param name the item of that section
+     */
     public record Problem(
             String severity,
             String message,
             String remedy,
             @Nullable String topic,
-            @Nullable Long since) {
+            @Nullable Long since,
+            @Nullable String page,
+            @Nullable String name) {
+        Problem(String severity, String message, String remedy, @Nullable String topic, @Nullable Long since) {
+            this(severity, message, remedy, topic, since, topic == null ? null : "topics", topic);
+        }
+
         Problem(String severity, String message, String remedy) {
             this(severity, message, remedy, null, null);
         }
+
+        Problem at(@Nullable String section, @Nullable String item) {
+            return new Problem(severity, message, remedy, topic, since, section, item);
+        }
     }
+
+    /** What a caller who may describe the cluster is told about problems of topics and groups that are hidden. */
+    public static final Problem HIDDEN = new Problem(
+            WARNING, "Topics or groups that you may not describe have problems", "Ask a user with more rights.");
 
     private Diagnosis() {}
 
@@ -57,12 +77,12 @@ public final class Diagnosis {
                         "Start it again. If it is lost for good, decommission it.",
                         null,
                         node.downSinceMs()));
-            } else if (sample == null && node.hasBroker()) {
+            } else if (sample == null) {
                 problems.add(new Problem(
                         WARNING,
-                        "Node " + node.id() + " sends no figures, so sizes, rates and lag are incomplete",
-                        "Check that it runs, has the role console, and that this node reaches its HTTP port."));
-            } else if (sample != null) {
+                        "Node " + node.id() + " sends no figures, so problems, sizes, rates and lag are incomplete",
+                        "Check that it runs, and that this node reaches its HTTP port."));
+            } else {
                 sample.disks().forEach(disk -> ofDisk(node.id(), disk).ifPresent(problems::add));
             }
         }

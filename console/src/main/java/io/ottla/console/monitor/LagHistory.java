@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The last hour of lag, for each group and topic and for each of their partitions. Thread-safe. */
 public final class LagHistory {
@@ -17,6 +19,7 @@ public final class LagHistory {
 
     static final int MAX_SERIES = 5_000;
     private static final long STEP_MS = 15_000;
+    private static final long TREND_MS = 120_000;
     private static final int STEPS = 240;
     private static final long ABSENT = -2;
 
@@ -67,6 +70,15 @@ public final class LagHistory {
             }
         }
         return points;
+    }
+
+    /** By how much the chosen sum has changed over the last two minutes; null until two samples are known. */
+    public @Nullable Long change(long nowMs, Predicate<Series> chosen) {
+        List<Long> recent = read(nowMs, chosen).stream()
+                .filter(point -> point.time() >= nowMs - TREND_MS)
+                .flatMap(point -> Stream.ofNullable(point.value()))
+                .toList();
+        return recent.size() < 2 ? null : Long.valueOf(recent.get(recent.size() - 1) - recent.get(0));
     }
 
     private static int slot(long timeMs) {

@@ -1,18 +1,24 @@
 package io.ottla.console.monitor;
 
 import io.ottla.parts.ClusterFacts;
+import io.ottla.parts.NodeTroubles;
+import io.ottla.parts.PartContext;
+import io.ottla.parts.Trouble;
 import io.ottla.web.health.NodeWarnings;
 import io.ottla.web.metrics.BrokerStats;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One node's counters, log sizes and coordinated groups at one time of its own clock. Nodes exchange it as JSON.
  *
  * @param warnings null from a node of a release that has none
+ * @param errors the counts of error codes, by request and code with a space between them
  */
 public record NodeSample(
         long timeMs,
@@ -22,7 +28,15 @@ public record NodeSample(
         List<ClusterFacts.Disk> disks,
         Map<String, Integer> members,
         List<Lag> lags,
-        @Nullable NodeWarnings warnings) {
+        @Nullable NodeWarnings warnings,
+        List<Trouble> troubles,
+        Map<String, Long> errors) {
+    /** Codes that are answers or steps of the protocol. Connect asks all the time whether a group of Kafka's workers exists. */
+    private static final Set<String> NO_FAILURES = Set.of(
+            "DescribeGroups GROUP_ID_NOT_FOUND",
+            "ConsumerGroupDescribe GROUP_ID_NOT_FOUND",
+            "JoinGroup MEMBER_ID_REQUIRED");
+
     /** These are also counted as Fetch. */
     private static final Set<String> COUNTED_TWICE = Set.of("FetchConsumer", "FetchFollower");
 
@@ -32,17 +46,21 @@ public record NodeSample(
     /** A group's lag in one partition; -1 if the partition's end is unknown. */
     public record Lag(String group, String topic, int partition, long records) {}
 
+    /** A node of an earlier release sends neither troubles nor errors. */
+    public NodeSample {
+        troubles = Objects.requireNonNullElse(troubles, List.of());
+        errors = Objects.requireNonNullElse(errors, Map.of());
+    }
+
     /** Samples this node. Blocks. */
-    public static NodeSample of(ClusterFacts facts) {
+    public static NodeSample of(PartContext node) {
+        CompletableFuture<List<Trouble>> troubles = NodeTroubles.of(node).collect();
+        ClusterFacts facts = node.facts();
         BrokerStats stats = facts.stats();
         BrokerStats.Groups groups = stats.groups();
         BrokerStats.Traffic traffic = stats.traffic();
-        long errors = stats.requests().stream()
-                .filter(api -> !COUNTED_TWICE.contains(api.api()))
-                .flatMap(api -> api.errors().entrySet().stream())
-                .filter(error -> !error.getKey().equals("NONE"))
-                .mapToLong(Map.Entry::getValue)
-                .sum();
+        Map<String, Long> errors = errors(stats);
+        long errorCount = errors.values().stream().mapToLong(Long::longValue).sum();
         Map<String, Long> records = new HashMap<>();
         stats.topics()
                 .forEach(topic -> records.put(topic.topic(), topic.traffic().messagesIn()));
@@ -54,12 +72,23 @@ public record NodeSample(
                 .toList();
         return new NodeSample(
                 System.currentTimeMillis(),
-                new Totals(traffic.messagesIn(), traffic.bytesIn(), traffic.bytesOut(), errors),
+                new Totals(traffic.messagesIn(), traffic.bytesIn(), traffic.bytesOut(), errorCount),
                 records,
                 bytes,
                 facts.disks(),
                 groups.members(),
                 lags,
-                stats.trouble().warnings());
+                stats.trouble().warnings(),
+                troubles.join(),
+                errors);
+    }
+
+    private static Map<String, Long> errors(BrokerStats stats) {
+        Map<String, Long> errors = new HashMap<>();
+        stats.requests().stream()
+                .filter(api -> !COUNTED_TWICE.contains(api.api()))
+                .forEach(api -> api.errors().forEach((code, count) -> errors.put(api.api() + " " + code, count)));
+        errors.keySet().removeIf(key -> key.endsWith(" NONE") || NO_FAILURES.contains(key));
+        return errors;
     }
 }

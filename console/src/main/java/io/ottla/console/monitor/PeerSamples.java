@@ -51,7 +51,7 @@ public final class PeerSamples {
             }
         }
         Map<Integer, NodeSample> samples = new TreeMap<>();
-        samples.put(ownId, NodeSample.of(node.facts()));
+        samples.put(ownId, NodeSample.of(node));
         asked.forEach((id, body) -> {
             try {
                 samples.put(id, ConsoleJson.MAPPER.readValue(body.join(), NodeSample.class));

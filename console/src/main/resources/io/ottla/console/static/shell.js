@@ -1,4 +1,5 @@
 import { consoleApi, hasCredentials, session, signOut } from './core/api.js';
+import { inUtc } from './core/format.js';
 import { usePolling } from './core/polling.js';
 import { pageUrl, route } from './core/router.js';
 import { activeTheme, toggleTheme } from './core/theme.js';
@@ -70,6 +71,7 @@ export function Shell() {
   const plots = page === 'overview';
   const overview = usePolling(consoleApi('overview', { history: plots }), plots ? 3000 : 5000, { keep: true });
   const main = useRef();
+  inUtc.use();
   useLayoutEffect(() => {
     document.title = [query.name, section?.label, 'Ottla'].filter(Boolean).join(' · ');
     main.current.focus();

@@ -60,6 +60,16 @@ class HistoryTest {
         return history.read(nowMs, series -> series.partition() == partition);
     }
 
+    @Test
+    void countsErrorsByRequestAndCodeFromTheSecondSampleOn() {
+        ClusterSample first = ClusterSample.NONE.next(100_000, Map.of(1, sample(0, 5), 2, sample(0, 70)));
+
+        assertThat(first.newErrors()).isEmpty();
+        assertThat(first.next(103_000, Map.of(1, sample(3_000, 9), 2, sample(3_000, 1)))
+                        .newErrors())
+                .isEqualTo(Map.of("Produce NOT_ENOUGH_REPLICAS", 4L));
+    }
+
     private static NodeSample.Lag lag(int partition, long records) {
         return new NodeSample.Lag("billing", "orders", partition, records);
     }
@@ -73,6 +83,8 @@ class HistoryTest {
                 List.of(new ClusterFacts.Disk("logs", false, 9, 5)),
                 Map.of(),
                 List.of(lag(0, 1)),
-                NodeWarnings.NONE);
+                NodeWarnings.NONE,
+                List.of(),
+                Map.of("Produce NOT_ENOUGH_REPLICAS", records));
     }
 }

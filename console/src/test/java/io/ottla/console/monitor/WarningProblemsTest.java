@@ -56,7 +56,16 @@ class WarningProblemsTest {
         NodeWarnings warnings = new NodeWarnings(
                 Map.of(kind, count), List.of(new NodeWarnings.Entry(kind, subject, "orders", "why", sinceMs)));
         NodeSample sent = new NodeSample(
-                0, new NodeSample.Totals(0, 0, 0, 0), Map.of(), Map.of(), List.of(), Map.of(), List.of(), warnings);
+                0,
+                new NodeSample.Totals(0, 0, 0, 0),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                warnings,
+                List.of(),
+                Map.of());
         return ConsoleJson.MAPPER.readValue(ConsoleJson.MAPPER.writeValueAsBytes(sent), NodeSample.class);
     }
 }

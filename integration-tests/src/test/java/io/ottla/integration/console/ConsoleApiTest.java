@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -257,10 +258,78 @@ class ConsoleApiTest {
                             .at("/members/0/assignment/orders")
                             .toString())
                     .isEqualTo("[0,1]");
+            assertThat(get("group?group=active").at("/members/0/host").asText()).isEqualTo("127.0.0.1");
+            delete(409, "admin", "group?group=active");
             JsonNode plan = get("group/reset-plan?group=active&topic=orders");
             assertThat(plan.path("refusal").asText()).contains("Stop its consumers");
             call(409, "admin", API + "group/offsets?group=active", plan.toString());
         }
+    }
+
+    @Test
+    void namesWhatALagHidesAndResetsAllTopicsOfAGroup() throws Exception {
+        cluster.createTopic("_cut", 1);
+        cluster.send(
+                IntStream.range(0, 900)
+                        .mapToObj(number -> new ProducerRecord<>("_cut", 0, WRITTEN_AT + number, "k", "v"))
+                        .toList(),
+                new StringSerializer(),
+                new StringSerializer());
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", cluster.bootstrapServers(), "group.id", "wide", "enable.auto.commit", false);
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("_cut"));
+            await().atMost(LIMIT)
+                    .until(() -> consumer.poll(Duration.ofMillis(100)).isEmpty()
+                            && !consumer.assignment().isEmpty());
+            assertThat(get("group?group=wide").findValuesAsText("note"))
+                    .containsExactly("no commit yet, 900 in the log");
+            consumer.commitSync(Map.of(
+                    new TopicPartition("_cut", 0), new OffsetAndMetadata(100),
+                    new TopicPartition("orders", 0), new OffsetAndMetadata(5_000)));
+            delete(409, "admin", "group/offsets?group=wide&topic=_cut");
+        }
+        assertThat(get("topics/_cut/use").toString())
+                .contains(
+                        "\"records\":900",
+                        "\"last_write_ms\":" + (WRITTEN_AT + 899),
+                        "[{\"group\":\"wide\",\"lag\":800}]");
+        assertThat(call(200, "bob", API + "topics/orders/use", "").toString()).doesNotContain("wide");
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(get("group/delay?group=wide")
+                                .at("/delay_ms/_cut")
+                                .asLong())
+                        .isGreaterThan(590_000));
+
+        JsonNode plan = get("topics/_cut/deletion-plan?before=timestamp&at=" + (WRITTEN_AT + 500));
+        assertThat(plan.path("loss").asText()).contains("500 records", "wide (400)");
+        call(400, "admin", API + "topics/_cut/deletion", "{'cuts':[{'partition':0,'before':-1}]}");
+        call(403, "bob", API + "topics/orders/deletion", plan.toString());
+        call(200, "admin", API + "topics/_cut/deletion", plan.toString());
+        assertThat(get("group?group=wide").findValuesAsText("note"))
+                .containsExactly("400 deleted unread", "4,995 beyond the end");
+
+        assertThat(get("group/reset-plan?group=wide&to=end").findValuesAsText("to"))
+                .containsExactly("900", "5", "5");
+        delete(403, "bob", "group?group=billing");
+        delete(200, "admin", "group/offsets?group=wide&topic=_cut");
+        assertThat(get("group?group=wide").path("topics").findValuesAsText("topic"))
+                .containsExactly("orders");
+        delete(200, "admin", "group?group=wide");
+        delete(404, "admin", "group?group=wide");
+    }
+
+    @Test
+    void theQuestionForAMissingGroupIsNoError() throws Exception {
+        await().atMost(LIMIT).untilAsserted(() -> {
+            call(404, "admin", API + "group?group=missing", "");
+            call(404, "admin", v3 + "/topics/missing/configs", "");
+            assertThat(get("overview?history=true").path("errors").findValuesAsText("error"))
+                    .contains("UNKNOWN_TOPIC_OR_PARTITION");
+        });
+        assertThat(get("overview?history=true").path("errors").toString())
+                .doesNotContain(
+                        "Describe\",\"error\":\"GROUP_ID_NOT_FOUND", "DescribeGroups\",\"error\":\"GROUP_ID_NOT_FOUND");
     }
 
     @Test
@@ -286,6 +355,11 @@ class ConsoleApiTest {
         "403,bob,group/lag?group=other",
         "403,bob,group/reset-plan?group=billing&topic=odd",
         "403,admin,node-sample",
+        "403,bob,problems",
+        "403,bob,topics/orders/deletion-plan",
+        "400,admin,topics/_schemas/deletion-plan",
+        "400,admin,group/reset-plan?group=missing",
+        "400,admin,plain-setting?name=retention.ms&value=7y",
         "404,admin,topics/missing/records",
         "404,admin,topics/orders/partitions/0/records/5",
         "400,admin,topics?page=0",
@@ -352,10 +426,7 @@ class ConsoleApiTest {
     }
 
     private static JsonNode call(int status, String user, String path, String body) throws Exception {
-        HttpRequest.Builder request = request(path)
-                .header(
-                        "Authorization",
-                        "Basic " + Base64.getEncoder().encodeToString((user + ":secret").getBytes(UTF_8)));
+        HttpRequest.Builder request = request(user, path);
         if (!body.isEmpty()) {
             request.header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofString(body.replace("'", "\"")));
@@ -368,6 +439,18 @@ class ConsoleApiTest {
                                 && !PARTIAL.matcher(answer.body()).find());
         assertThat(response.statusCode()).as("%s: %s", path, response.body()).isEqualTo(status);
         return new ObjectMapper().readTree(response.body());
+    }
+
+    private static void delete(int status, String user, String path) throws Exception {
+        HttpResponse<String> response = send(request(user, API + path).DELETE());
+        assertThat(response.statusCode()).as("%s: %s", path, response.body()).isEqualTo(status);
+    }
+
+    private static HttpRequest.Builder request(String user, String path) {
+        return request(path)
+                .header(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString((user + ":secret").getBytes(UTF_8)));
     }
 
     private static HttpRequest.Builder request(String path) {

@@ -294,6 +294,9 @@ class LinkOperationsTest {
                 .containsPattern("ottla_mirror_stalled_seconds.link=\"stall\". [1-9]")
                 .doesNotContain("ottla_mirror_lag_records{link=\"stall\"");
 
+        soon(() -> assertThat(WEST.get("/console/api/problems").toString())
+                .contains("Link stall is in trouble", "belongs to cluster"));
+
         WEST.cluster.stopBroker(1);
         WEST.cluster.startAll();
         soon(() -> assertThat(WEST.metrics()).containsPattern("ottla_mirror_stalled_seconds.link=\"stall\". [1-9]"));

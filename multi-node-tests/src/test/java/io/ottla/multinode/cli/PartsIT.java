@@ -64,6 +64,20 @@ class PartsIT {
 
         await().untilAsserted(() -> assertThat(JavaClients.readAll(NODE.bootstrap(), "copied"))
                 .anyMatch(record -> record.value().contains("healthy")));
+        JavaClients.createTopic(NODE.bootstrap(), "edited", 1, Map.of());
+        assertThat(Ottla.run(
+                                "connect",
+                                "edit",
+                                "source",
+                                "--file",
+                                settings.toString(),
+                                "--set",
+                                "topic=edited",
+                                "--url",
+                                NODE.httpUrl())
+                        .output())
+                .contains("changed topic of connector source");
+        await().until(() -> !JavaClients.readAll(NODE.bootstrap(), "edited").isEmpty());
         Ottla.run("connect", "delete", "source", "--url", NODE.httpUrl()).output();
     }
 

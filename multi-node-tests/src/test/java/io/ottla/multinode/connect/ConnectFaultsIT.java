@@ -106,6 +106,10 @@ class ConnectFaultsIT {
         assertThat(Ottla.run("connect", "status", "blocked", "--url", NODE.httpUrl())
                         .output())
                 .contains("unknown", "has not returned from put");
+        assertThat(Ottla.run("cluster", "health", "--url", NODE.httpUrl()).run().out())
+                .contains(
+                        "critical: Connector blocked does not work since",
+                        "task 0: the plugin has not returned from put");
 
         blocked.clear("always-put-block");
         retrying.clear("always-poll-retriable");

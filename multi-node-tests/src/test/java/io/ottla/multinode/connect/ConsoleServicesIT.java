@@ -38,6 +38,16 @@ class ConsoleServicesIT {
         createConnector();
         PeerProcess application = startApplication();
         createLink();
+        await("a cluster without problems").atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+            assertThat(Ottla.run("streams", "list", "--url", NODE.httpUrl())
+                            .run()
+                            .out())
+                    .contains("RUNNING");
+            assertThat(Ottla.run("cluster", "health", "--url", NODE.httpUrl())
+                            .run()
+                            .out())
+                    .contains("Nothing is wrong.");
+        });
         String output = Clients.javaScript("console/real-services.js", NODE.httpUrl())
                 .environment("CHROMIUM", chromium)
                 .within(Duration.ofMinutes(5))

@@ -9,6 +9,7 @@ final class ClusterCommand extends CommandGroup {
     static CommandLine tree(Console console) {
         return new CommandLine(new ClusterCommand())
                 .addSubcommand(new ClusterDescribeCommand(console))
+                .addSubcommand(new ClusterHealthCommand(console))
                 .addSubcommand(new ClusterQuorumCommand(console))
                 .addSubcommand(new ClusterRecoverCommand(console))
                 .addSubcommand(new ClusterCertificatesCommand(console))

@@ -45,6 +45,11 @@ final class ConnectCommand extends CommandGroup {
                                 .asText());
     }
 
+    @Command(name = "edit", description = "Change a connector's settings. It restarts with them.")
+    void edit(@Mixin Named connector, @Mixin ConnectorEdit edit) {
+        console.out().println(edit.apply(connector.api, connector.name));
+    }
+
     @Command(name = "status", description = "Show the state, progress and last error of each task.")
     void status(
             @Mixin ConnectOptions api,

@@ -11,6 +11,7 @@ final class GroupCommand extends CommandGroup {
                 .addSubcommand(new GroupListCommand(console))
                 .addSubcommand(new GroupDescribeCommand(console))
                 .addSubcommand(new GroupDeleteCommand(console))
+                .addSubcommand(new GroupDeleteOffsetsCommand(console))
                 .addSubcommand(new GroupResetCommand(console))
                 .addSubcommand(new GroupUndoCommand(console));
     }

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.PartitionLag;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,11 +59,19 @@ final class GroupDescribeCommand implements Callable<Integer> {
             @Nullable Long committedOffset,
             @Nullable Long endOffset,
             @Nullable Long lag,
-            @Nullable String memberId) {
-        static Partition of(
-                TopicPartition partition, @Nullable Long committed, @Nullable Long end, @Nullable String memberId) {
-            Long lag = committed == null || end == null ? null : Long.valueOf(Math.max(0, end - committed));
-            return new Partition(partition.topic(), partition.partition(), committed, end, lag, memberId);
+            @Nullable String memberId,
+            @Nullable Long startOffset,
+            @Nullable String note) {
+        static Partition of(TopicPartition id, PartitionLag place, @Nullable String memberId) {
+            return new Partition(
+                    id.topic(),
+                    id.partition(),
+                    place.committed(),
+                    place.end(),
+                    place.lag(),
+                    memberId,
+                    place.start(),
+                    place.note());
         }
     }
 
@@ -88,6 +97,7 @@ final class GroupDescribeCommand implements Callable<Integer> {
                 new TreeSet<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         all.addAll(owners.keySet());
         all.addAll(committed.keySet());
+        Map<TopicPartition, Long> starts = Topics.offsets(admin, all, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = Topics.offsets(admin, all, OffsetSpec.latest());
         return new Group(
                 group.id(),
@@ -100,8 +110,10 @@ final class GroupDescribeCommand implements Callable<Integer> {
                 all.stream()
                         .map(partition -> Partition.of(
                                 partition,
-                                Groups.offset(committed.get(partition)),
-                                ends.get(partition),
+                                new PartitionLag(
+                                        Groups.offset(committed.get(partition)),
+                                        starts.get(partition),
+                                        ends.get(partition)),
                                 owners.get(partition)))
                         .toList());
     }
@@ -126,12 +138,15 @@ final class GroupDescribeCommand implements Callable<Integer> {
         if (!group.members().isEmpty()) {
             Table members = new Table("MEMBER", "CLIENT", "HOST", "PARTITIONS");
             group.members()
-                    .forEach(member ->
-                            members.row(member.memberId(), member.clientId(), member.host(), member.partitions()));
+                    .forEach(member -> members.row(
+                            member.memberId(),
+                            member.clientId(),
+                            member.host().replaceFirst("^/", ""),
+                            member.partitions()));
             members.print(out);
         }
         if (!group.partitions().isEmpty()) {
-            Table partitions = new Table("TOPIC", "PARTITION", "COMMITTED", "END", "LAG", "MEMBER");
+            Table partitions = new Table("TOPIC", "PARTITION", "COMMITTED", "END", "LAG", "MEMBER", "NOTE");
             group.partitions()
                     .forEach(partition -> partitions.row(
                             partition.topic(),
@@ -139,8 +154,9 @@ final class GroupDescribeCommand implements Callable<Integer> {
                             Words.orDash(partition.committedOffset()),
                             Words.orDash(partition.endOffset()),
                             Words.orDash(partition.lag()),
-                            Words.orDash(partition.memberId())));
-            partitions.print(out);
+                            Words.orDash(partition.memberId()),
+                            Words.orDash(partition.note())));
+            partitions.withoutEmptyLastColumn().print(out);
         }
     }
 }

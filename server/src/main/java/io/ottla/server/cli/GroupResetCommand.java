@@ -37,9 +37,11 @@ final class GroupResetCommand implements Callable<Integer> {
     @Option(
             names = "--topic",
             paramLabel = "T[:p]",
-            required = true,
             description = "A topic, or some of its partitions, as T:0,2. May be repeated.")
-    private List<String> topics;
+    private List<String> topics = List.of();
+
+    @Option(names = "--all-topics", description = "All topics in which the group has offsets.")
+    private boolean allTopics;
 
     @ArgGroup(multiplicity = "1")
     private ResetTargetOptions targets;
@@ -67,6 +69,9 @@ final class GroupResetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (allTopics != topics.isEmpty()) {
+            throw new UsageError("give either --topic or --all-topics");
+        }
         ResetTarget target = targets.target(new Times(Clock.systemUTC()));
         List<TopicSelection> selections = topics.stream()
                 .map(topic -> TopicSelection.parse("--topic", topic))
@@ -74,7 +79,8 @@ final class GroupResetCommand implements Callable<Integer> {
         try (Admin admin = cluster.admin()) {
             Groups.refuseActive(admin, group);
             Map<TopicPartition, OffsetAndMetadata> committed = Groups.committed(admin, group);
-            List<Move> moves = plan(admin, partitions(admin, selections), target, committed);
+            List<Move> moves =
+                    plan(admin, partitions(admin, allTopics ? topicsOf(committed) : selections), target, committed);
             if (execute) {
                 keep(moves, committed);
                 Await.result(
@@ -98,6 +104,19 @@ final class GroupResetCommand implements Callable<Integer> {
         console.err()
                 .println("Saved the previous offsets. Restore them with: "
                         + cluster.command("group", "undo", file.toAbsolutePath().toString(), "--execute"));
+    }
+
+    private List<TopicSelection> topicsOf(Map<TopicPartition, OffsetAndMetadata> committed) {
+        if (committed.isEmpty()) {
+            throw new CommandFailure(
+                    "group '" + group + "' has no offsets; check its name, or name a topic with --topic");
+        }
+        return committed.keySet().stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .sorted()
+                .map(topic -> new TopicSelection(topic, List.of()))
+                .toList();
     }
 
     private List<TopicPartition> partitions(Admin admin, List<TopicSelection> selections) {

@@ -12,6 +12,7 @@ final class SchemaCommand extends CommandGroup {
                 .addSubcommand(new SchemaShowCommand(console))
                 .addSubcommand(new SchemaRegisterCommand(console))
                 .addSubcommand(new SchemaCheckCommand(console))
+                .addSubcommand(new SchemaCompatibilityCommand(console))
                 .addSubcommand(new SchemaDeleteCommand(console));
     }
 }

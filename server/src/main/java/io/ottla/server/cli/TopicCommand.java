@@ -12,6 +12,7 @@ final class TopicCommand extends CommandGroup {
                 .addSubcommand(new TopicListCommand(console))
                 .addSubcommand(new TopicDescribeCommand(console))
                 .addSubcommand(new TopicAlterCommand(console))
-                .addSubcommand(new TopicDeleteCommand(console));
+                .addSubcommand(new TopicDeleteCommand(console))
+                .addSubcommand(new TopicDeleteRecordsCommand(console));
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.TopicPurpose;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -42,6 +43,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
         try {
             Await.result(result);
             console.out().println("deleted topic " + name);
+            TopicPurpose.of(name).ifPresent(purpose -> console.err().println("Ottla needed " + name + ". " + purpose));
         } catch (UnknownTopicOrPartitionException e) {
             if (!ifExists) {
                 throw Topics.unknown(cluster, name, e);

@@ -1,6 +1,9 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.TopicPurpose;
+import io.ottla.clients.admin.TopicUse;
 import java.io.PrintStream;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,7 +45,12 @@ final class TopicDescribeCommand implements Callable<Integer> {
             String topicId,
             boolean internal,
             Map<String, @Nullable String> configs,
-            List<Partition> partitions) {}
+            List<Partition> partitions,
+            @Nullable Long records,
+            @Nullable Long lastWriteMs,
+            List<TopicUse.Reader> groups,
+            boolean groupsComplete,
+            @Nullable String purpose) {}
 
     /** A partition; offsets are absent while it has no leader. */
     record Partition(
@@ -78,12 +86,22 @@ final class TopicDescribeCommand implements Callable<Integer> {
                     return partition(info, starts.get(key), ends.get(key));
                 })
                 .toList();
+        TopicUse use = TopicUse.of(
+                admin,
+                partitions.stream()
+                        .map(one -> new TopicPartition(topic.name(), one.partition()))
+                        .toList());
         return new Topic(
                 topic.name(),
                 topic.topicId().toString(),
                 topic.isInternal(),
                 ownConfigs(admin, topic.name()),
-                partitions);
+                partitions,
+                use.records(),
+                use.lastWriteMs(),
+                use.groups(),
+                use.groupsComplete(),
+                TopicPurpose.of(topic.name()).orElse(null));
     }
 
     private static Partition partition(TopicPartitionInfo info, @Nullable Long start, @Nullable Long end) {
@@ -116,6 +134,12 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     private static void print(PrintStream out, Topic topic) {
         out.println(topic.name() + "  (id " + topic.topicId() + ")");
+        if (topic.purpose() != null) {
+            out.println("  Ottla needs this topic. " + topic.purpose());
+        }
+        out.println("  "
+                + (topic.records() == null ? "unknown number of records" : Words.count(topic.records(), "record"))
+                + (topic.lastWriteMs() == null ? "" : ", last write " + Instant.ofEpochMilli(topic.lastWriteMs())));
         topic.configs().forEach((name, value) -> out.println("  " + name + "=" + value));
         Table table = new Table("PARTITION", "LEADER", "REPLICAS", "ISR", "START", "END");
         for (Partition partition : topic.partitions()) {
@@ -128,5 +152,13 @@ final class TopicDescribeCommand implements Callable<Integer> {
                     Words.orDash(partition.endOffset()));
         }
         table.print(out);
+        if (!topic.groups().isEmpty()) {
+            Table groups = new Table("GROUP", "LAG");
+            topic.groups().forEach(reader -> groups.row(reader.group(), Words.orDash(reader.lag())));
+            groups.print(out);
+        }
+        if (!topic.groupsComplete()) {
+            out.println("A coordinator did not answer, so groups may be missing.");
+        }
     }
 }

@@ -57,6 +57,6 @@ export function usePolling(
 /** A list that the node filters, sorts and pages. The old page stays until the new one has arrived. */
 export const usePaged = (name, query) => usePolling(consoleApi(name, query), 3000, { keep: true });
 
-/** Whether the user may ALTER, DELETE or WRITE a `{ group }`, a `{ subject }`, or by default the cluster. */
+/** Whether the user may ALTER, ALTER_CONFIGS, DELETE or WRITE a `{ group }`, a `{ subject }`, or by default the cluster. */
 export const useRight = (operation, resource = {}) =>
   usePolling(consoleApi('rights', resource), 30_000).data?.operations.includes(operation) ?? false;

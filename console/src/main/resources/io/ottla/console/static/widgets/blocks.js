@@ -1,3 +1,4 @@
+import { formatTime } from '../core/format.js';
 import { pageUrl, route } from '../core/router.js';
 import { h } from '../core/view.js';
 
@@ -32,13 +33,13 @@ export function notice(tone, title, ...details) {
 }
 
 /** The field `stalled` of a connector's task, a flow or a link, in words. */
-export const stallText = ({ since, reason }) => `Since ${new Date(since).toLocaleString()}: ${reason}`;
+export const stallText = ({ since, reason }) => `Since ${formatTime(Date.parse(since))}: ${reason}`;
 
 export function pageHeader(title, subtitle, ...actions) {
   return h(
     'header.spread',
     null,
-    h('div', null, h('h1', null, title), h('p.muted', null, subtitle)),
+    h('div.title', null, h('h1', null, title), h('p.muted', null, subtitle)),
     h('div.row', null, ...actions),
   );
 }
@@ -54,6 +55,14 @@ export function figures(values) {
     Object.entries(values).map(([label, value]) => h('div', null, h('dt', null, label), h('dd', null, value))),
   );
 }
+
+/** The same on one line, for a page whose content should stand high. */
+export const figureLine = (values) =>
+  h(
+    'dl.figure-line',
+    null,
+    Object.entries(values).map(([label, value]) => h('div', null, h('dt', null, label), h('dd', null, value))),
+  );
 
 /** Links to the tabs of a page, and the content of the current one. */
 export function tabs(views) {

@@ -14,7 +14,7 @@ const toast = createStore('');
  * - `title`, `effect`, `verb`, `danger`: the question, what will happen, and the button.
  * - `initial`, `fields(field, values)`: the inputs, if any.
  * - `dryRun(values)`: optional first step. It returns `{ view, blocked, ... }`; an edit discards it.
- * - `lost`: the name of what the change destroys. The user must type it.
+ * - `lost`: the name of what the change destroys. The user must type it. A dry run's result may name it too.
  * - `run(values, dryRunResult)`: makes the change, and may return the message to show.
  */
 export const confirmChange = (change) => pending.set(change);
@@ -35,11 +35,12 @@ export function Modal({ title, wide, onClose, children }) {
 }
 
 function Confirmation({ change }) {
-  const { title, effect, verb, danger, wide, initial, fields, dryRun, lost, run } = change;
+  const { title, effect, verb, danger, wide, initial, fields, dryRun, run } = change;
   const form = useForm(initial);
   const typed = useForm();
   const [tried, setTried] = useState(null);
   const plan = tried?.values === form.values ? tried : null;
+  const lost = plan?.lost ?? change.lost;
   const needsDryRun = dryRun && (!plan || plan.blocked);
   const needsName = lost !== undefined && !needsDryRun;
   const unconfirmed = needsName && typed.values.name?.trim() !== lost.trim();

@@ -2,14 +2,16 @@ import { changeQuery } from '../core/router.js';
 import { h, useId, useState } from '../core/view.js';
 import { notice } from './blocks.js';
 
-function Field({ label, hint, options, ...props }) {
+function Field({ label, hint, options, suggestions, ...props }) {
   const id = useId();
   const control = { id, spellcheck: false, 'aria-describedby': hint ? `${id}-hint` : undefined, ...props };
+  if (suggestions) Object.assign(control, { list: `${id}-list`, autocomplete: 'off' });
   return h(
     'div.field',
     null,
     h('label', { for: id }, label),
     options ? h('select', control, optionsOf(options)) : h(props.rows ? 'textarea' : 'input', control),
+    suggestions && h('datalist', { id: `${id}-list` }, optionsOf(suggestions)),
     hint && h('small', { id: `${id}-hint` }, hint),
   );
 }
@@ -28,7 +30,7 @@ export function querySelect(label, name, value, options) {
   );
 }
 
-/** The state of a form. `field` renders an input, a select box (`options`) or a text area (`rows`). */
+/** The state of a form. `field` renders an input (with `suggestions`), a select box (`options`) or a text area (`rows`). */
 export function useForm(initial = {}) {
   const [values, setValues] = useState(initial);
   const [{ busy, error }, setProgress] = useState({});

@@ -15,6 +15,9 @@ export const numberColumn = (title, name, format = formatCount, sort) => ({
   kind: 'number',
 });
 
+/** An offset is a name, which people paste into commands, so it has no separators. */
+export const offsetColumn = (title, name) => numberColumn(title, name, (offset) => String(offset ?? '–'));
+
 function heading({ title, sort, kind }) {
   const direction = sort === 'name' ? 'ascending' : 'descending';
   const sorted = sort === (route.get().query.sort ?? 'name');

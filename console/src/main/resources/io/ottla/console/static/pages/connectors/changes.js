@@ -1,10 +1,12 @@
 import { path, request } from '../../core/api.js';
-import { parseSettings, requireJson } from '../../core/format.js';
+import { requireJson } from '../../core/format.js';
 import { usePolling } from '../../core/polling.js';
 import { navigate } from '../../core/router.js';
 import { h } from '../../core/view.js';
+import { parseConnector } from './files.js';
 import { button, dangerButton, loaded } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
+import { menu } from '../../widgets/menu.js';
 
 const COMMANDS = [
   ['Pause', 'PUT', '/pause', 'Its tasks stay assigned and move no records until you resume it.'],
@@ -21,26 +23,39 @@ const COMMANDS = [
 
 export const connectorApi = (name, rest = '') => path`connectors/${name}` + rest;
 
-export function connectorButtons(name) {
+/** Whether a command would change anything. */
+function applies(verb, { connector, tasks }) {
+  const units = [connector, ...tasks];
+  const rests = units.some(({ state }) => state === 'PAUSED' || state === 'STOPPED');
+  if (verb === 'Resume') return rests;
+  if (verb === 'Pause') return !rests;
+  if (verb === 'Restart failed') return units.some(({ state }) => state === 'FAILED');
+  return connector.state !== 'STOPPED';
+}
+
+export function connectorButtons(name, status) {
   const remove = () =>
     confirmChange({
       title: `Delete ${name}`,
-      effect: 'Stops the connector and deletes its settings. Its offsets and topics stay.',
+      effect: 'Stops the connector. Its settings will be lost, with their passwords. Its offsets and topics stay.',
       verb: 'Delete',
       danger: true,
+      lost: name,
       run: () => request('DELETE', connectorApi(name)).then(() => navigate('connectors')),
     });
   const command = ([verb, method, rest, effect]) =>
     button(verb, () =>
       confirmChange({ title: `${verb}: ${name}`, effect, verb, run: () => request(method, connectorApi(name, rest)) }),
     );
-  return [COMMANDS.map(command), dangerButton('Delete', remove)];
+  return [
+    COMMANDS.filter(([verb]) => applies(verb, status)).map(command),
+    menu(dangerButton('Delete connector', remove)),
+  ];
 }
 
 function PluginField({ field }) {
   return loaded(usePolling('connector-plugins', 0), (plugins) =>
     field('plugin', 'Plugin', {
-      required: true,
       options: ['', ...new Set(plugins.map((plugin) => plugin.class))],
       hint: 'The connectors that are installed on this node.',
     }),
@@ -54,13 +69,20 @@ export function createConnector() {
     verb: 'Create',
     initial: { settings: 'tasks.max=1\n' },
     fields: (field) => [
-      field('name', 'Name', { required: true }),
+      field('name', 'Name'),
       h(PluginField, { field }),
-      field('settings', 'Settings', { rows: 8, hint: 'One name=value on each line.' }),
+      field('settings', 'Settings', {
+        rows: 8,
+        hint: 'Properties or JSON, as ottla connect create takes them. They may name the connector and its class.',
+      }),
     ],
-    async run({ name, plugin, settings }) {
-      const config = Object.fromEntries(parseSettings(settings).map((entry) => [entry.name, entry.value]));
-      await request('POST', 'connectors', { name, config: { 'connector.class': plugin, ...config } });
+    async run(values) {
+      const config = parseConnector(values.settings);
+      const name = values.name || config.name;
+      const plugin = values.plugin || config['connector.class'];
+      if (!name) throw new Error('Give the connector a name.');
+      if (!plugin) throw new Error('Choose a plugin, or set connector.class.');
+      await request('POST', 'connectors', { name, config: { ...config, name, 'connector.class': plugin } });
       navigate('connectors', { name });
     },
   });
@@ -81,9 +103,10 @@ export function alterConnectorOffsets(name, current) {
 export function resetConnectorOffsets(name) {
   confirmChange({
     title: `Reset the offsets of ${name}`,
-    effect: 'The connector must be stopped. It starts over when resumed, and may repeat all records.',
+    effect: 'The connector must be stopped. Its offsets will be lost: it starts over, and may repeat all records.',
     verb: 'Reset',
     danger: true,
+    lost: name,
     run: () => request('DELETE', connectorApi(name, '/offsets')),
   });
 }

@@ -3,7 +3,9 @@ import { usePolling, useRight } from '../../core/polling.js';
 import { h } from '../../core/view.js';
 import { alterConnectorOffsets, connectorApi, connectorButtons, resetConnectorOffsets } from './changes.js';
 import { connectorBadge, lagText, stallText, unitBadge } from './list.js';
+import { SettingsCard } from './settings.js';
 import { button, card, codeBlock, dangerButton, figures, loaded, pageHeader, tabs } from '../../widgets/blocks.js';
+import { jsonView } from '../../widgets/json.js';
 import { column, numberColumn, proseColumn, table } from '../../widgets/table.js';
 
 const SLOW_CALL_MS = 5000;
@@ -33,7 +35,7 @@ function JsonCard({ title, url, tools }) {
   return card(
     title,
     result.data && tools?.(result.data),
-    loaded(result, (data) => h('div.padded', null, codeBlock(JSON.stringify(data, null, 2)))),
+    loaded(result, (data) => h('div.padded', null, jsonView(JSON.stringify(data)))),
   );
 }
 
@@ -46,7 +48,7 @@ export function ConnectorPage({ name }) {
       dangerButton('Reset', () => resetConnectorOffsets(name)),
     ];
   return [
-    pageHeader(name, 'Connector', mayAlter && status.data && connectorButtons(name)),
+    pageHeader(name, 'Connector', mayAlter && status.data && connectorButtons(name, status.data)),
     loaded(status, ({ connector, tasks, type }) => [
       figures({
         State: connectorBadge(status.data),
@@ -56,7 +58,7 @@ export function ConnectorPage({ name }) {
       }),
       tabs({
         Tasks: () => card('Tasks', null, table('Tasks', UNITS, [connector, ...tasks])),
-        Settings: () => h(JsonCard, { title: 'Settings', url: connectorApi(name, '/config') }),
+        Settings: () => h(SettingsCard, { name }),
         Offsets: () => h(JsonCard, { title: 'Offsets', url: connectorApi(name, '/offsets'), tools }),
       }),
     ]),

@@ -1,19 +1,35 @@
 import { consoleApi } from '../../core/api.js';
-import { formatCount } from '../../core/format.js';
-import { usePaged, usePolling } from '../../core/polling.js';
+import { formatCount, formatDuration } from '../../core/format.js';
+import { usePaged, usePolling, useRight } from '../../core/polling.js';
 import { changeQuery, changedUrl, pageUrl } from '../../core/router.js';
 import { h } from '../../core/view.js';
+import { deleteGroup, deleteOffsets } from './deletions.js';
+import { lagColumn, lagView } from './lag.js';
 import { resetOffsets, undoButton } from './reset.js';
-import { badge, button, card, figures, linkTo, loaded, pageHeader, primaryButton, tabs } from '../../widgets/blocks.js';
+import {
+  badge,
+  button,
+  card,
+  dangerButton,
+  figures,
+  linkTo,
+  loaded,
+  notice,
+  pageHeader,
+  primaryButton,
+  tabs,
+} from '../../widgets/blocks.js';
+import { menu } from '../../widgets/menu.js';
 import { Plot } from '../../widgets/plot.js';
-import { column, numberColumn, pageOf, pagedTable, proseColumn } from '../../widgets/table.js';
+import { column, numberColumn, offsetColumn, pageOf, pagedTable, proseColumn, table } from '../../widgets/table.js';
 
 const OFFSETS = [
   proseColumn('Topic', (row) => linkTo('topics', row.topic), 'name'),
   numberColumn('Partition', 'partition'),
-  numberColumn('Committed', 'committed'),
-  numberColumn('End', 'end'),
-  numberColumn('Lag', 'lag', formatCount, 'lag'),
+  offsetColumn('Committed', 'committed'),
+  offsetColumn('End', 'end'),
+  lagColumn('lag'),
+  column('Note', (row) => row.note && h('span.badge.warning', null, row.note)),
   column('Client', (row) => h('span.preview', null, row.client ?? '–')),
   column('Show', ({ topic, partition, committed }) => [
     h('a', { href: changedUrl({ topic, partition }) }, 'History'),
@@ -34,47 +50,79 @@ const MEMBERS = [
 
 function LagPlot({ group, topic, partition }) {
   const history = usePolling(consoleApi('group/lag', { group, topic, partition }), 10_000);
+  const part = partition === undefined ? '' : `, partition ${partition}`;
   return loaded(history, ({ points }) =>
     h(Plot, {
-      title: topic ? `Lag of ${topic}, partition ${partition}` : 'Lag in the last hour',
+      title: topic ? `Lag of ${topic}${part}` : 'Lag in the last hour',
       points,
-      series: { value: 'records' },
-      tools: topic && button('Whole group', () => changeQuery({ topic: null, partition: null })),
+      series: { value: 'behind' },
+      tools: [
+        h('small', null, 'Recorded while a console is open on this node'),
+        topic && button('Whole group', () => changeQuery({ topic: null, partition: null })),
+      ],
     }),
   );
 }
 
+const delayText = (lag, delayMs) => (lag === 0 ? 'none' : formatDuration(delayMs));
+
+function topicsCard(group, topics, delays, mayDelete) {
+  const columns = [
+    proseColumn('Topic', (row) => [
+      linkTo('topics', row.topic),
+      row.notes > 0 && [' ', h('span.badge.warning', null, `see the note on ${row.notes} of its partitions`)],
+    ]),
+    numberColumn('Partitions', 'partitions'),
+    lagColumn(),
+    { ...column('Lag in time', (row) => delayText(row.lag, delays[row.topic])), kind: 'number' },
+    {
+      ...column('Action', (row) => [
+        h('a', { href: changedUrl({ topic: row.topic, partition: null }) }, 'History'),
+        ' ',
+        mayDelete &&
+          button('Delete offsets', () => deleteOffsets(group, row, topics.length === 1), {
+            'aria-label': `Delete offsets in ${row.topic}`,
+          }),
+      ]),
+      kind: 'action',
+    },
+  ];
+  return topics.length > 0 && card('Topics', null, table('Topics', columns, topics));
+}
+
+function membersCard(members) {
+  const page = pageOf(members, (member) => member.client);
+  return card('Members', null, pagedTable('Members', MEMBERS, page, 'The group has no members.'));
+}
+
 export function GroupPage({ name, query }) {
   const result = usePaged('group', { group: name, page: query.page, sort: query.sort });
-  const reset = () => resetOffsets({ group: name, topic: result.data.offsets.data[0]?.topic, to: 'beginning' });
+  const delays = usePolling(consoleApi('group/delay', { group: name }), 15_000).data?.delay_ms ?? {};
+  const mayDelete = useRight('DELETE', { group: name });
+  const reset = () => resetOffsets({ group: name, to: 'beginning' });
   return [
     pageHeader(
       name,
       'Consumer group',
       result.data?.may_reset && [undoButton(name), primaryButton('Reset offsets', reset)],
+      result.data && menu(mayDelete && dangerButton('Delete group', () => deleteGroup(name, result.data.topics))),
     ),
-    loaded(result, ({ state, lag, members, offsets }) => [
+    loaded(result, ({ state, lag, change, growing, members, offsets, topics }) => [
+      growing && notice('warning', 'The lag of this group only grows.'),
       figures({
         State: badge(state),
-        Lag: formatCount(lag),
+        Lag: lagView({ lag, change, growing, members: members.length }),
+        'Lag in time': delayText(lag, Math.max(-1, ...Object.values(delays))),
         Members: members.length,
         Partitions: formatCount(offsets.total),
       }),
       h(LagPlot, { group: name, topic: query.topic, partition: query.partition }),
       tabs({
-        Offsets: () =>
-          card('Offsets', null, pagedTable('Offsets', OFFSETS, offsets, 'The group has committed no offsets.')),
-        Members: () =>
-          card(
-            'Members',
-            null,
-            pagedTable(
-              'Members',
-              MEMBERS,
-              pageOf(members, (member) => member.client),
-              'The group has no members.',
-            ),
-          ),
+        Offsets: () => [
+          topicsCard(name, topics, delays, mayDelete),
+          card('Partitions', null, pagedTable('Offsets', OFFSETS, offsets, 'The group has committed no offsets.')),
+        ],
+        Members: () => membersCard(members),
       }),
     ]),
   ];

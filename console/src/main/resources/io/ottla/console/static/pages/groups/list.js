@@ -1,6 +1,6 @@
-import { formatCount } from '../../core/format.js';
 import { usePaged } from '../../core/polling.js';
 import { h } from '../../core/view.js';
+import { lagColumn } from './lag.js';
 import { badge, card, linkTo, loaded, notice, pageHeader } from '../../widgets/blocks.js';
 import { SearchBox, column, numberColumn, pagedTable, proseColumn } from '../../widgets/table.js';
 
@@ -8,7 +8,7 @@ const COLUMNS = [
   proseColumn('Name', (group) => linkTo('groups', group.name), 'name'),
   column('State', (group) => badge(group.state)),
   numberColumn('Members', 'members'),
-  numberColumn('Lag', 'lag', formatCount, 'lag'),
+  lagColumn('lag'),
 ];
 
 export function GroupsPage({ query }) {

@@ -1,10 +1,12 @@
 import { consoleApi, request } from '../../core/api.js';
-import { formatCount } from '../../core/format.js';
+import { formatCount, inUtc, parseWallClock } from '../../core/format.js';
+import { usePolling } from '../../core/polling.js';
 import { navigate } from '../../core/router.js';
 import { applyReset, storedUndo, undoReset } from '../../core/undo.js';
+import { h } from '../../core/view.js';
 import { button, notice } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
-import { column, numberColumn, table } from '../../widgets/table.js';
+import { column, offsetColumn, table } from '../../widgets/table.js';
 
 const TARGETS = { beginning: 'The beginning', end: 'The end', offset: 'An offset', timestamp: 'A time' };
 
@@ -18,10 +20,16 @@ function consequence({ from, to }) {
 
 const CHANGES = [
   column('Partition', (row) => `${row.topic} / ${row.partition}`),
-  numberColumn('Now', 'from'),
-  numberColumn('After', 'to'),
+  offsetColumn('Now', 'from'),
+  offsetColumn('After', 'to'),
   column('Effect', consequence),
 ];
+
+/** An input that offers the names of a list. Another name may be typed, because a reset can create a group. */
+function NameField({ field, name, label, list, ...props }) {
+  const { data } = usePolling(consoleApi(list, { page_size: 1000 }), 0);
+  return field(name, label, { suggestions: data?.data.map((row) => row.name) ?? [], ...props });
+}
 
 export function resetOffsets(initial) {
   confirmChange({
@@ -30,19 +38,20 @@ export function resetOffsets(initial) {
     verb: 'Reset',
     danger: true,
     initial,
-    fields: (field, { to }) => [
-      field('group', 'Group', { required: true }),
-      field('topic', 'Topic', { required: true }),
-      field('partition', 'Partition', { type: 'number', min: 0, placeholder: 'All' }),
+    fields: (field, { to, topic }) => [
+      h(NameField, { field, name: 'group', label: 'Group', list: 'groups', required: true }),
+      h(NameField, { field, name: 'topic', label: 'Topic', list: 'topics', placeholder: "All of the group's topics" }),
+      topic && field('partition', 'Partition', { type: 'number', min: 0, placeholder: 'All' }),
       field('to', 'Reset to', { options: TARGETS }),
       to === 'offset' && field('offset', 'Offset', { type: 'number', min: 0, required: true }),
-      to === 'timestamp' && field('time', 'Local time', { type: 'datetime-local', step: 1, required: true }),
+      to === 'timestamp' &&
+        field('time', inUtc.get() ? 'Time in UTC' : 'Local time', { type: 'datetime-local', step: 1, required: true }),
     ],
     async dryRun({ group, topic, partition, to, offset, time }) {
-      const at = { offset, timestamp: Date.parse(time) }[to];
+      const at = { offset, timestamp: parseWallClock(time) }[to];
       const { changes, refusal, warnings } = await request(
         'GET',
-        consoleApi('group/reset-plan', { group, topic, partition, to, at }),
+        consoleApi('group/reset-plan', { group, topic, partition: topic && partition, to, at }),
       );
       return {
         changes,

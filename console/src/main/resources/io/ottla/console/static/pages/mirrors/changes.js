@@ -51,7 +51,8 @@ function changeMirrors(name, { verb, action, effect, danger }) {
       const results = await send({ mirror_topic_name_pattern: pattern }, { validate_only: true, accept_loss: loss });
       const topics = results.filter((row) => !row.error_code).map((row) => row.mirror_topic_name);
       const truncating = results.filter((row) => row.messages_truncated > 0).map((row) => row.mirror_topic_name);
-      return { topics, truncating, blocked: topics.length === 0, view: table('Dry run', RESULTS, results) };
+      const lost = truncating.length > 0 || loss ? name : undefined;
+      return { topics, truncating, lost, blocked: topics.length === 0, view: table('Dry run', RESULTS, results) };
     },
     async run({ loss }, { topics, truncating }) {
       const refused = [];
@@ -111,9 +112,10 @@ export function alterLink(name) {
 export function deleteLink(name) {
   confirmChange({
     title: `Delete ${name}`,
-    effect: 'Deletes the link and keeps its topics. Promote them or fail them over first.',
+    effect: 'Its settings and credentials will be lost. Its topics stay; promote them or fail them over first.',
     verb: 'Delete',
     danger: true,
+    lost: name,
     fields: (field) => field('force', 'If topics are still mirrored', { options: FORCE }),
     run: ({ force }) => request('DELETE', withQuery(linkApi(name), { force })).then(() => navigate('mirrors')),
   });

@@ -1,11 +1,21 @@
-import { clusterApi, path, request } from '../../core/api.js';
+import { clusterApi, consoleApi, path, request } from '../../core/api.js';
 import { parseSettings } from '../../core/format.js';
 import { navigate } from '../../core/router.js';
+import { h } from '../../core/view.js';
+import { notice } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
 
 const OPTIONAL_NUMBER = { type: 'number', min: 1, placeholder: 'Cluster default' };
 
+export const purposeNotice = (purpose) => purpose && notice(null, 'Ottla needs this topic.', purpose);
+
 export const topicApi = (name, rest = '') => clusterApi(path`topics/${name}` + rest);
+
+/** The node turns values such as 7d and 1GiB into numbers, as it does for the command line. */
+const withoutUnit = async ({ name, value }) =>
+  /^\s*\d[\d. ]*[a-z]+\s*$/i.test(value)
+    ? request('GET', consoleApi('plain-setting', { name, value }))
+    : { name, value };
 
 export function createTopic() {
   confirmChange({
@@ -31,10 +41,9 @@ export function createTopic() {
           'compact,delete': 'Both',
         },
       }),
-      field('retention.ms', 'Retention in ms', {
-        ...OPTIONAL_NUMBER,
-        min: -1,
-        hint: 'Older records are deleted. -1 keeps them forever.',
+      field('retention.ms', 'Retention', {
+        placeholder: 'Cluster default',
+        hint: 'Older records are deleted. A time such as 12h or 7d, or milliseconds; -1 keeps them forever.',
       }),
       field('more', 'Other settings', { rows: 2, hint: 'One name=value on each line.' }),
     ],
@@ -46,7 +55,7 @@ export function createTopic() {
         topic_name: name,
         partitions_count: Number(partitions) || undefined,
         replication_factor: Number(replicas) || undefined,
-        configs: [...chosen, ...parseSettings(more)],
+        configs: await Promise.all([...chosen, ...parseSettings(more)].map(withoutUnit)),
       });
       navigate('topics', { name });
     },
@@ -65,24 +74,22 @@ export function addPartitions({ name, partitions }) {
   });
 }
 
-export function deleteTopic({ name }) {
-  confirmChange({
-    title: `Delete ${name}`,
-    effect: 'Deletes the topic and all its records on every node. This cannot be undone.',
-    verb: 'Delete',
-    danger: true,
-    run: () => request('DELETE', topicApi(name)).then(() => navigate('topics')),
-  });
-}
-
-export function changeSetting(topic, { name, value, documentation }) {
+export function changeSetting(topic, { name, value, documentation }, purpose) {
   const url = topicApi(topic, path`/configs/${name}`);
   confirmChange({
     title: `Change ${name}`,
     effect: `Applies to ${topic} at once, also to the records it holds. An empty value restores the default.`,
     verb: 'Change',
     initial: { value },
-    fields: (field) => field('value', 'Value', { hint: documentation }),
-    run: (values) => (values.value ? request('PUT', url, values) : request('DELETE', url)),
+    fields: (field) => [
+      purposeNotice(purpose),
+      field('value', 'Value', { hint: documentation }),
+      /\.(ms|bytes)$/.test(name) &&
+        h('small', null, `A unit may follow the number, as in ${name.endsWith('.ms') ? '7d' : '1GiB'}.`),
+    ],
+    async run(values) {
+      if (!values.value) return request('DELETE', url);
+      return request('PUT', url, { value: (await withoutUnit({ name, value: values.value })).value });
+    },
   });
 }

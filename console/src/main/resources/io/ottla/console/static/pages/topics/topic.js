@@ -1,9 +1,11 @@
 import { consoleApi, path } from '../../core/api.js';
-import { formatBytes, formatCount, formatDuration, formatShort } from '../../core/format.js';
+import { formatBytes, formatCount, formatDuration, formatShort, formatTime } from '../../core/format.js';
 import { usePolling } from '../../core/polling.js';
 import { h } from '../../core/view.js';
-import { addPartitions, changeSetting, deleteTopic } from './changes.js';
+import { addPartitions, changeSetting, purposeNotice } from './changes.js';
+import { deleteRecords, deleteTopic } from './deletions.js';
 import { PartitionsTab } from './partitions.js';
+import { lagColumn } from '../groups/lag.js';
 import { produceRecord } from '../records/produce.js';
 import { RecordsTab } from '../records/records.js';
 import {
@@ -11,18 +13,31 @@ import {
   button,
   card,
   dangerButton,
-  figures,
+  figureLine,
+  linkTo,
   loaded,
+  notice,
   pageHeader,
   primaryButton,
   tabs,
 } from '../../widgets/blocks.js';
+import { menu } from '../../widgets/menu.js';
 import { SearchBox, column, pageOf, pagedTable, proseColumn } from '../../widgets/table.js';
 
+const LARGEST_LONG = '9223372036854775807';
+const GROUPS = [proseColumn('Group', (row) => linkTo('groups', row.group)), lagColumn()];
+
 function inUnits({ name, value }) {
+  if (value === '-1' && /retention\.(ms|bytes)$/.test(name)) return 'no limit';
   if (!/^\d{4,15}$/.test(value)) return null;
   if (name.endsWith('.ms')) return formatDuration(Number(value));
   return name.endsWith('.bytes') && formatBytes(Number(value));
+}
+
+function settingValue(row) {
+  if (row.value === LARGEST_LONG)
+    return h('span', { title: row.value }, /timestamp/.test(row.name) ? 'no limit' : 'never');
+  return [h('code.preview', null, row.value), h('small', null, inUnits(row))];
 }
 
 /** The first sentence, which expands to the whole text. */
@@ -32,15 +47,18 @@ function meaning(text) {
   return h('details.meaning', null, h('summary', null, text.slice(0, end)), text.slice(end));
 }
 
-function SettingsTab({ name, editable }) {
+function SettingsTab({ name, editable, purpose }) {
   const settings = usePolling(consoleApi(path`topics/${name}/settings`), 5000);
   const columns = [
     column('Setting', (row) => [h('code', null, row.name), ' ', row.overridden && badge('set')]),
-    column('Value', (row) => [h('code.preview', null, row.value), h('small', null, inUnits(row))]),
+    column('Value', settingValue),
     proseColumn('Meaning', (row) => meaning(row.documentation ?? '')),
     {
       ...column('Action', (row) =>
-        button('Change', () => changeSetting(name, row), { disabled: !editable, 'aria-label': `Change ${row.name}` }),
+        button('Change', () => changeSetting(name, row, purpose), {
+          disabled: !editable,
+          'aria-label': `Change ${row.name}`,
+        }),
       ),
       kind: 'action',
     },
@@ -58,29 +76,60 @@ function SettingsTab({ name, editable }) {
   );
 }
 
+function groupsCard(use) {
+  return card(
+    'Groups with offsets in this topic',
+    null,
+    loaded(use, ({ groups, groups_complete: complete }) => [
+      !complete && notice('warning', 'Groups may be missing.', 'A node does not answer; see the overview.'),
+      pagedTable(
+        'Groups',
+        GROUPS,
+        pageOf(groups, (row) => row.group),
+        'No group has committed offsets in this topic.',
+      ),
+    ]),
+  );
+}
+
+/** A topic that Ottla needs gets no buttons: a record, a deletion or another partition would break its user. */
+function actions({ summary, operations, purpose }) {
+  const may = (operation) => !purpose && operations.includes(operation);
+  return [
+    may('WRITE') && primaryButton('Produce', () => produceRecord(summary)),
+    menu(
+      may('ALTER') && button('Add partitions', () => addPartitions(summary)),
+      may('DELETE') && [
+        dangerButton('Delete records', () => deleteRecords(summary, 'timestamp')),
+        dangerButton('Empty topic', () => deleteRecords(summary, 'end')),
+        dangerButton('Delete topic', () => deleteTopic(summary)),
+      ],
+    ),
+  ];
+}
+
 export function TopicPage({ name, query }) {
   const result = usePolling(consoleApi(path`topics/${name}`));
-  const may = (operation) => result.data?.operations.includes(operation);
+  const use = usePolling(consoleApi(path`topics/${name}/use`), 10_000);
   return [
-    pageHeader(
-      name,
-      'Topic',
-      may('DELETE') && dangerButton('Delete', () => deleteTopic(result.data.summary)),
-      may('ALTER') && button('Add partitions', () => addPartitions(result.data.summary)),
-      may('WRITE') && primaryButton('Produce', () => produceRecord(result.data.summary)),
-    ),
-    loaded(result, ({ summary }) => [
-      figures({
+    pageHeader(name, 'Topic', result.data && actions(result.data)),
+    loaded(result, ({ summary, operations, purpose }) => [
+      purposeNotice(purpose),
+      figureLine({
         State: badge(summary.state),
+        Records: formatCount(use.data?.records),
         Size: formatBytes(summary.size_bytes),
         'Records/s': formatShort(summary.records_per_second),
+        'Last write': formatTime(use.data?.last_write_ms),
         Partitions: formatCount(summary.partitions),
         Copies: summary.replicas,
+        Groups: formatCount(use.data?.groups.length),
       }),
       tabs({
         Records: () => h(RecordsTab, { name, query, topic: result.data }),
         Partitions: () => h(PartitionsTab, { name, query, topic: result.data }),
-        Settings: () => h(SettingsTab, { name, editable: may('ALTER_CONFIGS') }),
+        Groups: () => groupsCard(use),
+        Settings: () => h(SettingsTab, { name, purpose, editable: operations.includes('ALTER_CONFIGS') }),
       }),
     ]),
   ];

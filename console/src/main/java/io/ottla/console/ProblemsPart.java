@@ -1,0 +1,72 @@
+package io.ottla.console;
+
+import akka.actor.Cancellable;
+import akka.actor.typed.DispatcherSelector;
+import io.ottla.console.monitor.BacklogWatch;
+import io.ottla.console.monitor.LagGrowth;
+import io.ottla.parts.NodeTroubles;
+import io.ottla.parts.Part;
+import io.ottla.parts.PartContext;
+import io.ottla.parts.SettingGroup;
+import io.ottla.web.health.Health;
+import io.ottla.web.health.HealthCheck;
+import java.time.Duration;
+import org.apache.kafka.common.config.ConfigDef;
+
+/** Watches this node's groups and transactions, and gives its sample to the consoles. It runs whatever the node's roles are. */
+public final class ProblemsPart implements Part, HealthCheck {
+    private static final String PATIENCE = "patience.ms";
+    private static final SettingGroup SETTINGS = new SettingGroup(
+            "Problems",
+            "ottla.problems.",
+            new ConfigDef()
+                    .define(
+                            PATIENCE,
+                            ConfigDef.Type.INT,
+                            120_000,
+                            ConfigDef.Range.atLeast(1_000),
+                            ConfigDef.Importance.LOW,
+                            "How long a group's lag may only grow, or a transaction may stay open, before it is a problem."));
+
+    @Override
+    public String name() {
+        return "problems";
+    }
+
+    @Override
+    public String role() {
+        return EVERY_NODE;
+    }
+
+    @Override
+    public SettingGroup settings() {
+        return SETTINGS;
+    }
+
+    @Override
+    public Health check() {
+        return Health.ready();
+    }
+
+    @Override
+    public boolean listedWhenReady() {
+        return false;
+    }
+
+    @Override
+    public Running start(PartContext node) {
+        int patienceMs = node.settings(SETTINGS).getInt(PATIENCE);
+        BacklogWatch watch = new BacklogWatch(node.facts(), patienceMs);
+        NodeTroubles.of(node).add("groups and transactions", watch::troubles);
+        Duration interval = Duration.ofMillis(patienceMs / LagGrowth.STEPS);
+        Cancellable timer = node.system()
+                .scheduler()
+                .scheduleWithFixedDelay(
+                        interval, interval, watch, node.system().dispatchers().lookup(DispatcherSelector.blocking()));
+        SampleRoute route = new SampleRoute(node);
+        return new Running(route, this, () -> {
+            timer.cancel();
+            route.close();
+        });
+    }
+}

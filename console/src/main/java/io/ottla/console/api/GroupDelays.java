@@ -1,0 +1,83 @@
+package io.ottla.console.api;
+
+import io.ottla.clients.admin.PartitionLag;
+import io.ottla.web.endpoint.AclResource;
+import io.ottla.web.endpoint.Call;
+import io.ottla.web.endpoint.Endpoint;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+
+/** A group's lag in time: the age of the oldest record that it has not committed, for each topic that the caller may read. */
+record GroupDelays(Backend backend) {
+    private static final int MAX_PARTITIONS = 50;
+    private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    Endpoint endpoint() {
+        return backend.get("/group/delay", "Show the age of a group's oldest unread record by topic", this::delays)
+                .asking("group")
+                .answering("ConsoleGroupDelay")
+                .needs(Parameters.onGroup(AclOperation.DESCRIBE));
+    }
+
+    /** Reads one record of each of the partitions with the most lag. */
+    private Map<String, Object> delays(Call call) {
+        GroupReader group = new GroupReader(backend, call);
+        Map<TopicPartition, Long> committed = group.committed();
+        committed.keySet().removeIf(one -> !call.rights().may(AclOperation.READ, AclResource.topic(one.topic())));
+        Map<TopicPartition, Long> next = new HashMap<>();
+        group.places(committed.keySet(), committed).entrySet().stream()
+                .filter(entry -> unread(entry.getValue()) > 0)
+                .sorted(Comparator.comparingLong(entry -> -unread(entry.getValue())))
+                .limit(MAX_PARTITIONS)
+                .forEach(entry -> next.put(entry.getKey(), firstUnread(entry.getValue())));
+        return Map.of(
+                "delay_ms", next.isEmpty() ? Map.of() : backend.withConsumer(call, consumer -> ages(consumer, next)));
+    }
+
+    private static long unread(PartitionLag place) {
+        return Objects.requireNonNullElse(place.end(), 0L) - firstUnread(place);
+    }
+
+    private static long firstUnread(PartitionLag place) {
+        return Math.max(
+                Objects.requireNonNullElse(place.committed(), 0L), Objects.requireNonNullElse(place.start(), 0L));
+    }
+
+    private static Map<String, Long> ages(Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> next) {
+        Map<String, Long> ages = new TreeMap<>();
+        Set<TopicPartition> waiting = new HashSet<>(next.keySet());
+        long deadline = System.nanoTime() + LIMIT.toNanos();
+        try {
+            consumer.assign(waiting);
+            next.forEach(consumer::seek);
+            while (!waiting.isEmpty() && System.nanoTime() - deadline < 0) {
+                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+                    if (waiting.remove(new TopicPartition(record.topic(), record.partition()))
+                            && record.timestamp() >= 0) {
+                        ages.merge(
+                                record.topic(),
+                                Math.max(0, System.currentTimeMillis() - record.timestamp()),
+                                Math::max);
+                    }
+                }
+                // Markers and open transactions are lag without a record to read.
+                waiting.removeIf(one -> consumer.currentLag(one).orElse(1) <= 0);
+                consumer.assign(waiting);
+            }
+            return ages;
+        } finally {
+            consumer.unsubscribe();
+        }
+    }
+}

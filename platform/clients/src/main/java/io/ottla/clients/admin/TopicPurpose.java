@@ -1,0 +1,41 @@
+package io.ottla.clients.admin;
+
+import java.util.Map;
+import java.util.Optional;
+
+/** Knows the topics that Ottla itself needs, by their default names. */
+public final class TopicPurpose {
+    private static final String CONNECT = "(_ottla-connect|connect)-";
+
+    private static final Map<String, String> BY_PATTERN = Map.of(
+            "__consumer_offsets",
+            "It holds the offsets of all groups. Without them consumers repeat or skip records.",
+            "__transaction_state",
+            "It holds the state of all transactions. Without it open transactions never end.",
+            "_schemas",
+            "It holds all schemas. Without them records cannot be decoded, and their ids are given out again.",
+            "_ottla_rest_members",
+            "It holds the consumers of the REST proxy. Without it they end with their node.",
+            "_ottla_link_offsets",
+            "It holds the group offsets that links have copied. Without it links cannot tell them from local commits.",
+            CONNECT + "configs",
+            "It holds the settings of all connectors. Without it they are gone.",
+            CONNECT + "offsets",
+            "It holds the positions of source connectors. Without them they repeat or skip records.",
+            CONNECT + "status",
+            "It holds the state of connectors. Without it nodes cannot show each other's tasks.",
+            ".+-configs-placement",
+            "It holds which node runs which connector. Without it connectors stop.",
+            "mm2-offset(s|-syncs)[.].+[.]internal|.+[.]checkpoints[.]internal",
+            "It holds the positions of a mirror flow. Without them records are copied again, or groups lose their place.");
+
+    private TopicPurpose() {}
+
+    /** What the topic holds and what breaks without it; empty for a topic of users. */
+    public static Optional<String> of(String topic) {
+        return BY_PATTERN.entrySet().stream()
+                .filter(entry -> topic.matches(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .findAny();
+    }
+}

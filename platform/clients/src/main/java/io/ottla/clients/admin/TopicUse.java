@@ -1,0 +1,84 @@
+package io.ottla.clients.admin;
+
+import io.ottla.clients.KafkaResults;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ApiException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a topic holds and who reads it.
+ *
+ * @param records the offsets between start and end, which include transaction markers and compacted records; null if a
+ *     leader did not answer
+ * @param lastWriteMs the highest timestamp of a record; null if there is none or a leader did not answer
+ * @param groups those with offsets in the topic that the caller may describe, by name
+ * @param groupsComplete false if a coordinator did not answer
+ */
+public record TopicUse(
+        @Nullable Long records, @Nullable Long lastWriteMs, List<Reader> groups, boolean groupsComplete) {
+    private static final int TIMEOUT_MS = 3_000;
+
+    /** A group and its lag in the topic; null if that is unknown. */
+    public record Reader(String group, @Nullable Long lag) {}
+
+    /** Asks about the partitions of one topic. Blocks. What does not answer in time is reported as unknown. */
+    public static TopicUse of(Admin admin, List<TopicPartition> partitions) {
+        var startsAsked = ask(admin, partitions, OffsetSpec.earliest());
+        var endsAsked = ask(admin, partitions, OffsetSpec.latest());
+        var newestAsked = ask(admin, partitions, OffsetSpec.maxTimestamp());
+        GroupCommits commits = GroupCommits.of(admin, partitions);
+        Map<TopicPartition, ListOffsetsResultInfo> starts = answer(startsAsked).orElse(Map.of());
+        Map<TopicPartition, ListOffsetsResultInfo> ends = answer(endsAsked).orElse(Map.of());
+        Long records = starts.isEmpty() || ends.isEmpty() ? null : Long.valueOf(Math.max(0, sum(ends) - sum(starts)));
+        Long lastWriteMs = answer(newestAsked).orElse(Map.of()).values().stream()
+                .map(ListOffsetsResultInfo::timestamp)
+                .filter(time -> time >= 0 && !Objects.equals(records, 0L))
+                .max(Long::compare)
+                .orElse(null);
+        List<Reader> readers = new ArrayList<>();
+        commits.byGroup()
+                .forEach((group, offsets) ->
+                        readers.add(new Reader(group, ends.isEmpty() ? null : Long.valueOf(lag(offsets, ends)))));
+        return new TopicUse(records, lastWriteMs, readers, commits.complete());
+    }
+
+    private static long lag(Map<TopicPartition, Long> committed, Map<TopicPartition, ListOffsetsResultInfo> ends) {
+        return ends.entrySet().stream()
+                .mapToLong(end ->
+                        Math.max(0, end.getValue().offset() - committed.getOrDefault(end.getKey(), Long.MAX_VALUE)))
+                .sum();
+    }
+
+    private static long sum(Map<TopicPartition, ListOffsetsResultInfo> offsets) {
+        return offsets.values().stream()
+                .mapToLong(ListOffsetsResultInfo::offset)
+                .sum();
+    }
+
+    private static KafkaFuture<Map<TopicPartition, ListOffsetsResultInfo>> ask(
+            Admin admin, List<TopicPartition> partitions, OffsetSpec place) {
+        Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
+        partitions.forEach(partition -> wanted.put(partition, place));
+        return admin.listOffsets(wanted, new ListOffsetsOptions().timeoutMs(TIMEOUT_MS))
+                .all();
+    }
+
+    private static <T> Optional<T> answer(KafkaFuture<T> asked) {
+        try {
+            return Optional.of(KafkaResults.result(asked));
+        } catch (ApiException unanswered) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.ottla.server.cli;
+
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.errors.GroupSubscribedToTopicException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ottla group delete-offsets GROUP --topic T}. */
+@Command(name = "delete-offsets", description = "Delete a group's offsets in one topic. No member may read that topic.")
+final class GroupDeleteOffsetsCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private Confirmation confirmation;
+
+    @Parameters(paramLabel = "GROUP", description = "The group.")
+    private String group;
+
+    @Option(
+            names = "--topic",
+            paramLabel = "T[:p]",
+            required = true,
+            description = "The topic, or some of its partitions, as T:0,2.")
+    private String topic;
+
+    GroupDeleteOffsetsCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        TopicSelection selection = TopicSelection.parse("--topic", topic);
+        try (Admin admin = cluster.admin()) {
+            if (Groups.describe(admin, group).isEmpty()) {
+                throw Groups.unknown(cluster, group);
+            }
+            Map<TopicPartition, OffsetAndMetadata> lost = chosen(selection, Groups.committed(admin, group));
+            Table table = new Table("TOPIC", "PARTITION", "COMMITTED");
+            lost.forEach((partition, commit) -> table.row(partition.topic(), partition.partition(), commit.offset()));
+            table.print(console.out());
+            confirmation.require(
+                    console, "These offsets will be lost. The group then starts where auto.offset.reset says.", group);
+            Await.result(admin.deleteConsumerGroupOffsets(group, lost.keySet()).all());
+            console.out().println("deleted " + Words.count(lost.size(), "offset") + " of group " + group);
+        } catch (GroupSubscribedToTopicException | GroupNotEmptyException e) {
+            throw new CommandFailure(
+                    "members of group '" + group + "' read " + selection.topic() + "; stop them first", e);
+        }
+        return 0;
+    }
+
+    private Map<TopicPartition, OffsetAndMetadata> chosen(
+            TopicSelection selection, Map<TopicPartition, OffsetAndMetadata> committed) {
+        Map<TopicPartition, OffsetAndMetadata> chosen =
+                new TreeMap<>(Comparator.comparingInt(TopicPartition::partition));
+        committed.forEach((partition, commit) -> {
+            if (partition.topic().equals(selection.topic())
+                    && (selection.partitions().isEmpty()
+                            || selection.partitions().contains(partition.partition()))) {
+                chosen.put(partition, commit);
+            }
+        });
+        if (chosen.isEmpty()) {
+            throw new CommandFailure("group '" + group + "' has no offsets in " + topic + "; list them with: "
+                    + cluster.command("group", "describe", group));
+        }
+        return chosen;
+    }
+}

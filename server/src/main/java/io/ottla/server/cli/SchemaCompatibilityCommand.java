@@ -1,0 +1,73 @@
+package io.ottla.server.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.web.Json;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ottla schema compatibility [SUBJECT]}. */
+@Command(name = "compatibility", description = "Show or change the compatibility level of a subject, or the default.")
+final class SchemaCompatibilityCommand implements Callable<Integer> {
+    private static final List<String> LEVELS = List.of(
+            "BACKWARD", "BACKWARD_TRANSITIVE", "FORWARD", "FORWARD_TRANSITIVE", "FULL", "FULL_TRANSITIVE", "NONE");
+
+    private final Console console;
+
+    @Mixin
+    private ConnectOptions api;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SUBJECT",
+            description = "The subject (default: the level of all that have none).")
+    private Optional<String> subject;
+
+    @Option(
+            names = "--set",
+            paramLabel = "LEVEL",
+            description = "BACKWARD, FORWARD or FULL, each also with _TRANSITIVE, or NONE.")
+    private Optional<String> level;
+
+    @Option(names = "--unset", description = "Go back to the default.")
+    private boolean unset;
+
+    SchemaCompatibilityCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        Optional<String> wanted =
+                level.map(text -> text.toUpperCase(Locale.ROOT).replace('-', '_'));
+        if (wanted.isPresent() && (unset || !LEVELS.contains(wanted.get()))) {
+            throw new UsageError(
+                    unset ? "use either --set or --unset" : "--set takes one of " + String.join(", ", LEVELS));
+        }
+        String path = "/config"
+                + subject.map(name -> "/" + RegistryOptions.part(name)).orElse("");
+        if (wanted.isPresent()) {
+            send("PUT", path, Json.object().put("compatibility", wanted.get()).toString());
+        } else if (unset) {
+            send("DELETE", path, "");
+        }
+        JsonNode config = send("GET", path + "?defaultToGlobal=true", "");
+        output.print(
+                console.out(),
+                config,
+                out -> out.println(config.path("compatibilityLevel").asText()));
+        return 0;
+    }
+
+    private JsonNode send(String method, String path, String body) {
+        return api.send("schema registry", method, path, body);
+    }
+}
