@@ -33,6 +33,6 @@ function json(text) {
 
 /** The settings in a file that `ottla connect create` takes: properties, flat JSON, or JSON with name and config. */
 export function parseConnector(text = '') {
-  const body = text.replace(/^(\s*([#!]|\/\/).*)*\s*/, '');
+  const body = text.replace(/^(\s*(([#!]|\/\/).*|\/\*[^]*?\*\/))*\s*/, '');
   return body.startsWith('{') ? json(body) : properties(body);
 }
