@@ -295,7 +295,7 @@ class LinkOperationsTest {
                 .doesNotContain("ottla_mirror_lag_records{link=\"stall\"");
 
         soon(() -> assertThat(WEST.get("/console/api/problems").toString())
-                .contains("Link stall is in trouble", "belongs to cluster"));
+                .contains("Link stall is in trouble", "\"page\":\"mirrors\""));
 
         WEST.cluster.stopBroker(1);
         WEST.cluster.startAll();
