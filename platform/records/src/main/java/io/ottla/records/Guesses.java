@@ -1,8 +1,11 @@
 package io.ottla.records;
 
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+
 import io.ottla.records.codec.Bytes;
 import io.ottla.records.codec.JsonData;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,7 +39,7 @@ final class Guesses {
         return ESCAPE.matcher(json).replaceAll(escape -> {
             String letters = escape.group(1) == null
                     ? ""
-                    : JsonData.require('"' + escape.group() + '"').asText();
+                    : new String(HexFormat.of().parseHex(escape.group().replace("\\u", "")), UTF_16BE);
             return Matcher.quoteReplacement(VISIBLE.matcher(letters).matches() ? letters : escape.group());
         });
     }

@@ -51,6 +51,11 @@ public final class RecordDecoder {
                 DeadLetters.origin(record).orElse(null));
     }
 
+    /** The key alone, which is quicker. */
+    public @Nullable Payload showKey(ConsumerRecord<byte[], byte[]> record) {
+        return show(record, true);
+    }
+
     /** Why the registry could not be asked for a record so far. */
     public Optional<SchemaCatalog.Unavailable> outage() {
         return framed.outage();

@@ -13,17 +13,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class Lane {
     private static final long WINDOW_BYTES = 4L << 20;
-    private static final long MAX_WINDOW = 50_000;
+    private static final long FIRST_WINDOW = 16;
     private static final int WIDENING = 4;
 
     final TopicPartition partition;
     private final boolean backwards;
+    private final long maxWindow;
 
     /** Matches that wait for the other partitions, the next one first. */
     private final Deque<ConsumerRecord<byte[], byte[]>> matches = new ArrayDeque<>();
 
     private Range unread;
-    private long windowSize;
+    private long windowSize = FIRST_WINDOW;
 
     /** The rank that the unread records are expected to begin with. */
     private long expectedRank = Long.MIN_VALUE;
@@ -36,11 +37,11 @@ final class Lane {
     /** The rank at the far end of the window so far. */
     private @Nullable Long edgeRank;
 
-    Lane(TopicPartition partition, Range range, boolean backwards, long firstWindow) {
+    Lane(TopicPartition partition, Range range, boolean backwards, long maxWindow) {
         this.partition = partition;
         this.backwards = backwards;
         unread = range;
-        windowSize = firstWindow;
+        this.maxWindow = maxWindow;
     }
 
     boolean hasMatch() {
@@ -132,7 +133,7 @@ final class Lane {
         expectedRank = edgeRank == null ? expectedRank : edgeRank;
         if (matches.size() < wanted && windowBytes < WINDOW_BYTES) {
             // Compaction can leave long stretches without any record.
-            windowSize = Math.min(windowSize * WIDENING, windowBytes == 0 ? Long.MAX_VALUE / WIDENING : MAX_WINDOW);
+            windowSize = Math.min(windowSize * WIDENING, windowBytes == 0 ? Long.MAX_VALUE / WIDENING : maxWindow);
         }
     }
 

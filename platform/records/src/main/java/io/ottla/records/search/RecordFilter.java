@@ -102,17 +102,24 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
     /** Throws {@link SchemaCatalog.Unavailable} if the registry does not answer, because matches would be missed. */
     @Override
     public boolean test(ConsumerRecord<byte[], byte[]> record) {
-        if (isEmpty()) {
-            return true;
-        }
-        ShownRecord shown = decoder.show(record);
+        boolean matches = key.map(wanted -> hasKey(wanted, record)).orElse(true)
+                && ((text.isEmpty() && conditions.isEmpty()) || hasContent(record));
         decoder.outage().ifPresent(outage -> {
             throw outage;
         });
-        boolean matches =
-                key.map(wanted -> hasKey(wanted, shown.key(), record.key())).orElse(true)
-                        && text.map(wanted -> contains(wanted, shown, record)).orElse(true)
-                        && meetsConditions(shown);
+        return matches;
+    }
+
+    private boolean hasKey(String wanted, ConsumerRecord<byte[], byte[]> record) {
+        Payload shown = decoder.showKey(record);
+        boolean matches = hasKey(wanted, shown, record.key());
+        undecoded += !matches && shown != null && shown.problem() != null ? 1 : 0;
+        return matches;
+    }
+
+    private boolean hasContent(ConsumerRecord<byte[], byte[]> record) {
+        ShownRecord shown = decoder.show(record);
+        boolean matches = text.map(wanted -> contains(wanted, shown, record)).orElse(true) && meetsConditions(shown);
         undecoded += !matches && shown.hasProblem() ? 1 : 0;
         return matches;
     }

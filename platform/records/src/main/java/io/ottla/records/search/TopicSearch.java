@@ -19,7 +19,11 @@ import org.apache.kafka.common.TopicPartition;
 public final class TopicSearch {
     private static final long MAX_HELD_BYTES = 24L << 20;
     private static final long MAX_STEP_BYTES = 8L << 20;
-    private static final int FIRST_WINDOW = 16;
+
+    /** The offsets in the windows of all partitions. Going backwards, a step that ends early has read them in vain. */
+    private static final int ROUND_OFFSETS = 20_000;
+
+    private static final int MIN_WIDEST_WINDOW = 500;
 
     private final RangeReader reader;
     private final Predicate<ConsumerRecord<byte[], byte[]>> filter;
@@ -36,7 +40,8 @@ public final class TopicSearch {
             Predicate<ConsumerRecord<byte[], byte[]>> filter) {
         this.reader = reader;
         this.filter = filter;
-        ranges.forEach((partition, range) -> lanes.put(partition, new Lane(partition, range, backwards, FIRST_WINDOW)));
+        int widest = Math.max(MIN_WIDEST_WINDOW, ROUND_OFFSETS / Math.max(1, ranges.size()));
+        ranges.forEach((partition, range) -> lanes.put(partition, new Lane(partition, range, backwards, widest)));
         order = Comparator.comparingLong(Lane::rank)
                 .thenComparingInt(lane -> (backwards ? -1 : 1) * lane.partition.partition());
     }
