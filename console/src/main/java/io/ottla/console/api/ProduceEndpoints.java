@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -88,7 +90,9 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
                     call.rights().require(AclOperation.READ, AclResource.topic(from));
                     return records.recordAt(call, from, source.partition(), source.offset());
                 });
-        RecordMetadata sent = records.send(call, draft.encode(topic, records.schemas(call), original));
+        ProducerRecord<byte @Nullable [], byte @Nullable []> record =
+                draft.encode(topic, records.schemas(call), original);
+        RecordMetadata sent = records.writing(call, producer -> records.send(call, producer, record));
         return new Written(sent.partition(), sent.offset());
     }
 
@@ -100,32 +104,39 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
         String topic = Parameters.topic(call);
         LogRanges logs = backend.read(call, topic, backend.topic(topic).partitions(), LogRanges::stable);
         long deadline = System.nanoTime() + SENDING_TIME.toNanos();
-        return records.reading(call, reader -> {
-            int sent = 0;
-            for (; sent < places.size() && (sent == 0 || System.nanoTime() - deadline < 0); sent++) {
-                RecordDraft.Place place = Objects.requireNonNull(places.get(sent));
-                try {
-                    sendBack(
-                            call,
-                            RecordAccess.recordAt(
-                                    reader, logs, new TopicPartition(topic, place.partition()), place.offset()));
-                } catch (HttpError | KafkaException failure) {
-                    return new SentBack(
-                            sent,
-                            "Partition " + place.partition() + ", offset " + place.offset() + ": "
-                                    + failure.getMessage());
-                }
-            }
-            return new SentBack(sent, null);
-        });
+        return records.writing(
+                call,
+                producer -> records.reading(call, reader -> {
+                    int sent = 0;
+                    for (; sent < places.size() && (sent == 0 || System.nanoTime() - deadline < 0); sent++) {
+                        RecordDraft.Place place = Objects.requireNonNull(places.get(sent));
+                        try {
+                            sendBack(
+                                    call,
+                                    producer,
+                                    RecordAccess.recordAt(
+                                            reader,
+                                            logs,
+                                            new TopicPartition(topic, place.partition()),
+                                            place.offset()));
+                        } catch (HttpError | KafkaException failure) {
+                            return new SentBack(
+                                    sent,
+                                    "Partition " + place.partition() + ", offset " + place.offset() + ": "
+                                            + failure.getMessage());
+                        }
+                    }
+                    return new SentBack(sent, null);
+                }));
     }
 
-    private void sendBack(Call call, ConsumerRecord<byte[], byte[]> letter) {
+    private void sendBack(Call call, Producer<byte[], byte[]> producer, ConsumerRecord<byte[], byte[]> letter) {
         String origin = DeadLetters.origin(letter)
                 .orElseThrow(() -> HttpError.of(400, "No header names the topic that it came from"));
         call.rights().require(AclOperation.WRITE, AclResource.topic(origin));
         records.send(
                 call,
+                producer,
                 DeadLetters.restored(
                         letter, origin, backend.topic(origin).partitions().size()));
     }

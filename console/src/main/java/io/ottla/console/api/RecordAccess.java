@@ -1,6 +1,7 @@
 package io.ottla.console.api;
 
 import akka.actor.typed.DispatcherSelector;
+import io.ottla.clients.admin.TopicPurpose;
 import io.ottla.console.records.LogRanges;
 import io.ottla.http.rest.schema.RegistryCatalog;
 import io.ottla.parts.PartContext;
@@ -78,7 +79,7 @@ final class RecordAccess implements AutoCloseable {
 
     private final Backend backend;
     private final IdleClients<Consumer<byte[], byte[]>> consumers;
-    private final IdleClients<Producer<byte[], byte[]>> producers;
+    private final AtomicInteger clientNumber = new AtomicInteger();
 
     RecordAccess(Backend backend) {
         this.backend = backend;
@@ -87,11 +88,11 @@ final class RecordAccess implements AutoCloseable {
                 CLIENT_IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 node.system().dispatchers().lookup(DispatcherSelector.blocking()));
-        AtomicInteger number = new AtomicInteger();
-        Supplier<String> clientId =
-                () -> "ottla-console-records-" + node.peers().ownId() + "-" + number.incrementAndGet();
-        consumers = new IdleClients<>(caller -> node.clients().as(caller).consumer(clientId.get(), CONSUMER), later);
-        producers = new IdleClients<>(caller -> node.clients().as(caller).producer(clientId.get(), PRODUCER), later);
+        consumers = new IdleClients<>(caller -> node.clients().as(caller).consumer(clientId(), CONSUMER), later);
+    }
+
+    private String clientId() {
+        return "ottla-console-records-" + backend.node().peers().ownId() + "-" + clientNumber.incrementAndGet();
     }
 
     /** Turns the refusals of decoders and encoders into HTTP's. */
@@ -169,31 +170,40 @@ final class RecordAccess implements AutoCloseable {
         return HttpError.of(503, "The partition has no leader that answers; retry");
     }
 
+    /** The producer ends with the work. An idle one would ask for its topics again, and so create one that was deleted. */
+    <R> R writing(Call call, Function<Producer<byte[], byte[]>, R> work) {
+        try (Producer<byte[], byte[]> producer =
+                backend.node().clients().as(call.caller()).producer(clientId(), PRODUCER)) {
+            return work.apply(producer);
+        }
+    }
+
     /** Returns when the record is acknowledged. */
     @SuppressWarnings("NullAway") // Kafka's producer takes null keys and values.
-    RecordMetadata send(Call call, ProducerRecord<byte @Nullable [], byte @Nullable []> record) {
+    RecordMetadata send(
+            Call call, Producer<byte[], byte[]> producer, ProducerRecord<byte @Nullable [], byte @Nullable []> record) {
         call.rights().require(AclOperation.WRITE, AclResource.topic(record.topic()));
+        TopicPurpose.of(record.topic()).ifPresent(purpose -> {
+            throw HttpError.of(
+                    409, "The console does not write to " + record.topic() + ", because Ottla needs it. " + purpose);
+        });
         backend.partitions(
                 record.topic(), Optional.ofNullable(record.partition()).map(Long::valueOf));
-        return producers.use(call.caller(), producer -> {
-            try {
-                return producer.send(record).get();
-            } catch (ExecutionException e) {
-                if (e.getCause() instanceof TimeoutException) {
-                    throw HttpError.of(
-                            504,
-                            "The record was not acknowledged in time; check whether it was written before you retry");
-                }
-                throw e.getCause() instanceof KafkaException refusal ? refusal : new KafkaException(e.getCause());
-            } catch (InterruptedException e) {
-                throw new InterruptException(e);
+        try {
+            return producer.send(record).get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof TimeoutException) {
+                throw HttpError.of(
+                        504, "The record was not acknowledged in time; check whether it was written before you retry");
             }
-        });
+            throw e.getCause() instanceof KafkaException refusal ? refusal : new KafkaException(e.getCause());
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
     }
 
     @Override
     public void close() {
         consumers.close();
-        producers.close();
     }
 }

@@ -107,7 +107,7 @@ record Condition(String part, List<String> path, String operator, String wanted,
     }
 
     private boolean isEqual(JsonNode field) {
-        return field.isNull() || field.isMissingNode() ? !quoted && wanted.equals("null") : order(field) == 0;
+        return (field.isNull() || field.isMissingNode()) ? (!quoted && wanted.equals("null")) : order(field) == 0;
     }
 
     /** Numbers compare by size, also in strings, as Protobuf has its longs. Timestamps compare by time. */
