@@ -33,7 +33,7 @@ class ManualCommandsTest {
                         .forEach(script -> found.add(DOCS.relativize(page) + ": " + script.group()));
             }
         }
-        assertThat(found).containsExactly("upgrade.md: kafka-streams-application-reset");
+        assertThat(found).isEmpty();
     }
 
     @Test
