@@ -73,11 +73,20 @@ public final class RegistryConnection {
 
     /** Sends a POST. */
     public JsonNode post(String path, JsonNode body) {
+        return send("POST", path, body);
+    }
+
+    /** Sends a PUT. */
+    public JsonNode put(String path, JsonNode body) {
+        return send("PUT", path, body);
+    }
+
+    private JsonNode send(String method, String path, JsonNode body) {
         return ask(
                 path,
                 HttpRequest.newBuilder()
                         .header("Content-Type", CONTENT_TYPE)
-                        .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
+                        .method(method, HttpRequest.BodyPublishers.ofString(body.toString())));
     }
 
     private JsonNode ask(String path, HttpRequest.Builder request) {

@@ -26,6 +26,10 @@ final class RegistryOptions {
         return send(connection -> connection.post(path, body));
     }
 
+    JsonNode put(String path, JsonNode body) {
+        return send(connection -> connection.put(path, body));
+    }
+
     /** A name as one segment of a path. */
     static String part(String name) {
         return RegistryConnection.encode(name);

@@ -20,7 +20,7 @@ final class SchemaCompatibilityCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
-    private ConnectOptions api;
+    private RegistryOptions registry;
 
     @Mixin
     private OutputOptions output;
@@ -55,19 +55,15 @@ final class SchemaCompatibilityCommand implements Callable<Integer> {
         String path = "/config"
                 + subject.map(name -> "/" + RegistryOptions.part(name)).orElse("");
         if (wanted.isPresent()) {
-            send("PUT", path, Json.object().put("compatibility", wanted.get()).toString());
+            registry.put(path, Json.object().put("compatibility", wanted.get()));
         } else if (unset) {
-            send("DELETE", path, "");
+            registry.delete(path);
         }
-        JsonNode config = send("GET", path + "?defaultToGlobal=true", "");
+        JsonNode config = registry.get(path + "?defaultToGlobal=true");
         output.print(
                 console.out(),
                 config,
                 out -> out.println(config.path("compatibilityLevel").asText()));
         return 0;
-    }
-
-    private JsonNode send(String method, String path, String body) {
-        return api.send("schema registry", method, path, body);
     }
 }
