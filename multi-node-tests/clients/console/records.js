@@ -1,11 +1,11 @@
 // The tour's steps with records. The last one leaves the first record of the topic "orders" open.
 const assert = require('node:assert/strict');
-const { readFileSync } = require('node:fs');
+const { open } = require('node:fs/promises');
 const { eventually } = require('./browser');
 const callNode = require('./node');
 const capture = require('./screenshots');
 
-const RECORDS = process.env.LONG === 'true' ? 1_000_000 : 24_000;
+const RECORDS = Number(process.env.RECORDS ?? 24_000);
 const BATCH = 4000;
 const PAYMENT = {
   type: 'record',
@@ -36,12 +36,15 @@ async function withTopics(names, steps) {
   for (const name of names) await callNode(`${topics}/${name}`, { method: 'DELETE' }).catch(() => null);
 }
 
-async function download(tab, file) {
+/** Gives each line of the saved file to `read`, and returns the results. */
+async function download(tab, file, read) {
   await tab.ask('Download');
   await tab.choose('File', file);
   const saved = tab.page.waitForEvent('download', { timeout: 600_000 });
   await tab.press('Download');
-  return readFileSync(await (await saved).path(), 'utf8');
+  const results = [];
+  for await (const line of (await open(await (await saved).path())).readLines()) results.push(read(line));
+  return results;
 }
 
 async function search(tab, fields) {
@@ -70,15 +73,17 @@ const findAndDownload = (tab) =>
     await tab.sees(/1 shown of .* This is the beginning/, { timeout: 600_000 });
     await search(tab, { Fields: 'city = Köln and id > 7' });
     await tab.sees(`${Math.min(50, Math.ceil(RECORDS / 10_000) - 1)} shown of`, { timeout: 600_000 });
-    assert.equal((await download(tab, 'csv')).trimEnd().split('\r\n').length, Math.ceil(RECORDS / 10_000));
+    assert.equal((await download(tab, 'csv', String)).length, Math.ceil(RECORDS / 10_000));
 
     await search(tab, {});
     await rows(tab).nth(49).waitFor();
-    const lines = (await download(tab, 'jsonl')).trimEnd().split('\n').map(JSON.parse);
-    assert.equal(new Set(lines.map((line) => line.decoded.value.id)).size, RECORDS);
+    const lines = await download(tab, 'jsonl', (line) => {
+      const { decoded, timestamp } = JSON.parse(line);
+      return { id: decoded.value.id, time: Date.parse(timestamp) };
+    });
+    assert.equal(new Set(lines.map(({ id }) => id)).size, RECORDS);
     assert.equal(lines.length, RECORDS);
-    const times = lines.map((line) => Date.parse(line.timestamp));
-    assert.ok(times.every((time, index) => index === 0 || times[index - 1] <= time));
+    assert.ok(lines.every(({ time }, index) => index === 0 || lines[index - 1].time <= time));
   });
 
 const repairDeadLetters = (tab) =>

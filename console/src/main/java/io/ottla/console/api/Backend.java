@@ -58,6 +58,10 @@ final class Backend implements AutoCloseable {
             "20",
             "fetch.max.bytes",
             String.valueOf(2 << 20),
+            "max.partition.fetch.bytes",
+            String.valueOf(256 << 10),
+            "max.poll.records",
+            "2000",
             "default.api.timeout.ms",
             String.valueOf(TIMEOUT.toMillis()));
 
@@ -93,7 +97,7 @@ final class Backend implements AutoCloseable {
                 TIMEOUT);
     }
 
-    private String clientId() {
+    String clientId() {
         return "ottla-console-" + node.peers().ownId() + "-" + clientNumber.incrementAndGet();
     }
 

@@ -83,6 +83,7 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
     private Written produce(Call call, ByteString body) {
         RecordDraft draft = read(body, RecordDraft.class);
         String topic = Parameters.topic(call);
+        RecordAccess.requireUsersTopic(topic);
         backend.partitions(topic, Optional.ofNullable(draft.partition()).map(Long::valueOf));
         Optional<ConsumerRecord<byte[], byte[]>> original = Optional.ofNullable(draft.source())
                 .map(source -> {

@@ -1,10 +1,8 @@
 package io.ottla.console.api;
 
-import akka.actor.typed.DispatcherSelector;
 import io.ottla.clients.admin.TopicPurpose;
 import io.ottla.console.records.LogRanges;
 import io.ottla.http.rest.schema.RegistryCatalog;
-import io.ottla.parts.PartContext;
 import io.ottla.records.Format;
 import io.ottla.records.RecordDecoder;
 import io.ottla.records.SchemaCatalog;
@@ -19,15 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -40,29 +33,9 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads, decodes and writes records with the rights of a caller. The methods block. */
-final class RecordAccess implements AutoCloseable {
+record RecordAccess(Backend backend) {
     private static final int MAX_DECODED_MIB = 1;
-    private static final int CLIENT_IDLE_SECONDS = 40;
     private static final long TIMEOUT_MS = Backend.TIMEOUT.toMillis();
-    private static final Map<String, Object> CONSUMER = Map.of(
-            "isolation.level",
-            "read_committed",
-            "auto.offset.reset",
-            "earliest",
-            "allow.auto.create.topics",
-            false,
-            "enable.metrics.push",
-            false,
-            "fetch.max.wait.ms",
-            20,
-            "fetch.max.bytes",
-            2 << 20,
-            "max.partition.fetch.bytes",
-            256 << 10,
-            "max.poll.records",
-            2_000,
-            "default.api.timeout.ms",
-            (int) TIMEOUT_MS);
     private static final Map<String, Object> PRODUCER = Map.of(
             "linger.ms",
             0,
@@ -76,24 +49,6 @@ final class RecordAccess implements AutoCloseable {
             (int) TIMEOUT_MS,
             "delivery.timeout.ms",
             2 * (int) TIMEOUT_MS);
-
-    private final Backend backend;
-    private final IdleClients<Consumer<byte[], byte[]>> consumers;
-    private final AtomicInteger clientNumber = new AtomicInteger();
-
-    RecordAccess(Backend backend) {
-        this.backend = backend;
-        PartContext node = backend.node();
-        Executor later = CompletableFuture.delayedExecutor(
-                CLIENT_IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                node.system().dispatchers().lookup(DispatcherSelector.blocking()));
-        consumers = new IdleClients<>(caller -> node.clients().as(caller).consumer(clientId(), CONSUMER), later);
-    }
-
-    private String clientId() {
-        return "ottla-console-records-" + backend.node().peers().ownId() + "-" + clientNumber.incrementAndGet();
-    }
 
     /** Turns the refusals of decoders and encoders into HTTP's. */
     static <R> R refusing(Supplier<R> work) {
@@ -126,7 +81,7 @@ final class RecordAccess implements AutoCloseable {
     }
 
     <R> R reading(Call call, Function<RangeReader, R> work) {
-        return consumers.use(call.caller(), consumer -> {
+        return backend.withConsumer(call, consumer -> {
             try {
                 return work.apply(RangeReader.of(consumer));
             } finally {
@@ -173,9 +128,15 @@ final class RecordAccess implements AutoCloseable {
     /** The producer ends with the work. An idle one would ask for its topics again, and so create one that was deleted. */
     <R> R writing(Call call, Function<Producer<byte[], byte[]>, R> work) {
         try (Producer<byte[], byte[]> producer =
-                backend.node().clients().as(call.caller()).producer(clientId(), PRODUCER)) {
+                backend.node().clients().as(call.caller()).producer(backend.clientId(), PRODUCER)) {
             return work.apply(producer);
         }
+    }
+
+    static void requireUsersTopic(String topic) {
+        TopicPurpose.of(topic).ifPresent(purpose -> {
+            throw HttpError.of(409, "The console does not write to " + topic + ", because Ottla needs it. " + purpose);
+        });
     }
 
     /** Returns when the record is acknowledged. */
@@ -183,10 +144,7 @@ final class RecordAccess implements AutoCloseable {
     RecordMetadata send(
             Call call, Producer<byte[], byte[]> producer, ProducerRecord<byte @Nullable [], byte @Nullable []> record) {
         call.rights().require(AclOperation.WRITE, AclResource.topic(record.topic()));
-        TopicPurpose.of(record.topic()).ifPresent(purpose -> {
-            throw HttpError.of(
-                    409, "The console does not write to " + record.topic() + ", because Ottla needs it. " + purpose);
-        });
+        requireUsersTopic(record.topic());
         backend.partitions(
                 record.topic(), Optional.ofNullable(record.partition()).map(Long::valueOf));
         try {
@@ -200,10 +158,5 @@ final class RecordAccess implements AutoCloseable {
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         }
-    }
-
-    @Override
-    public void close() {
-        consumers.close();
     }
 }

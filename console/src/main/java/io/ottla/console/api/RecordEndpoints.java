@@ -53,7 +53,7 @@ final class RecordEndpoints {
 
     RecordEndpoints(Backend backend) {
         this.backend = backend;
-        records = backend.node().shared(RecordAccess.class, () -> new RecordAccess(backend));
+        records = new RecordAccess(backend);
     }
 
     List<Endpoint> all() {

@@ -52,7 +52,7 @@ class ConsoleApiTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        Path users = Files.writeString(folder.resolve("users"), "admin: secret\nbob: secret\n");
+        Path users = Files.writeString(folder.resolve("users"), "admin: secret\nbob: secret\ncarol: secret\n");
         cluster = SmallClusters.builder()
                 .set("ottla.http.basic.users.file", users.toString())
                 .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
@@ -160,6 +160,46 @@ class ConsoleApiTest {
         assertThat(keys("odd", "text=needle")).hasSize(1);
         assertThat(get(odd + 1).at("/value/text").asText()).isEqualTo("ff fe");
         assertThat(get(odd + 2).at("/value/problem").asText()).contains("there is no schema 99");
+    }
+
+    @Test
+    void mergesPartitionsByTimeInBothDirections() throws Exception {
+        assertThat(keys("orders", "from=timestamp&limit=3&at=" + (WRITTEN_AT + 4)))
+                .containsExactly("k4", "k5", "k6", "k7", "k8", "k9");
+        String older = get("topics/orders/records?limit=7").path("older").asText();
+        assertThat(get("topics/orders/records?from=older&cursor=" + older).findValuesAsText("offset"))
+                .containsExactly("1", "0", "0");
+        assertThat(get("topics/odd/records?from=beginning&text=needle&download=csv")
+                        .path("text")
+                        .asText())
+                .hasSizeGreaterThan(10_000_000);
+    }
+
+    @Test
+    void writesOnlyWhereTheCallerMayAndNotToOttlasOwnTopics() throws Exception {
+        call(
+                201,
+                "admin",
+                v3 + "/acls",
+                "{'resource_type':'TOPIC','resource_name':'typed','pattern_type':'LITERAL','principal':'User:carol',"
+                        + "'host':'*','operation':'ALL','permission':'ALLOW'}");
+        String typed = API + "topics/typed/";
+        String letter =
+                "{'partition':1,'headers':[{'name':'__connect.errors.topic','text':'orders'}],'value':{'text':'failed'}}";
+        String place = "{'records':[" + call(200, "carol", typed + "records", letter) + "]}";
+
+        assertThat(call(200, "carol", typed + "send-back", place).toString()).contains("\"sent\":0", "orders");
+        call(
+                403,
+                "carol",
+                typed + "records",
+                "{'value':{'format':'same'},'source':{'topic':'orders','partition':0,'offset':0}}");
+        call(403, "bob", API + "topics/orders/records", "{}");
+        call(409, "admin", API + "topics/__consumer_offsets/records", "{}");
+        assertThat(call(400, "admin", typed + "records", "{'key':{'format':'long','text':'1.5'}}")
+                        .toString())
+                .contains("Key: '1.5' is no long");
+        assertThat(keys("orders", "from=beginning")).hasSize(10);
     }
 
     @Test

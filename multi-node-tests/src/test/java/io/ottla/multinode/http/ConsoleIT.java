@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.multinode.harness.Chromium;
 import io.ottla.multinode.harness.Clients;
 import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,8 @@ class ConsoleIT {
                             Long.toString(cluster.node(3).pid()))
                     .environment("CHROMIUM", chromium)
                     .environment("SCREENSHOTS", System.getProperty("ottla.console.screenshots", ""))
-                    .within(Duration.ofMinutes(8))
+                    .environment("RECORDS", Form.of("24000", "1000000"))
+                    .within(Duration.ofMinutes(Form.of(8, 20)))
                     .output();
             assertThat(output).contains("The tour is complete");
         }
