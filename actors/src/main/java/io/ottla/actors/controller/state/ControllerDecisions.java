@@ -32,6 +32,7 @@ public final class ControllerDecisions {
     private final ReassignmentDecisions reassignments;
     private final SecurityDecisions security = new SecurityDecisions();
     private final FirstLevel firstLevel = new FirstLevel();
+    private final MoveThrottle moveThrottle = new MoveThrottle();
     private final Upkeep upkeep;
     private final BrokerLoads loads = new BrokerLoads();
     private final BalanceDecisions balance;
@@ -140,6 +141,7 @@ public final class ControllerDecisions {
                     decision.events(),
                     sequenceNr -> elect.replyTo().tell(new Controller.LeadersElected(decision.answer(), sequenceNr)));
         } else if (command instanceof Controller.ReassignPartitions reassign) {
+            moveThrottle.asked(reassign);
             return each(
                     image,
                     reassign.partitions(),
@@ -177,11 +179,12 @@ public final class ControllerDecisions {
         List<MetadataEvent> events = new ArrayList<>(firstLevel.tend(image, tend));
         events.addAll(upkeep.tend(MetadataReplay.replay(image, events), tend.answering(), tend.nowMs()));
         events.addAll(SecretDecisions.advance(image));
-        events.addAll(MoveThrottle.lift(image));
+        events.addAll(moveThrottle.lift(image, tend.nowMs()));
         return events;
     }
 
     private Decision<Controller.ConfigResult> alterConfig(MetadataImage image, Controller.ConfigChange change) {
+        moveThrottle.asked(change);
         ConfigResource resource = change.resource();
         if (resource.equals(NodeSecret.PLACE)) {
             return SecretDecisions.alter(image, change, reads);

@@ -1,23 +1,56 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.controller.Controller;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/** Removes the throttle of operators' moves when the last of them has ended, so that no client has to stay for that. */
+/**
+ * Removes the throttle of operators' moves when the last of them has ended, so that no client has to stay for that. A client sets the
+ * throttle before it starts its moves, so a value that was just set waits for them. So does one that a new controller finds.
+ */
 final class MoveThrottle {
     private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
+    private static final long WAIT_FOR_MOVES_MS = 10_000;
 
-    private MoveThrottle() {}
+    private boolean awaitsMoves = true;
 
-    static List<MetadataEvent> lift(MetadataImage image) {
-        if (!image.config(ALL_BROKERS).containsKey(Mover.OPERATOR_THROTTLE) || operatorMoves(image)) {
+    /** The first round that saw the present value. */
+    private OptionalLong seenMs = OptionalLong.empty();
+
+    /** Setting the same value again causes no event, so the request counts. */
+    void asked(Controller.ConfigChange change) {
+        if (change.resource().equals(ALL_BROKERS) && change.values().containsKey(Mover.OPERATOR_THROTTLE)) {
+            awaitMoves();
+        }
+    }
+
+    void asked(Controller.ReassignPartitions request) {
+        if (request.partitions().stream().anyMatch(one -> one.target().isPresent())) {
+            awaitsMoves = false;
+        }
+    }
+
+    List<MetadataEvent> lift(MetadataImage image, long nowMs) {
+        if (!image.config(ALL_BROKERS).containsKey(Mover.OPERATOR_THROTTLE)) {
+            awaitMoves();
+            return List.of();
+        }
+        long sinceMs = seenMs.orElse(nowMs);
+        seenMs = OptionalLong.of(sinceMs);
+        if ((awaitsMoves && nowMs - sinceMs < WAIT_FOR_MOVES_MS) || operatorMoves(image)) {
             return List.of();
         }
         return List.of(new MetadataEvent.ConfigChanged(ALL_BROKERS, Mover.OPERATOR_THROTTLE, Optional.empty()));
+    }
+
+    private void awaitMoves() {
+        awaitsMoves = true;
+        seenMs = OptionalLong.empty();
     }
 
     private static boolean operatorMoves(MetadataImage image) {

@@ -72,14 +72,7 @@ public final class Moves {
         }
         Map<TopicPartition, Optional<NewPartitionReassignment>> wanted = new HashMap<>();
         plan.forEach(move -> wanted.put(move.name(), Optional.of(new NewPartitionReassignment(move.to()))));
-        try {
-            alter(wanted, "started");
-        } finally {
-            if (throttle != null) {
-                // The controller may have removed it just before the moves began.
-                setThrottle(throttle);
-            }
-        }
+        alter(wanted, "started");
     }
 
     /** Changes the limit of the running moves; null lifts it. */
