@@ -109,9 +109,11 @@ final class PartitionCommand extends CommandGroup {
                 Words.bytes(one.bytes()),
                 one.arriving() ? "arriving" : "-"));
         output.print(console.out(), replicas, table.withoutEmptyLastColumn()::print);
-        directories
-                .silent()
-                .forEach(id -> console.err().println("node " + id + " did not answer; its replicas are missing"));
+        if (!directories.silent().isEmpty()) {
+            console.out().flush();
+            throw new CommandFailure(
+                    "the replicas of nodes that did not answer are missing: " + Words.commas(directories.silent()));
+        }
     }
 
     @Command(

@@ -100,9 +100,9 @@ final class TransactionCommand extends CommandGroup {
                             + Words.count(search.transactions().size() - rows.size(), "open transaction"));
         }
         if (!search.unsearched().isEmpty()) {
-            console.err()
-                    .println("not searched in full, for lack of a leader or of the right to read: "
-                            + Words.commas(search.unsearched()));
+            console.out().flush();
+            throw new CommandFailure("not searched in full, for lack of a leader or of the right to read: "
+                    + Words.commas(search.unsearched()));
         }
     }
 

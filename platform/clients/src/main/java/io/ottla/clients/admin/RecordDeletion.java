@@ -14,6 +14,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 
 /**
@@ -34,11 +36,13 @@ public record RecordDeletion(List<Cut> cuts, String loss) {
      * @param partitions of one topic
      */
     public static RecordDeletion beforeOffset(Admin admin, List<TopicPartition> partitions, long offset) {
+        requireLeaders(admin, partitions);
         return plan(admin, partitions, partition -> offset);
     }
 
     /** Plans to delete what lies before the first record at or after a time. Blocks. */
     public static RecordDeletion beforeTime(Admin admin, List<TopicPartition> partitions, long timeMs) {
+        requireLeaders(admin, partitions);
         // The ends come first, or a record that arrives between the two questions would be taken for an older one.
         ToLongFunction<TopicPartition> ends = offsets(admin, partitions, OffsetSpec.latest());
         ToLongFunction<TopicPartition> found = offsets(admin, partitions, OffsetSpec.forTimestamp(timeMs));
@@ -63,6 +67,22 @@ public record RecordDeletion(List<Cut> cuts, String loss) {
                     "Records of " + topic
                             + " cannot be deleted: its cleanup.policy lacks delete, or it is a read-only mirror",
                     e);
+        }
+    }
+
+    /** The client would ask for such a partition until it times out. */
+    private static void requireLeaders(Admin admin, List<TopicPartition> partitions) {
+        if (partitions.isEmpty()) {
+            return;
+        }
+        String topic = partitions.get(0).topic();
+        List<Integer> numbers =
+                partitions.stream().map(TopicPartition::partition).toList();
+        for (TopicPartitionInfo one : Partitions.of(admin, topic, numbers)) {
+            if (!Partitions.hasLeader(one)) {
+                throw new InvalidRequestException(
+                        topic + "-" + one.partition() + " has no leader; start its node, or choose other partitions");
+            }
         }
     }
 
