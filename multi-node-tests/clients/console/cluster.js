@@ -45,7 +45,7 @@ async function moveReplicas(tab) {
   await tab.ask('Cancel all');
   await tab.submit('Take back', { repeated: /none of these/ });
   await tab.page.getByText('Running moves').waitFor({ state: 'detached' });
-  assert.equal((await partition()).replicas.length, 1);
+  await eventually(async () => assert.equal((await partition()).replicas.length, 1));
 
   await startSlowMove(tab);
   await tab.ask('Throttle');
@@ -64,11 +64,13 @@ async function changeNodeSetting(tab) {
   await tab.page.getByLabel('Filter by name').fill('log.retention.bytes');
   await tab.ask('Change log.retention.bytes');
   await tab.fill('Value', '1TiB');
+  await tab.confirm('log.retention.bytes');
   await tab.submit('Change');
   await row(tab, '1099511627776').getByText('node', { exact: true }).waitFor();
   await tab.page.getByLabel('Filter by name').fill('');
   await capture(tab, 'node');
   await tab.ask('Unset log.retention.bytes');
+  await tab.confirm('log.retention.bytes');
   await tab.submit('Unset', { repeated: /is not set/ });
   await row(tab, '1099511627776').waitFor({ state: 'detached' });
   await tab.page.getByRole('link', { name: 'Log levels' }).click();

@@ -49,6 +49,7 @@ async function createTopic(tab) {
   await tab.page.getByRole('link', { name: 'Settings' }).click();
   await tab.ask('Change retention.ms');
   await tab.fill('Value', '36h');
+  await tab.confirm('orders');
   await tab.submit('Change');
   await tab.sees('1.5 d');
   await tab.sees('129600000');

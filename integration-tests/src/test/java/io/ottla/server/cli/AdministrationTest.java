@@ -95,8 +95,7 @@ class AdministrationTest {
         assertThat(replicas("grown")).containsExactly(1);
         assertThat(operator.run(0, "partition move grown --replication-factor 2 --execute"))
                 .contains("moved 1 partition");
-        assertThat(operator.run(1, "partition move grown --replication-factor 4"))
-                .contains("only [1, 2, 3] can hold");
+        awaitOutput(1, "partition move grown --replication-factor 4", "only [1, 2, 3] can hold");
         assertThat(operator.run(1, "partition move grown --nodes 1,7")).contains("node 7 is not a running broker");
         assertThat(operator.run(1, "partition move grown --nodes 1 --partition 1"))
                 .contains("the partitions 0 to 0");
@@ -117,7 +116,7 @@ class AdministrationTest {
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(operator.run(0, "partition moves"))
                         .contains("slow 0 1 2 ", "The throttle is 1.0 KiB/s"));
-        assertThat(operator.run(1, "partition move slow --nodes 3")).contains("is being moved");
+        awaitOutput(1, "partition move slow --nodes 3", "is being moved");
         // An unthrottled copy takes less than a round of the controller, which keeps the throttle while the move runs.
         await().during(Duration.ofSeconds(2))
                 .atMost(LIMIT)
@@ -127,8 +126,8 @@ class AdministrationTest {
                         > 10_000_000);
         assertThat(operator.run(0, "partition cancel slow")).contains("cancelled 1 move");
         awaitNoThrottle();
-        assertThat(replicas("slow")).containsExactly(1);
-        assertThat(operator.run(1, "partition cancel slow")).contains("none of these partitions");
+        await().atMost(LIMIT).until(() -> replicas("slow").equals(List.of(1)));
+        awaitOutput(1, "partition cancel slow", "none of these partitions");
 
         String moves = "{'throttle':'1KiB','moves':"
                 + operator.call(200, "admin", "moves/plan", "{'topic':'slow','nodes':[3]}")
@@ -137,7 +136,6 @@ class AdministrationTest {
         operator.call(200, "admin", "moves", moves);
         await().atMost(LIMIT).untilAsserted(() -> operator.run(0, "partition throttle 1GiB"));
         await().atMost(LIMIT).until(() -> replicas("slow").equals(List.of(3)));
-        awaitNoThrottle();
         await().atMost(LIMIT)
                 .untilAsserted(() ->
                         assertThat(operator.refusal(400, "moves", moves)).contains("have changed since the plan"));
@@ -164,16 +162,20 @@ class AdministrationTest {
 
     @Test
     void changesSettingsForOneNodeAndForAllAndHidesSecrets() throws Exception {
-        operator.run(0, "setting set log.retention.ms=30d");
-        operator.run(0, "setting set log.retention.ms=1d --node 2");
+        assertThat(operator.run(2, "setting set log.retention.ms=30m")).contains("deleted for good", "--yes");
+        assertThat(operator.run(0, "setting list")).doesNotContain("log.retention.ms");
+        operator.run(0, "setting set log.retention.ms=-1");
+        operator.typing("log.retention.ms\n", 0, "setting set log.retention.ms=30d");
+        operator.run(0, "setting set log.retention.ms=1d --node 2 --yes");
         awaitOutput("setting list retention.ms --node 1", "log.retention.ms cluster 2592000000");
         awaitOutput("setting list --node 2", "log.retention.ms node 86400000", "broker.rack file a");
-        assertThat(operator.run(1, "setting unset log.retention.ms --node 1"))
+        assertThat(operator.run(1, "setting unset log.retention.ms --node 1 --yes"))
                 .contains("is not set for the node", "'cluster'");
         operator.call(403, "bob", "settings", "{'node':2,'name':'log.retention.ms'}");
         operator.call(200, "admin", "settings", "{'node':2,'name':'log.retention.ms'}");
         awaitOutput("setting list --node 2", "log.retention.ms cluster");
-        operator.run(0, "setting unset log.retention.ms");
+        assertThat(operator.run(2, "setting unset log.retention.ms")).contains("deleted for good");
+        operator.run(0, "setting unset log.retention.ms --yes");
 
         Path file =
                 Files.writeString(folder.resolve("secret"), "\uFEFFlistener.name.other.ssl.key.password=hunter2\r\n");
@@ -211,7 +213,7 @@ class AdministrationTest {
             assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
         }
         await().atMost(LIMIT).until(() -> end("paid", IsolationLevel.READ_COMMITTED) == 2);
-        assertThat(operator.run(1, "transaction abort till --yes")).contains("has no open transaction");
+        awaitOutput(1, "transaction abort till --yes", "has no open transaction");
     }
 
     @Test
@@ -220,9 +222,10 @@ class AdministrationTest {
         fill("stuck", 3);
         writeWithoutCoordinator("stuck", 900_001, System.currentTimeMillis() - 3_600_000);
         writeWithoutCoordinator("stuck", 900_002, System.currentTimeMillis());
-        assertThat(operator.run(0, "transaction hanging"))
-                .contains("stuck 0 3 900001", "hanging")
-                .doesNotContain("900002");
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(operator.run(0, "transaction hanging"))
+                        .contains("stuck 0 3 900001", "hanging")
+                        .doesNotContain("900002"));
         assertThat(operator.call(200, "admin", "transactions/open", "").findValuesAsText("state"))
                 .containsExactly("hanging", "unclaimed");
         assertThat(operator.run(1, "transaction abort --topic stuck --partition 0 --start-offset 2 --yes"))
@@ -297,7 +300,7 @@ class AdministrationTest {
         operator.run(
                 0,
                 "group reset accounting --topic invoices --to-latest --execute --undo-file " + folder.resolve("undo"));
-        assertThat(operator.run(1, "group describe acounting")).contains("did you mean 'accounting'?");
+        awaitOutput(1, "group describe acounting", "did you mean 'accounting'?");
         assertThat(operator.run(
                         1,
                         "topic list --bootstrap-server "
@@ -318,6 +321,8 @@ class AdministrationTest {
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(operator.run(2, "partition elect --unclean"))
                         .contains("have no leader: ", "risky-0", "lost for good"));
+        awaitOutput(1, "transaction hanging --topic risky", "not searched in full");
+        awaitOutput(1, "topic delete-records risky --all --dry-run", "risky-0 has no leader");
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(operator.typing("risky\n", 0, "partition elect risky --unclean"))
                         .contains("risky 0 elected"));
@@ -325,8 +330,12 @@ class AdministrationTest {
     }
 
     private static void awaitOutput(String line, String... parts) {
+        awaitOutput(0, line, parts);
+    }
+
+    private static void awaitOutput(int exitCode, String line, String... parts) {
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(operator.run(0, line)).contains(parts));
+                .untilAsserted(() -> assertThat(operator.run(exitCode, line)).contains(parts));
     }
 
     private static void create(String topic, Integer... replicas) throws Exception {

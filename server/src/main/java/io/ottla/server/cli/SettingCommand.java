@@ -1,6 +1,7 @@
 package io.ottla.server.cli;
 
 import io.ottla.clients.admin.Settings;
+import io.ottla.clients.admin.Units;
 import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.io.StringReader;
@@ -107,6 +108,7 @@ final class SettingCommand extends CommandGroup {
                     @Nullable
                     Path file,
             @Mixin Scope scope,
+            @Mixin Confirmation confirmation,
             @Mixin ClusterOptions cluster)
             throws IOException {
         Map<String, String> values = new LinkedHashMap<>();
@@ -119,7 +121,11 @@ final class SettingCommand extends CommandGroup {
         if (values.isEmpty()) {
             throw new UsageError("nothing to set: give NAME=VALUE or --file");
         }
-        scope.with(cluster, settings -> settings.set(values));
+        Map<String, String> plain = Units.expand(values);
+        scope.with(cluster, settings -> {
+            plain.forEach((name, value) -> confirm(confirmation, name, value));
+            settings.set(plain);
+        });
         console.out().println("set " + Words.count(values.size(), "setting") + " of " + scope.owner());
     }
 
@@ -129,8 +135,16 @@ final class SettingCommand extends CommandGroup {
     void unset(
             @Parameters(arity = "1..*", paramLabel = "NAME", description = "The settings.") List<String> names,
             @Mixin Scope scope,
+            @Mixin Confirmation confirmation,
             @Mixin ClusterOptions cluster) {
-        scope.with(cluster, settings -> settings.unset(names));
+        scope.with(cluster, settings -> {
+            names.forEach(name -> confirm(confirmation, name, null));
+            settings.unset(names);
+        });
         console.out().println("unset " + Words.count(names.size(), "setting") + " of " + scope.owner());
+    }
+
+    private void confirm(Confirmation confirmation, String name, @Nullable String value) {
+        Settings.loss(name, value).ifPresent(loss -> confirmation.require(console, loss, name));
     }
 }

@@ -14,7 +14,8 @@ const toast = createStore('');
  * - `title`, `effect`, `verb`, `danger`: the question, what will happen, and the button.
  * - `initial`, `fields(field, values)`: the inputs, if any.
  * - `dryRun(values)`: optional first step. It returns `{ view, blocked, ... }`; an edit discards it.
- * - `lost`: the name of what the change destroys. The user must type it. A dry run's result may name it too.
+ * - `lost`: the name of what the change destroys. The user must type it. A function of the values, or a dry run's
+ *   result, may name it too.
  * - `run(values, dryRunResult)`: makes the change, and may return the message to show.
  */
 export const confirmChange = (change) => pending.set(change);
@@ -40,7 +41,7 @@ function Confirmation({ change }) {
   const typed = useForm();
   const [tried, setTried] = useState(null);
   const plan = tried?.values === form.values ? tried : null;
-  const lost = plan?.lost ?? change.lost;
+  const lost = plan?.lost ?? (typeof change.lost === 'function' ? change.lost(form.values) : change.lost);
   const needsDryRun = dryRun && (!plan || plan.blocked);
   const needsName = lost !== undefined && !needsDryRun;
   const unconfirmed = needsName && typed.values.name?.trim() !== lost.trim();

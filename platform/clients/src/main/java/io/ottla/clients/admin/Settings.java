@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -19,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows and changes the settings of one node, of all nodes or of a group, or a node's log levels. */
 public final class Settings {
+    private static final Map<String, String> DELETING = Map.of(
+            "log.retention.ms", "Records older than the new limit",
+            "log.retention.bytes", "The oldest records of partitions above the new limit",
+            "log.cleanup.policy", "Records that the new policy does not keep");
+
     private final Admin admin;
     private final ConfigResource resource;
 
@@ -98,6 +104,14 @@ public final class Settings {
             case DYNAMIC_GROUP_CONFIG -> "group";
             default -> "default";
         };
+    }
+
+    /** What a change of a setting can destroy; empty if nothing. {@code value} is null if the setting is unset. */
+    public static Optional<String> loss(String name, @Nullable String value) {
+        boolean unlimited = value != null && value.strip().equals("-1");
+        return Optional.ofNullable(unlimited ? null : DELETING.get(name))
+                .map(records -> records + " are deleted for good, in every topic without its own "
+                        + name.substring("log.".length()) + ".");
     }
 
     /** Sets all of these values or none. Times and sizes may have {@link Units}. */

@@ -3,12 +3,15 @@ import { usePolling } from '../../core/polling.js';
 import { h } from '../../core/view.js';
 import { badge, button, card, loaded } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
+import { lossNotice } from '../../widgets/retention.js';
 import { column, pagedTable, pageOf, proseColumn, SearchBox } from '../../widgets/table.js';
 import { post, rowButton, withActions } from './actions.js';
 
 const SOURCES = ['node', 'cluster', 'file', 'default'];
 const LEVELS = ['ERROR', 'WARN', 'INFO', 'DEBUG', 'TRACE'];
 const UNITS = 'Times and sizes may have units, such as 7d or 1GiB.';
+
+const loss = ({ name = '', value }) => lossNotice(name, value, 'every topic without a value of its own');
 
 const isHidden = (row) => row.secret && row.source !== 'default';
 const SETTINGS = [
@@ -28,7 +31,8 @@ function change(node, row) {
       value: row?.value ?? '',
       scope: node && row?.source !== 'cluster' ? 'node' : 'cluster',
     },
-    fields: (field, { name = '' }) => [
+    lost: (values) => loss(values) && values.name,
+    fields: (field, { name = '', value }) => [
       !row && field('name', 'Setting', { required: true }),
       field('value', 'Value', {
         type: row?.secret || /password|secret/.test(name) ? 'password' : 'text',
@@ -37,6 +41,7 @@ function change(node, row) {
         hint: `${row?.documentation ?? ''} ${UNITS}`,
       }),
       node && field('scope', 'For', { options: { node: `Node ${node}`, cluster: 'All nodes' } }),
+      loss({ name, value }),
     ],
     run: ({ name, value, scope }) =>
       post('settings', { node: scope === 'node' ? Number(node) : null, name: name.trim(), value }),
@@ -51,6 +56,8 @@ function unset(node, { name, source }) {
         ? `Node ${node} then uses the value of the cluster, of its file or the default.`
         : 'Each node without a value of its own then uses that of its file, or the default.',
     verb: 'Unset',
+    lost: loss({ name }) && name,
+    fields: () => loss({ name }),
     run: () => post('settings', { node: source === 'node' ? Number(node) : null, name, value: null }),
   });
 }

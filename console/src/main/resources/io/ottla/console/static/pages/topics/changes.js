@@ -4,6 +4,7 @@ import { navigate } from '../../core/router.js';
 import { h } from '../../core/view.js';
 import { notice } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
+import { lossNotice } from '../../widgets/retention.js';
 
 const OPTIONAL_NUMBER = { type: 'number', min: 1, placeholder: 'Cluster default' };
 
@@ -81,11 +82,13 @@ export function changeSetting(topic, { name, value, documentation }, purpose) {
     effect: `Applies to ${topic} at once, also to the records it holds. An empty value restores the default.`,
     verb: 'Change',
     initial: { value },
-    fields: (field) => [
+    lost: (values) => lossNotice(name, values.value, topic) && topic,
+    fields: (field, values) => [
       purposeNotice(purpose),
       field('value', 'Value', { hint: documentation }),
       /\.(ms|bytes)$/.test(name) &&
         h('small', null, `A unit may follow the number, as in ${name.endsWith('.ms') ? '7d' : '1GiB'}.`),
+      lossNotice(name, values.value, topic),
     ],
     async run(values) {
       if (!values.value) return request('DELETE', url);
