@@ -1,5 +1,6 @@
 package io.ottla.testkit;
 
+import java.lang.reflect.Constructor;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -7,14 +8,17 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
 /**
  * Gives every test method that asks for one an {@link OttlaCluster}, its own or its class's, and closes it afterwards. Used through
  * {@link OttlaTest}, or with {@code @ExtendWith(OttlaExtension.class)} for a cluster with all defaults.
  */
-public final class OttlaExtension implements ParameterResolver, BeforeAllCallback, BeforeEachCallback {
+public final class OttlaExtension
+        implements ParameterResolver, BeforeAllCallback, BeforeEachCallback, InvocationInterceptor {
     private static final Namespace NAMESPACE = Namespace.create(OttlaExtension.class);
     private static final String OWN = "cluster";
     private static final String SHARED = "shared cluster";
@@ -24,11 +28,26 @@ public final class OttlaExtension implements ParameterResolver, BeforeAllCallbac
 
     @Override
     public void beforeAll(ExtensionContext type) {
-        Annotations annotations = Annotations.of(type);
-        if (shared(type) != null) {
+        startShared(type);
+        if (type.getParent().map(OttlaExtension::shared).isPresent()) {
             join(type);
-        } else if (annotations.shared()) {
-            OttlaCluster cluster = start(annotations);
+        }
+    }
+
+    /** With one instance for all tests, JUnit creates it, and Spring its context, before {@link #beforeAll}. */
+    @Override
+    public <T> T interceptTestClassConstructor(
+            Invocation<T> creation, ReflectiveInvocationContext<Constructor<T>> constructor, ExtensionContext type)
+            throws Throwable {
+        startShared(type);
+        return creation.proceed();
+    }
+
+    private static void startShared(ExtensionContext type) {
+        if (type.getTestMethod().isEmpty()
+                && shared(type) == null
+                && Annotations.of(type).shared()) {
+            OttlaCluster cluster = start(Annotations.of(type));
             type.getStore(NAMESPACE).put(SHARED, new ClosedAfterTest(cluster, SpringProperties.set(cluster)));
         }
     }
@@ -49,6 +68,7 @@ public final class OttlaExtension implements ParameterResolver, BeforeAllCallbac
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext test) {
+        startShared(test);
         OttlaCluster shared = shared(test);
         return shared != null
                 ? shared

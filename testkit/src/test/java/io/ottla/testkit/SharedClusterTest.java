@@ -17,19 +17,23 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** One cluster for a class, described by its superclass, itself and a nested class. */
 @OttlaTest(
         topics = {"orders:3", "audit"},
         partitions = 2,
         settings = "log.retention.hours=2")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SharedClusterTest extends SharedClusterBase {
     private static OttlaCluster first;
 
+    private final String addressAtCreation = System.getProperty("spring.kafka.bootstrap-servers");
+
     @BeforeAll
-    static void springFindsItBeforeTheFirstTest(OttlaCluster cluster) {
+    void springFindsItBeforeTheFirstTest(OttlaCluster cluster) {
         first = cluster;
-        assertThat(System.getProperty("spring.kafka.bootstrap-servers")).isEqualTo(cluster.bootstrapServers());
+        assertThat(addressAtCreation).isEqualTo(cluster.bootstrapServers());
     }
 
     @Test
