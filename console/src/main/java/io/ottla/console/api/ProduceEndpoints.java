@@ -9,6 +9,7 @@ import io.ottla.records.DeadLetters;
 import io.ottla.records.KnownSchema;
 import io.ottla.records.Payload;
 import io.ottla.records.SchemaCatalog;
+import io.ottla.records.codec.UnfitData;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
@@ -120,7 +121,7 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
                                             logs,
                                             new TopicPartition(topic, place.partition()),
                                             place.offset()));
-                        } catch (HttpError | KafkaException failure) {
+                        } catch (HttpError | KafkaException | UnfitData failure) {
                             return new SentBack(
                                     sent,
                                     "Partition " + place.partition() + ", offset " + place.offset() + ": "

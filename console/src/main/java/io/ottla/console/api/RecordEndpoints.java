@@ -40,6 +40,7 @@ final class RecordEndpoints {
      * @param text the matches as lines of a file, in place of {@code records}
      * @param dropped always 0; earlier versions counted matches beyond the limit here, which are now {@code skipped}
      * @param undecoded records that did not match, but could not be decoded either
+     * @param absentField names a field of a condition that no record of this step had
      */
     record Found(
             List<ShownRecord> records,
@@ -48,6 +49,7 @@ final class RecordEndpoints {
             @JsonUnwrapped RecordSearch.Progress progress,
             long dropped,
             long undecoded,
+            @Nullable String absentField,
             List<Integer> offline,
             List<Integer> openTransactions) {}
 
@@ -130,6 +132,7 @@ final class RecordEndpoints {
                     step.progress(),
                     0,
                     filter.undecoded(),
+                    filter.absentField().orElse(null),
                     offline(topic, partitions, written),
                     stable.endingBefore(written.ends()));
         });

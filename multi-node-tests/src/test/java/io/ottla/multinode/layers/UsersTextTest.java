@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class UsersTextTest {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
     private static final Pattern DECODING = Pattern.compile(
-            "Files\\s*(\\.|::)(readString|readAllLines|newBufferedReader|lines)\\b|new (FileReader|InputStreamReader|Scanner)\\(|(\\.|::)(utf8String|decodeString)\\b");
+            "Files\\s*(\\.|::)(readString|readAllLines|readAllBytes|newInputStream|newBufferedReader|lines)\\b|new (FileReader|FileInputStream|InputStreamReader|Scanner)\\(|(\\.|::)(utf8String|decodeString)\\b");
 
     /** They read what Ottla, its child processes or the kernel wrote. */
     private static final Set<String> OWN_TEXT = Set.of(
@@ -38,12 +38,22 @@ class UsersTextTest {
             "Utf8Arguments",
             "VotersFile");
 
-    /** It only looks whether a key store is binary. */
-    private static final String BYTES = "ReloadingEngines";
+    /** They read binary files, or only look whether a file is one. */
+    private static final Set<String> BYTES = Set.of(
+            "KerberosFiles",
+            "ListenerJaas",
+            "QuorumFolder",
+            "Registration",
+            "ReloadingEngines",
+            "SettingsCipher",
+            "StoreLayout",
+            "StorePosition",
+            "TlsFiles",
+            "VoterStore");
 
     @Test
     void noOtherModuleDecodesThem() throws IOException {
-        Set<String> decoding = new TreeSet<>();
+        List<String> decoding = new ArrayList<>();
         List<String> modules = Pattern.compile("<module>(.*)</module>")
                 .matcher(Files.readString(ROOT.resolve("pom.xml")))
                 .results()
@@ -56,14 +66,14 @@ class UsersTextTest {
                 addDecoding(folder, decoding);
             }
         }
-        decoding.remove(BYTES);
 
         assertThat(decoding)
                 .as("use TextFiles for a file, and RequestText or Json.parse for a body")
-                .containsExactlyInAnyOrderElementsOf(OWN_TEXT);
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(OWN_TEXT.stream(), BYTES.stream()).toList());
     }
 
-    private static void addDecoding(Path folder, Set<String> decoding) throws IOException {
+    private static void addDecoding(Path folder, List<String> decoding) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".java")).toList()) {

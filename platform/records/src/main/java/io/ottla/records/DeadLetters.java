@@ -3,6 +3,7 @@ package io.ottla.records;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.records.codec.Bytes;
+import io.ottla.records.codec.UnfitData;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -44,9 +45,17 @@ public final class DeadLetters {
      * The record as it was before it failed.
      *
      * @param partitions how many the topic has; the record returns to its partition if that exists
+     * @throws UnfitData if the letter only points to its record
      */
     public static ProducerRecord<byte @Nullable [], byte @Nullable []> restored(
             ConsumerRecord<byte[], byte[]> record, String topic, int partitions) {
+        if (record.key() == null
+                && record.value() == null
+                && record.headers().lastHeader("__dlq.errors.topic") != null) {
+            throw new UnfitData(
+                    "the share group did not copy the record into its dead letter; produce it again from its offset in "
+                            + topic);
+        }
         Integer partition = first(record, "partition")
                 .map(header -> number(header).orElseGet(() -> new String(header.value(), UTF_8)))
                 .filter(text -> text.matches("\\d{1,9}"))

@@ -26,6 +26,8 @@ final class FramedData {
     private final LruCache<List<Object>, Lookup> lookups = new LruCache<>(CACHED_LOOKUPS);
     private SchemaCatalog.@Nullable Unavailable outage;
 
+    private boolean hindered;
+
     private record Lookup(@Nullable KnownSchema schema, String problem) {}
 
     FramedData(SchemaCatalog catalog, int maxDecodedMib) {
@@ -33,8 +35,9 @@ final class FramedData {
         this.maxDecodedMib = maxDecodedMib;
     }
 
+    /** Empty while only numbers and UUIDs were affected, which just look as if they named a schema. */
     Optional<SchemaCatalog.Unavailable> outage() {
-        return Optional.ofNullable(outage);
+        return hindered ? Optional.ofNullable(outage) : Optional.empty();
     }
 
     /** {@code header} names the schema if the bytes do not. */
@@ -56,6 +59,7 @@ final class FramedData {
             // Every subject naming strategy but the topic's leaves it open which reading is meant.
             return mayBeOther && !schema.isIn(subject) ? bothReadings(decoded, bytes) : decoded;
         } catch (UnfitData | SchemaCatalog.Missing | MalformedRecord failure) {
+            hindered |= outage != null && !mayBeOther && failure instanceof SchemaCatalog.Missing;
             String reason = (failure instanceof MalformedRecord ? "the record " : "") + failure.getMessage();
             return mayBeOther
                     ? Guesses.ofBinary(bytes).asGuess("It may also name a schema, but " + lowered(reason))

@@ -1,6 +1,7 @@
 package io.ottla.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.schemas.Framing;
 import java.util.List;
@@ -71,6 +72,15 @@ class RecordDecoderTest {
 
         assertThat(value.text()).isEqualTo("{\"id\":5}");
         assertThat(value.schema()).isEqualTo(new Payload.Source(1, "orders-value", 3, null));
+    }
+
+    @Test
+    void aDeadLetterWithoutItsRecordIsNotSentBackAsATombstone() {
+        ConsumerRecord<byte[], byte[]> letter = TestRecords.record("jobs-dlq", null, null);
+        letter.headers().add("__dlq.errors.topic", TestRecords.bytes("jobs"));
+
+        assertThatThrownBy(() -> DeadLetters.restored(letter, "jobs", 1))
+                .hasMessageContaining("did not copy the record");
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,6 +46,13 @@ final class EncodingOptions {
     @Mixin
     private RegistryAddress registry;
 
+    /** Makes the bytes of a key or a value. */
+    @FunctionalInterface
+    interface Encoder {
+        /** {@code message} is the Protobuf message that the line names. */
+        byte[] encode(byte[] typed, @Nullable String message);
+    }
+
     /** Whether keys or values are JSON for a schema. */
     boolean usesSchema(boolean key) {
         return key ? keySchema || keySubject != null : schema || subject != null || message != null;
@@ -57,10 +63,10 @@ final class EncodingOptions {
     }
 
     /** Turns the typed bytes of a key or a value into those of the record. Fetches the schema at once. */
-    Optional<UnaryOperator<byte[]>> encoder(ClusterOptions cluster, String topic, boolean key) {
+    Optional<Encoder> encoder(ClusterOptions cluster, String topic, boolean key) {
         Format format = key ? keys : values;
         if (!usesSchema(key)) {
-            return Optional.ofNullable(format).map(chosen -> typed -> chosen.write(text(typed)));
+            return Optional.ofNullable(format).map(chosen -> (typed, ofLine) -> chosen.write(text(typed)));
         }
         if (format != null) {
             throw new UsageError("--" + (key ? "key" : "value") + "-as cannot be combined with a schema");
@@ -68,10 +74,12 @@ final class EncodingOptions {
         String name = Objects.requireNonNullElse(key ? keySubject : subject, topic + (key ? "-key" : "-value"));
         try {
             KnownSchema known = new KnownSchema(registry.catalog(cluster).latest(name));
-            return Optional.of(typed -> known.write(JsonData.require(text(typed)), key ? null : message));
+            return Optional.of((typed, ofLine) ->
+                    known.write(JsonData.require(text(typed)), key || message == null ? ofLine : message));
         } catch (SchemaCatalog.Missing missing) {
             throw new CommandFailure(
-                    missing.getMessage() + "; register a schema with 'schema register', or name a subject with --"
+                    missing.getMessage() + ";" + registry.proposal(cluster, name)
+                            + " register a schema with 'schema register', or name a subject with --"
                             + (key ? "key-" : "") + "subject",
                     missing);
         } catch (SchemaCatalog.Unavailable outage) {

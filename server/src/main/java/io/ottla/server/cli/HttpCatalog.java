@@ -52,6 +52,10 @@ record HttpCatalog(RegistryAddress address, CredentialOptions credentials) imple
             if (failure.getCause() instanceof RegistryException refusal && refusal.errorCode() / 100 == 404) {
                 throw new Missing("there is no " + what);
             }
+            if (failure.getCause() instanceof RegistryException refusal
+                    && (refusal.errorCode() == 403 || refusal.errorCode() / 100 == 403)) {
+                throw new Missing(String.valueOf(refusal.getMessage()));
+            }
             throw new Unavailable(String.valueOf(failure.getMessage()), failure);
         }
     }

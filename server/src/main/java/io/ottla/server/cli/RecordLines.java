@@ -2,10 +2,12 @@ package io.ottla.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +17,8 @@ final class RecordLines {
     private final ReplayOptions replay;
     private final EncodingOptions encoding;
     private final String topic;
-    private final Optional<UnaryOperator<byte[]>> keys;
-    private final Optional<UnaryOperator<byte[]>> values;
+    private final Optional<EncodingOptions.Encoder> keys;
+    private final Optional<EncodingOptions.Encoder> values;
     private long ofOtherTopics;
 
     RecordLines(
@@ -46,19 +48,20 @@ final class RecordLines {
         }
         try {
             if (!replay.isOn()) {
-                return Optional.of(encoded(parser.parse(line)));
+                return Optional.of(encoded(parser.parse(line), MissingNode.getInstance()));
             }
+            JsonNode json = JsonData.require(EncodingOptions.text(line));
             Optional<ProducerRecord<byte @Nullable [], byte @Nullable []>> record =
-                    replay.parse(line, topic, partitions, encoding);
+                    replay.parse(json, topic, partitions, encoding);
             ofOtherTopics += record.isEmpty() ? 1 : 0;
-            return record.map(parser::withOptions).map(this::encoded);
+            return record.map(parser::withOptions).map(plain -> encoded(plain, json.path("decoding")));
         } catch (UnfitData unfit) {
             throw new CommandFailure(String.valueOf(unfit.getMessage()), unfit);
         }
     }
 
     private ProducerRecord<byte @Nullable [], byte @Nullable []> encoded(
-            ProducerRecord<byte @Nullable [], byte @Nullable []> record) {
+            ProducerRecord<byte @Nullable [], byte @Nullable []> record, JsonNode decoding) {
         if (keys.isEmpty() && values.isEmpty()) {
             return record;
         }
@@ -66,21 +69,22 @@ final class RecordLines {
                 topic,
                 record.partition(),
                 record.timestamp(),
-                encode(record, true),
-                encode(record, false),
+                encode(record, true, decoding.at("/key/message").textValue()),
+                encode(record, false, decoding.at("/value/message").textValue()),
                 record.headers());
     }
 
-    private byte @Nullable [] encode(ProducerRecord<byte @Nullable [], byte @Nullable []> record, boolean key) {
+    private byte @Nullable [] encode(
+            ProducerRecord<byte @Nullable [], byte @Nullable []> record, boolean key, @Nullable String message) {
         byte[] typed = key ? record.key() : record.value();
-        Optional<UnaryOperator<byte[]>> encoder = key ? keys : values;
+        Optional<EncodingOptions.Encoder> encoder = key ? keys : values;
         if (typed == null || encoder.isEmpty()) {
             return typed;
         }
         // That header would name the schema of the former bytes.
         record.headers().remove(Framing.header(key));
         try {
-            return encoder.get().apply(typed);
+            return encoder.get().encode(typed, message);
         } catch (UnfitData unfit) {
             throw new UnfitData((key ? "key: " : "value: ") + unfit.getMessage());
         }

@@ -1,6 +1,7 @@
 package io.ottla.server.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.serdes.registry.RegistryConnection;
 import io.ottla.serdes.registry.RegistryException;
@@ -37,6 +38,17 @@ final class RegistryAddress {
     /** Asks the registry with the credentials of the Kafka client. It connects at the first question. */
     SchemaCatalog catalog(ClusterOptions cluster) {
         return new HttpCatalog(this, cluster.credentials());
+    }
+
+    /** The question to add to a message about an unknown subject; empty if no name is near. */
+    String proposal(ClusterOptions cluster, String subject) {
+        List<String> subjects = send(cluster.credentials(), open -> open.get("/subjects"))
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+        return Proposals.nearest(subjects, subject)
+                .map(name -> " did you mean '" + name + "'? Otherwise")
+                .orElse("");
     }
 
     /** Throws a {@link CommandFailure} with advice, whose cause is the {@link RegistryException}. */

@@ -46,8 +46,7 @@ final class ReplayOptions {
      * @param schemas a key or value that it encodes is taken from the line's decoded data, if there is any
      */
     Optional<ProducerRecord<byte @Nullable [], byte @Nullable []>> parse(
-            byte[] text, String topic, int partitions, EncodingOptions schemas) {
-        JsonNode line = JsonData.require(EncodingOptions.text(text));
+            JsonNode line, String topic, int partitions, EncodingOptions schemas) {
         ConsumerRecord<byte[], byte[]> read = JsonLines.read(line);
         if (sendBack
                 && !DeadLetters.origin(read)
@@ -66,12 +65,19 @@ final class ReplayOptions {
                 topic,
                 record.partition(),
                 keepTime && read.timestamp() >= 0 ? read.timestamp() : null,
-                data(line.at("/decoded/key"), record.key(), schemas.usesSchema(true)),
-                data(line.at("/decoded/value"), record.value(), schemas.usesSchema(false)),
+                data(line, "key", record.key(), schemas.usesSchema(true)),
+                data(line, "value", record.value(), schemas.usesSchema(false)),
                 record.headers()));
     }
 
-    private static byte @Nullable [] data(JsonNode decoded, byte @Nullable [] written, boolean forSchema) {
+    private static byte @Nullable [] data(JsonNode line, String part, byte @Nullable [] written, boolean forSchema) {
+        JsonNode decoded = line.path("decoded").path(part);
+        JsonNode decoding = line.path("decoding").path(part);
+        if (forSchema
+                && (decoding.hasNonNull("problem")
+                        || decoding.path("format").asText().equals("hex"))) {
+            throw new UnfitData("the " + part + " has no data for a schema, because it could not be decoded");
+        }
         return forSchema && written != null && !decoded.isMissingNode() ? JsonData.bytes(decoded) : written;
     }
 }

@@ -84,8 +84,8 @@ final class TailCommand implements Callable<Integer> {
     @Option(
             names = "--isolation",
             paramLabel = "LEVEL",
-            description =
-                    "read_committed leaves out aborted and open transactions (default: read_uncommitted, or isolation.level of the client config).")
+            description = "read_committed leaves out aborted and open transactions (default: that of the client config;"
+                    + " else read_committed with decoding or a filter, and read_uncommitted without).")
     private @Nullable IsolationLevel isolation;
 
     @Mixin
@@ -102,12 +102,13 @@ final class TailCommand implements Callable<Integer> {
         RecordFilter filter = decoding.filter(decoder);
         RecordPrinter printer = new RecordPrinter(
                 console.out(), max == null ? Long.MAX_VALUE : max, style(new Decodings(decoder, console.err())));
+        boolean searches = !filter.isEmpty() || csv || decoding.decodes();
         cluster.requireBroker();
-        try (Consumer<byte[], byte[]> consumer =
-                new KafkaConsumer<>(consumerSettings(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+        try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(
+                consumerSettings(searches), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             TailReader reader = TailReader.of(cluster, consumer, topic, partition);
             console.out().print(csv ? Csv.HEADING : "");
-            if (filter.isEmpty() && !csv && !decoding.decodes()) {
+            if (!searches) {
                 reader.read(start, follow, printer);
             } else {
                 reader.search(start, follow, printer, new TailSearch(console, filter));
@@ -145,8 +146,9 @@ final class TailCommand implements Callable<Integer> {
         return record -> pattern.format(decodes ? decodings.asText(record) : record);
     }
 
-    private Map<String, Object> consumerSettings() {
+    private Map<String, Object> consumerSettings(boolean searches) {
         Map<String, Object> settings = new HashMap<>();
+        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, searches ? "read_committed" : "read_uncommitted");
         settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");

@@ -60,6 +60,7 @@ record TailSearch(Console console, RecordFilter filter) {
             }
         }
         showProgress("");
+        filter.absentField().ifPresent(remark -> console.err().println("ottla: " + remark));
         if (filter.undecoded() > 0) {
             console.err()
                     .println("ottla: " + Words.count(filter.undecoded(), "record")

@@ -84,6 +84,25 @@ class RecordsOnNodeTest {
     }
 
     @Test
+    void aReplayKeepsEachProtobufMessageAndRefusesWhatWasNotDecoded() throws IOException {
+        String proto =
+                file("syntax = \"proto3\"; message Created { int32 id = 1; } message Cancelled { int32 id = 1; }");
+        CapturedCli.expect(0, "schema register events-value " + proto + " --type protobuf --url " + node.httpUrl());
+        run(0, "produce events --message Cancelled --file " + file("{\"id\":1}"));
+        run(0, "produce events --value-as hex --file " + file("00 00 00 00 63 02"));
+
+        String lines = file(run(0, "tail events --json --decode").out());
+
+        assertThat(run(1, "produce events-copy --json --subject events-value --file " + lines)
+                        .err())
+                .contains("line 2", "could not be decoded");
+        assertThat(run(0, "tail events-copy --json --decode").out())
+                .hasLineCount(1)
+                .contains("\"message\":\"Cancelled\"");
+        assertThat(run(1, "produce events --subject events-valeu").err()).contains("did you mean 'events-value'?");
+    }
+
+    @Test
     void searchesAllPartitionsInOrderOfTime() {
         run(0, "topic create steps --partitions 6");
         try (KafkaProducer<String, String> producer = producer(Map.of("batch.size", 200_000, "linger.ms", 50))) {
@@ -138,9 +157,12 @@ class RecordsOnNodeTest {
         await().untilAsserted(() -> assertThat(
                         run(0, "tail ledger --isolation read_committed").out())
                 .isEqualTo("kept\n"));
-        assertThat(run(0, "tail __consumer_offsets --decode --keys").out())
-                .startsWith(
-                        "{\"type\":\"offset\",\"groupId\":\"readers\",\"topic\":\"ledger\",\"partition\":0}\t{\"offset\":41,");
+        assertThat(run(0, "tail ledger --decode").out()).isEqualTo("kept\n");
+        await().untilAsserted(
+                        () -> assertThat(run(0, "tail __consumer_offsets --decode --keys")
+                                        .out())
+                                .startsWith(
+                                        "{\"type\":\"offset\",\"groupId\":\"readers\",\"topic\":\"ledger\",\"partition\":0}\t{\"offset\":41,"));
         assertThat(run(0, "tail __transaction_state --decode --where key.transactionalId=writer")
                         .out())
                 .contains("\"partitions\":[{\"topic\":\"ledger\",\"partition\":0}]");

@@ -79,6 +79,10 @@ final class AvroTimes {
     static OptionalLong read(Schema type, JsonNode value, String path) {
         Kind kind = kind(type);
         if (kind == null || value.isIntegralNumber()) {
+            // A number in another unit, or a date without its hyphens, would mean a year with five digits.
+            if (kind != null && value.canConvertToLong() && mayNotBeMeant(type, kind, value.asLong())) {
+                throw UnfitData.expected(path, kind.example, value);
+            }
             return OptionalLong.empty();
         }
         String text = value.asText().strip().replaceFirst(" ", "T").replace(" ", "");
@@ -99,6 +103,11 @@ final class AvroTimes {
         } catch (DateTimeException | ArithmeticException e) {
             throw UnfitData.expected(path, kind.example, value);
         }
+    }
+
+    private static boolean mayNotBeMeant(Schema type, Kind kind, long number) {
+        long days = kind == Kind.DATE ? number : number / unitsPerSecond(type) / SECONDS_PER_DAY;
+        return days > LocalDate.of(9999, 12, 31).toEpochDay();
     }
 
     /** A timestamp without a zone is UTC, as everywhere in the commands. */

@@ -3,15 +3,13 @@ package io.ottla.records.search;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
-import java.math.BigDecimal;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -19,16 +17,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A comparison of a field with a value, such as {@code customer.city = "Köln"} or {@code headers.attempt > 2}. */
-record Condition(String part, List<String> path, String operator, String wanted, boolean quoted) {
+record Condition(String part, List<String> path, String operator, Operand wanted) {
     private static final String STRING = "\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+'";
     private static final Pattern ONE = Pattern.compile(
             "\\s*+((?:" + STRING + "|[^\\s=!<>~\"'])++)\\s*+(==?|!=|<=?|>=?|~)\\s*+(?:(" + STRING
-                    + ")|([^\\s=<>\"'].*?))\\s*(?:$|(?<=\\s)(?:and|AND|&&)\\s++(?!$))",
+                    + ")|([^\\s=<>\"'].*?))\\s*(?:$|(?<=\\s)(?i:and|&&)\\s++(?!$))",
             Pattern.DOTALL);
-    private static final Pattern MISJOINED = Pattern.compile("\\s(?:(?:or|OR|\\|\\|)\\s.*[=<>~]|(?:and|AND|&&)$)");
+    private static final Pattern MISJOINED = Pattern.compile("[\\s,;].*[=<>~]|\\s(?i:and|&&)$");
+    private static final Pattern UNDERSCORE = Pattern.compile("_+(.)");
+    private static final int MAX_LISTED = 12;
     private static final Pattern STEP = Pattern.compile(STRING + "|[^.\\[\\]]+");
     private static final Set<String> PARTS = Set.of("key", "value", "headers");
-    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,100}(\\.\\d{1,100})?([eE][-+]?\\d{1,4})?");
 
     /** Conditions that are joined by "and". */
     static List<Condition> parseAll(String text) {
@@ -56,8 +55,10 @@ record Condition(String part, List<String> path, String operator, String wanted,
                 rooted ? steps.get(0) : "value",
                 steps.subList(rooted ? 1 : 0, steps.size()),
                 operator,
-                quoted == null ? Objects.requireNonNull(bare) : unquoted(quoted),
-                quoted != null);
+                new Operand(
+                        quoted == null ? Objects.requireNonNull(bare) : unquoted(quoted),
+                        quoted != null,
+                        operator.matches("[<>].*")));
     }
 
     private static String unquoted(String text) {
@@ -69,10 +70,30 @@ record Condition(String part, List<String> path, String operator, String wanted,
 
     /** A list holds if one of its items does. A field that is absent counts as null. */
     boolean holdsFor(JsonNode root) {
-        // The name of a header may have dots.
-        List<String> steps =
-                part.equals("headers") && root.has(String.join(".", path)) ? List.of(String.join(".", path)) : path;
+        List<String> steps = stepsIn(root);
         return operator.equals("!=") ? !any(root, steps, this::isEqual) : any(root, steps, this::compares);
+    }
+
+    /** What the data has in place of the field; empty if it has the field. */
+    Optional<String> absenceIn(JsonNode root) {
+        List<String> steps = stepsIn(root);
+        if (any(root, steps, field -> !field.isMissingNode())) {
+            return Optional.empty();
+        }
+        Set<String> names = new LinkedHashSet<>();
+        for (int length = steps.size() - 1; length >= 0 && names.isEmpty(); length--) {
+            any(root, steps.subList(0, length), parent -> {
+                parent.propertyStream().limit(MAX_LISTED).forEach(member -> names.add(member.getKey()));
+                return parent.isObject();
+            });
+        }
+        return Optional.of("No record that was read has " + part + "." + String.join(".", path)
+                + (names.isEmpty() ? "" : "; one has " + String.join(", ", names) + " there") + ".");
+    }
+
+    /** The name of a header may have dots. */
+    private List<String> stepsIn(JsonNode root) {
+        return part.equals("headers") && root.has(String.join(".", path)) ? List.of(String.join(".", path)) : path;
     }
 
     private static boolean any(JsonNode node, List<String> steps, Predicate<JsonNode> test) {
@@ -84,9 +105,19 @@ record Condition(String part, List<String> path, String operator, String wanted,
             return test.test(node);
         }
         return any(
-                indexed ? node.path(Integer.parseInt(steps.get(0))) : node.path(steps.get(0)),
+                indexed ? node.path(Integer.parseInt(steps.get(0))) : member(node, steps.get(0)),
                 steps.subList(1, steps.size()),
                 test);
+    }
+
+    /** Protobuf's JSON has the names of the schema in camel case. */
+    private static JsonNode member(JsonNode node, String name) {
+        return node.has(name) || name.indexOf('_') < 0
+                ? node.path(name)
+                : node.path(UNDERSCORE
+                        .matcher(name)
+                        .replaceAll(
+                                next -> Matcher.quoteReplacement(next.group(1).toUpperCase(Locale.ROOT))));
     }
 
     private boolean compares(JsonNode field) {
@@ -97,45 +128,15 @@ record Condition(String part, List<String> path, String operator, String wanted,
             return false;
         }
         if (operator.equals("~")) {
-            return text(field).toLowerCase(Locale.ROOT).contains(wanted.toLowerCase(Locale.ROOT));
+            return wanted.isPartOf(field);
         }
-        if (isNumber() && !NUMBER.matcher(text(field)).matches()) {
-            return false;
-        }
-        int order = order(field);
-        return (order == 0 && operator.endsWith("=")) || (operator.startsWith("<") ? order < 0 : order > 0);
+        return wanted.orderOf(field).stream()
+                .anyMatch(order -> order == 0 ? operator.endsWith("=") : (order < 0) == operator.startsWith("<"));
     }
 
     private boolean isEqual(JsonNode field) {
-        return (field.isNull() || field.isMissingNode()) ? (!quoted && wanted.equals("null")) : order(field) == 0;
-    }
-
-    /** Numbers compare by size, also in strings, as Protobuf has its longs. Timestamps compare by time. */
-    private int order(JsonNode field) {
-        String text = text(field);
-        if (isNumber() && NUMBER.matcher(text).matches()) {
-            return new BigDecimal(text).compareTo(new BigDecimal(wanted));
-        }
-        return instant(wanted)
-                .flatMap(time -> instant(text).map(own -> own.compareTo(time)))
-                .orElseGet(() -> text.compareTo(wanted));
-    }
-
-    private boolean isNumber() {
-        return !quoted && NUMBER.matcher(wanted).matches();
-    }
-
-    private static Optional<Instant> instant(String text) {
-        try {
-            return text.indexOf('T') == 10
-                    ? Optional.of(OffsetDateTime.parse(text).toInstant())
-                    : Optional.empty();
-        } catch (DateTimeException otherText) {
-            return Optional.empty();
-        }
-    }
-
-    private static String text(JsonNode field) {
-        return field.isTextual() ? field.asText() : JsonData.text(field);
+        return (field.isNull() || field.isMissingNode())
+                ? wanted.isNull()
+                : wanted.orderOf(field).equals(OptionalInt.of(0));
     }
 }

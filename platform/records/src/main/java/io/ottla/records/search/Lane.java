@@ -2,6 +2,7 @@ package io.ottla.records.search;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
@@ -15,6 +16,7 @@ final class Lane {
     private static final long WINDOW_BYTES = 4L << 20;
     private static final long FIRST_WINDOW = 16;
     private static final int WIDENING = 4;
+    private static final int LOOK_AHEAD = 8;
 
     final TopicPartition partition;
     private final boolean backwards;
@@ -52,8 +54,15 @@ final class Lane {
         return matches.isEmpty() && unread.size() == 0;
     }
 
+    /** The lowest rank of what comes next, so that a few records with odd timestamps do not hold back those behind them. */
     long rank() {
-        return matches.isEmpty() ? expectedRank : rankOf(matches.getFirst());
+        long lowest =
+                matches.isEmpty() || (matches.size() < LOOK_AHEAD && unread.size() > 0) ? expectedRank : Long.MAX_VALUE;
+        Iterator<ConsumerRecord<byte[], byte[]>> next = matches.iterator();
+        for (int seen = 0; seen < LOOK_AHEAD && next.hasNext(); seen++) {
+            lowest = Math.min(lowest, rankOf(next.next()));
+        }
+        return lowest;
     }
 
     long heldBytes() {

@@ -15,11 +15,14 @@ import io.ottla.records.codec.UnfitData;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -33,6 +36,11 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
     private final Optional<String> key;
     private final Optional<Wanted> text;
     private final List<Condition> conditions;
+
+    /** The conditions whose field a record had. */
+    private final Set<Condition> seen = new HashSet<>();
+
+    private final Map<Condition, String> absences = new LinkedHashMap<>();
     private long undecoded;
 
     /**
@@ -99,6 +107,11 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
         return undecoded;
     }
 
+    /** Names a field of a condition that no record had, because it may be mistyped. */
+    public Optional<String> absentField() {
+        return absences.values().stream().findFirst();
+    }
+
     /** Throws {@link SchemaCatalog.Unavailable} if the registry does not answer, because matches would be missed. */
     @Override
     public boolean test(ConsumerRecord<byte[], byte[]> record) {
@@ -162,7 +175,17 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
     private boolean meetsConditions(ShownRecord shown) {
         Map<String, JsonNode> parts = new HashMap<>();
         return conditions.stream()
-                .allMatch(one -> one.holdsFor(parts.computeIfAbsent(one.part(), name -> part(shown, name))));
+                .allMatch(one -> holds(one, parts.computeIfAbsent(one.part(), name -> part(shown, name))));
+    }
+
+    private boolean holds(Condition condition, JsonNode data) {
+        if (!seen.contains(condition)) {
+            condition.absenceIn(data).ifPresentOrElse(absence -> absences.put(condition, absence), () -> {
+                seen.add(condition);
+                absences.remove(condition);
+            });
+        }
+        return condition.holdsFor(data);
     }
 
     private static JsonNode part(ShownRecord shown, String name) {

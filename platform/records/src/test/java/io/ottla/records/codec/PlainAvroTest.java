@@ -86,7 +86,8 @@ class PlainAvroTest {
             {'items':[{'price':'19,99'}]} | the field items[0].price must be a decimal number
             {'items':[{'price':1,'next':{}}]} | the field items[0].next.price is missing
             {'items':[{'price':1,'day':'26.12.2026'}]} | the field items[0].day must be a date such as
-            {'items':[{'price':1,'day':3000000000}]} | the field items[0].day must be a whole number of 32 bits
+            {'items':[{'price':1,'day':-3000000000}]} | the field items[0].day must be a whole number of 32 bits
+            {'items':[{'price':1,'day':20261226}]} | the field items[0].day must be a date such as
             {'items':[],'state':'LOST'} | the field state must be one of NEW, PAID, not "LOST"
             {'items':[],'note':5} | the field note must be a string, not 5
             {'itmes':[]} | the field itmes is not in the schema, which has note, state, items

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordFilterTest {
     private static final String ORDER =
-            "{\"id\":5,\"city\":\"K\\u00f6ln\",\"note\":\"say \\\"hi\\\" and go\",\"total\":\"120\",\"gone\":null,"
+            "{\"id\":5,\"orderId\":7,\"city\":\"K\\u00f6ln\",\"note\":\"say \\\"hi\\\" and go\",\"total\":\"120\",\"gone\":null,"
                     + "\"at\":\"2026-12-26T10:00:00Z\",\"a.b\":true,\"items\":[{\"price\":19.90},{\"price\":3}]}";
 
     private final TestRecords registry = new TestRecords();
@@ -41,6 +41,12 @@ class RecordFilterTest {
             absent < 5 | false
             at < 2026-12-26T11:00:01+01:00 | true
             at >= 2026-12-27 | false
+            at > 2026-12-26 10:01 | false
+            at = 2026-12-26 11:00:00.000 +01:00 | true
+            at = 2026-12-26 And at <= 2026-12-26 | true
+            items.price < .5 | false
+            id < abc | false
+            order_id = 7 | true
             "a.b" = true | true
             key = 1005 | true
             headers.retry.count >= 2 | true
@@ -64,6 +70,7 @@ class RecordFilterTest {
                 "id = 5 and city",
                 "id = 5 and",
                 "id <> 5",
+                "id > 5, city = Köln",
                 "city = \"Köln"
             })
     void refusesWhatIsNoCondition(String where) {
@@ -78,6 +85,32 @@ class RecordFilterTest {
         assertThat(filter(null, text, "")
                         .test(TestRecords.record("t", null, TestRecords.bytes("{\"id\":55,\"city\":\"Bonn\"}"))))
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id > 1,000", "id = 19,99", "at > 26.12.2026", "at > 2026-12-26 25:00", "id < 1 000"})
+    void refusesWhatIsAlmostANumberOrATime(String where) {
+        assertThatThrownBy(() -> filter(null, null, where)).hasMessageContaining("is no number");
+    }
+
+    @Test
+    void namesAFieldThatNoRecordHad() {
+        RecordFilter filter = filter(null, null, "items.prcie = 3");
+        filter.test(TestRecords.record("t", null, TestRecords.bytes(ORDER)));
+        assertThat(filter.absentField())
+                .contains("No record that was read has value.items.prcie; one has price there.");
+
+        filter.test(TestRecords.record("t", null, TestRecords.bytes("{\"items\":[{\"prcie\":1}]}")));
+        filter.test(TestRecords.record("t", null, TestRecords.bytes(ORDER)));
+        assertThat(filter.absentField()).isEmpty();
+    }
+
+    @Test
+    void findsALongKeyWithoutARegistry() {
+        registry.goDown();
+
+        assertThat(filter("20000000", null, "").test(TestRecords.record("t", Format.LONG.write("20000000"), null)))
+                .isTrue();
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -72,6 +73,33 @@ class TopicSearchTest {
                         .next(50, () -> false))
                 .hasSize(50);
         assertThat(read).isLessThan(1_000);
+    }
+
+    @Test
+    void oneLateRecordDoesNotHideItsPartition() {
+        fill(new Random(1), 3, 3_000, false);
+        TopicPartition first = new TopicPartition("t", 0);
+        long end = ranges.get(first).until();
+        logs.get(first)
+                .put(
+                        end,
+                        new ConsumerRecord<>(
+                                "t",
+                                0,
+                                end,
+                                0,
+                                TimestampType.CREATE_TIME,
+                                -1,
+                                -1,
+                                null,
+                                SMALL,
+                                new RecordHeaders(),
+                                Optional.empty()));
+        ranges.put(first, new Range(0, end + 1));
+
+        assertThat(new TopicSearch(this::read, ranges, true, record -> true).next(50, () -> false))
+                .filteredOn(record -> record.timestamp() > 2_950)
+                .hasSize(49);
     }
 
     private List<ConsumerRecord<byte[], byte[]>> searchInSteps(

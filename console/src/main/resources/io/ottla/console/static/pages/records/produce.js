@@ -31,7 +31,7 @@ function SchemaHint({ subject, used }) {
   if (!used)
     return (
       result.data?.schema &&
-      notice('warning', `The subject ${subject} exists.`, 'Consumers that expect its schema cannot read this format.')
+      notice('warning', `The subject ${subject} exists.`, 'Consumers that expect its schema may not be able to read this.')
     );
   return loaded(result, ({ schema, text, problem }) =>
     schema
@@ -44,6 +44,8 @@ function inputs(field, values, part, original) {
   const format = values[`${part}Format`];
   const subject = values[`${part}Subject`];
   const typed = format !== 'null' && format !== 'same';
+  const usual = usualSubject(values.topic.trim(), part);
+  const used = { schema: subject, same: original?.[part.toLowerCase()]?.schema?.subject }[format];
   return h(
     'div.stack',
     null,
@@ -51,7 +53,7 @@ function inputs(field, values, part, original) {
     format === 'schema' && field(`${part}Subject`, `${part} subject`, { required: true }),
     typed && field(part, part, { rows: 8 }),
     format === 'schema' && subject && h(SchemaHint, { subject, used: true }),
-    typed && format !== 'schema' && h(SchemaHint, { subject: usualSubject(values.topic, part) }),
+    format !== 'null' && used !== usual && h(SchemaHint, { subject: usual }),
   );
 }
 

@@ -90,7 +90,8 @@ function footer(found, tail, onMore) {
   );
 }
 
-function emptyText({ searching, remaining }, search, live) {
+function emptyText({ searching, remaining, absentField }, search, live) {
+  if (absentField) return absentField;
   if (searching) return 'Searching…';
   if (search.from === 'end' && live) return 'Waiting for records…';
   if (remaining > 0) return 'No record matches so far.';

@@ -41,6 +41,7 @@ const begin = (tail) => (state, step) => ({
   newer: step.cursor,
   scanned: step.scanned,
   undecoded: step.undecoded,
+  absentField: step.absent_field,
   remaining: step.remaining,
 });
 
@@ -51,6 +52,7 @@ const counted = (state, step) => ({
   failures: 0,
   scanned: state.scanned + step.scanned,
   undecoded: state.undecoded + step.undecoded,
+  absentField: step.scanned === 0 ? state.absentField : (state.absentField || state.scanned === 0) && step.absent_field,
 });
 
 function append(state, step) {

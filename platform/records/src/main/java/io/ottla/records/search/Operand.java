@@ -1,0 +1,104 @@
+package io.ottla.records.search;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.records.codec.JsonData;
+import io.ottla.records.codec.UnfitData;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The value that a condition compares fields with. Without quotes, it is a number or a time if it looks like one. */
+final class Operand {
+    private static final Pattern NUMBER =
+            Pattern.compile("[-+]?(\\d{1,100}(\\.\\d{0,100})?|\\.\\d{1,100})([eE][-+]?\\d{1,4})?");
+    private static final Pattern TIME =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d[\\d:.]*) ?(?:Z|UTC|([-+][\\d:]+))?)?");
+    private static final Pattern WITH_COMMA = Pattern.compile("[-+]?[\\d.]+,[\\d.,]+");
+    private static final Pattern OTHER_FIGURES = Pattern.compile("[-+]?\\d[-\\d.,/_ ']*|\\d{4}-\\d\\d-\\d\\d.*");
+
+    private final String text;
+    private final boolean quoted;
+    private final Optional<BigDecimal> number;
+    private final Optional<Instant> time;
+
+    /**
+     * A value as it was typed.
+     *
+     * @param ordered whether the operator asks for an order
+     * @throws UnfitData if it seems meant as a number or a time, but is none
+     */
+    Operand(String text, boolean quoted, boolean ordered) {
+        this.text = text;
+        this.quoted = quoted;
+        number = quoted ? Optional.empty() : number(text);
+        time = time(text);
+        if (!quoted
+                && number.isEmpty()
+                && time.isEmpty()
+                && (ordered ? OTHER_FIGURES : WITH_COMMA).matcher(text).matches()) {
+            throw new UnfitData("'" + text
+                    + "' is no number such as 1000.5, and no time such as 2026-12-26 10:15; put text in quotes");
+        }
+    }
+
+    boolean isNull() {
+        return !quoted && text.equals("null");
+    }
+
+    boolean isPartOf(JsonNode field) {
+        return text(field).toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT));
+    }
+
+    /**
+     * Negative if the field is smaller; empty if the two cannot be compared. Numbers may be in strings, as Protobuf has its longs.
+     * A date stands for its whole day in UTC, and a number beside a time for epoch milliseconds.
+     */
+    OptionalInt orderOf(JsonNode field) {
+        String own = text(field);
+        if (number.isPresent()) {
+            return number(own).stream()
+                    .mapToInt(one -> one.compareTo(number.get()))
+                    .findFirst();
+        }
+        if (time.isPresent()) {
+            Optional<Instant> at = field.isIntegralNumber() && field.canConvertToLong()
+                    ? Optional.of(Instant.ofEpochMilli(field.asLong()))
+                    : time(own);
+            boolean wholeDay = !text.contains(":");
+            return at.stream()
+                    .mapToInt(one -> (wholeDay ? one.truncatedTo(ChronoUnit.DAYS) : one).compareTo(time.get()))
+                    .findFirst();
+        }
+        return field.isNumber() && !own.equals(text) ? OptionalInt.empty() : OptionalInt.of(own.compareTo(text));
+    }
+
+    private static Optional<BigDecimal> number(String text) {
+        return NUMBER.matcher(text).matches() ? Optional.of(new BigDecimal(text)) : Optional.empty();
+    }
+
+    private static Optional<Instant> time(String text) {
+        Matcher parts = TIME.matcher(text);
+        try {
+            return parts.matches()
+                    ? Optional.of(LocalDate.parse(parts.group(1))
+                            .atTime(parts.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(2)))
+                            .toInstant(parts.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(3))))
+                    : Optional.empty();
+        } catch (DateTimeException otherText) {
+            return Optional.empty();
+        }
+    }
+
+    private static String text(JsonNode field) {
+        return field.isTextual() ? field.asText() : JsonData.text(field);
+    }
+}
