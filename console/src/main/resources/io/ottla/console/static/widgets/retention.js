@@ -6,7 +6,7 @@ const DELETING = new Map([
   ['cleanup.policy', 'Records that the new policy does not keep'],
 ]);
 
-/** Warns if this value of a topic's setting, or of its default for nodes, can delete records. No value means an unset. */
+/** Warns if this value of a topic's or a node's setting can delete records. No value means an unset. */
 export function lossNotice(name, value, where) {
   const records = value?.trim() !== '-1' && DELETING.get(name.trim().replace(/^log\./, ''));
   return records ? notice('warning', `${records} are deleted for good, in ${where}.`) : undefined;
