@@ -19,6 +19,10 @@
       <groupId>io.ottla</groupId>
       <artifactId>http</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>records</artifactId>
+    </dependency>
     <!-- index.html names these versions. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>

@@ -120,6 +120,11 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- Before serdes, so that its validator comes without the YAML parser. -->
+      <groupId>io.ottla</groupId>
+      <artifactId>records</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>serdes</artifactId>
     </dependency>
