@@ -44,7 +44,8 @@ record TransactionEndpoints(Backend backend) {
 
     private static Object abort(Admin admin, ChangeRequest request) {
         if (request.has("transactional_id")) {
-            new Transactions(admin).abort(request.text("transactional_id"));
+            Transactions transactions = new Transactions(admin);
+            transactions.abort(transactions.open(request.text("transactional_id")));
         } else {
             new OpenTransactions(admin)
                     .abort(

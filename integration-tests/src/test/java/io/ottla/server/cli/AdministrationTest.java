@@ -323,6 +323,7 @@ class AdministrationTest {
                         .contains("have no leader: ", "risky-0", "lost for good"));
         awaitOutput(1, "transaction hanging --topic risky", "not searched in full");
         awaitOutput(1, "topic delete-records risky --all --dry-run", "risky-0 has no leader");
+        awaitOutput(1, "partition dirs risky", "did not answer are missing: 2");
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(operator.typing("risky\n", 0, "partition elect risky --unclean"))
                         .contains("risky 0 elected"));

@@ -95,7 +95,7 @@ final class PartitionCommand extends CommandGroup {
             if (topic != null) {
                 Partitions.of(admin, topic, List.of());
             }
-            return Directories.of(admin);
+            return Directories.ofAll(admin);
         });
         List<Directories.Replica> replicas = directories.replicas().stream()
                 .filter(one -> topic == null || one.topic().equals(topic))

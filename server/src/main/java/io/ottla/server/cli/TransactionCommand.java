@@ -120,13 +120,14 @@ final class TransactionCommand extends CommandGroup {
     private void abortId(String id, Confirmation confirmation, ClusterOptions cluster) {
         try (Admin admin = cluster.admin()) {
             Transactions transactions = new Transactions(admin);
+            Transactions.Transaction open = transactions.open(id);
             confirmation.require(
                     console,
                     "The records of this transaction in "
-                            + Words.commas(transactions.open(id).partitions())
+                            + Words.commas(open.partitions())
                             + " will never be committed. Its producer is fenced and must be restarted.",
                     id);
-            transactions.abort(id);
+            transactions.abort(open);
         }
         console.out().println("aborted the transaction of " + id);
     }

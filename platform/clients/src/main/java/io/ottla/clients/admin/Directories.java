@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.common.Node;
@@ -45,7 +46,17 @@ public final class Directories {
         return new Directories(admin, result(admin.describeCluster().nodes()));
     }
 
-    /** The brokers that were asked and did not answer. */
+    /** The same, and the brokers that are down count as silent. */
+    public static Directories ofAll(Admin admin) {
+        Collection<Node> nodes = result(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
+                .nodes());
+        Directories directories = new Directories(
+                admin, nodes.stream().filter(node -> !node.isFenced()).toList());
+        nodes.stream().filter(Node::isFenced).forEach(node -> directories.silent.add(node.id()));
+        return directories;
+    }
+
+    /** The brokers that did not answer. */
     public List<Integer> silent() {
         return List.copyOf(silent);
     }

@@ -3,6 +3,7 @@ package io.ottla.clients.admin;
 import static io.ottla.clients.KafkaResults.result;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.clients.admin.Admin;
@@ -102,9 +103,13 @@ public final class Transactions {
         return found;
     }
 
-    /** Aborts the id's open transaction in all its partitions, and fences its producer. */
-    public void abort(String id) {
-        open(id);
+    /** Aborts a transaction in all its partitions, and fences its producer. Refuses if the id has begun another one since. */
+    public void abort(Transaction seen) {
+        String id = seen.transactionalId();
+        if (!Objects.equals(open(id).startedMs(), seen.startedMs())) {
+            throw new InvalidRequestException(
+                    "the transaction of '" + id + "' has ended, and another one is open; nothing was aborted");
+        }
         result(admin.fenceProducers(List.of(id)).all());
     }
 }
