@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class StaticFilesTest {
     private static final String APP = "/console/static/app.js";
-    private static final Pattern REFERENCE = Pattern.compile("(?:src=\"|href=\"|\\} from ')([\\w./-]+)");
+    private static final Pattern REFERENCE = Pattern.compile("(?:src=\"|href=\"|\\} from '|import\\(')([\\w./-]+)");
 
     @Test
     void everyReferencedFileExistsAndAllFitTheBudget() {

@@ -16,7 +16,9 @@ const ORIGINS = [proseColumn('Back to', (row) => row.topic), numberColumn('Recor
 function ProgressLine({ task }) {
   const { text, done, left } = task.progress.use();
   useEffect(() => () => task.stop.abort(), []);
-  return text && h('div.row', { role: 'status' }, h('progress', { 'aria-label': text, value: done, max: done + left }), text);
+  return (
+    text && h('div.row', { role: 'status' }, h('progress', { 'aria-label': text, value: done, max: done + left }), text)
+  );
 }
 
 /** Work that takes several requests. Closing its dialog stops it. */
@@ -25,10 +27,14 @@ function longTask() {
   return { signal: task.stop.signal, report: task.progress.set, view: () => h(ProgressLine, { task }) };
 }
 
-const scope = (search) => (isTail(search) ? 'from the beginning of the topic to its end' : 'from its start to the end of the topic');
+const scope = (search) =>
+  isTail(search) ? 'from the beginning of the topic to its end' : 'from its start to the end of the topic';
 
 function save(name, parts) {
-  const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob(parts)), download: name });
+  const link = Object.assign(document.createElement('a'), {
+    href: URL.createObjectURL(new Blob(parts)),
+    download: name,
+  });
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), KEEP_FILE_MS);
 }
@@ -87,7 +93,8 @@ async function sendBack(topic, letters, task) {
     letters.splice(0, sent);
     const done = total - letters.length;
     task.report({ text: `${formatCount(done)} sent`, done, left: letters.length });
-    if (problem) throw new Error(`${problem}. ${formatCount(done)} were sent, and ${formatCount(letters.length)} are left.`);
+    if (problem)
+      throw new Error(`${problem}. ${formatCount(done)} were sent, and ${formatCount(letters.length)} are left.`);
   }
   return `Sent ${formatAmount(total - letters.length, 'record')} back.`;
 }
@@ -115,7 +122,9 @@ async function findLetters(topic, search, task) {
     scanned += step.scanned;
     task.report({ text: `${formatCount(letters.length)} found`, done: scanned, left: step.remaining });
     if (letters.length > MAX_LETTERS)
-      throw new Error(`There are more than ${formatCount(MAX_LETTERS)}. Narrow the search, or use ottla produce --send-back.`);
+      throw new Error(
+        `There are more than ${formatCount(MAX_LETTERS)}. Narrow the search, or use ottla produce --send-back.`,
+      );
   }
   task.report({});
   const origins = Array.from(counts, ([origin, count]) => ({ topic: origin, count }));

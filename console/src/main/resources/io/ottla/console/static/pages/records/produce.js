@@ -31,7 +31,11 @@ function SchemaHint({ subject, used }) {
   if (!used)
     return (
       result.data?.schema &&
-      notice('warning', `The subject ${subject} exists.`, 'Consumers that expect its schema may not be able to read this.')
+      notice(
+        'warning',
+        `The subject ${subject} exists.`,
+        'Consumers that expect its schema may not be able to read this.',
+      )
     );
   return loaded(result, ({ schema, text, problem }) =>
     schema
@@ -81,9 +85,14 @@ function produce(title, initial, original) {
         original && field('topic', 'Topic', { required: true }),
         field('partition', 'Partition', { type: 'number', min: 0, placeholder: 'Chosen by the key' }),
       ),
-      h('div.columns', null, PARTS.map((part) => inputs(field, values, part, original))),
+      h(
+        'div.columns',
+        null,
+        PARTS.map((part) => inputs(field, values, part, original)),
+      ),
       original && field('headersFormat', 'Headers of the record', { options: { ...SAME, typed: 'Typed' } }),
-      values.headersFormat === 'typed' && field('headers', 'Headers', { rows: 2, hint: 'One name=value on each line.' }),
+      values.headersFormat === 'typed' &&
+        field('headers', 'Headers', { rows: 2, hint: 'One name=value on each line.' }),
     ],
     async run(values) {
       const headers = parseSettings(values.headers).map(({ name, value }) => ({ name, text: value }));
@@ -104,7 +113,9 @@ export async function produceRecord({ name }) {
   const initial = { topic: name, headersFormat: 'typed' };
   const prepare = async (part) => {
     const subject = usualSubject(name, part);
-    const sample = await request('GET', sampleUrl(subject), undefined, AbortSignal.timeout(SAMPLE_TIMEOUT_MS)).catch(() => null);
+    const sample = await request('GET', sampleUrl(subject), undefined, AbortSignal.timeout(SAMPLE_TIMEOUT_MS)).catch(
+      () => null,
+    );
     const plain = part === 'Key' ? 'null' : 'text';
     initial[`${part}Format`] = sample?.schema || (!sample && part === 'Value') ? 'schema' : plain;
     initial[`${part}Subject`] = subject;
@@ -122,7 +133,8 @@ function formatOf(payload) {
 
 /** A topic that Ottla needs is not offered as the target. */
 export function produceAgain({ summary: { name }, purpose }, record) {
-  const isLine = ({ name: header, value }) => value && !value.truncated && !/[\n=]/.test(header) && !value.text.includes('\n');
+  const isLine = ({ name: header, value }) =>
+    value && !value.truncated && !/[\n=]/.test(header) && !value.text.includes('\n');
   const initial = {
     topic: purpose ? '' : name,
     headersFormat: 'same',
@@ -135,7 +147,8 @@ export function produceAgain({ summary: { name }, purpose }, record) {
     const payload = record[part.toLowerCase()];
     initial[`${part}Format`] = formatOf(payload);
     initial[`${part}Subject`] = payload?.schema?.subject ?? usualSubject(name, part);
-    initial[part] = !payload || payload.truncated ? '' : payload.format === 'text' ? payload.text : indentJson(payload.text);
+    initial[part] =
+      !payload || payload.truncated ? '' : payload.format === 'text' ? payload.text : indentJson(payload.text);
   }
   produce('Produce again', initial, { ...record, topic: name });
 }

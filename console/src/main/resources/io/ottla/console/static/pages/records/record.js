@@ -17,7 +17,11 @@ export const placeOf = ({ partition, offset }) => `${partition}:${offset}`;
 function headerValue({ value }) {
   if (!value) return badge('null');
   if (value.text.includes('\n')) return codeBlock(value.text + (value.truncated ? '…' : ''));
-  return [h('code', null, value.text, value.truncated && '…'), ' ', value.guess && h('span.badge', { title: value.guess }, `${value.format}?`)];
+  return [
+    h('code', null, value.text, value.truncated && '…'),
+    ' ',
+    value.guess && h('span.badge', { title: value.guess }, `${value.format}?`),
+  ];
 }
 
 const HEADERS = [proseColumn('Header', (header) => header.name), proseColumn('Value', headerValue)];
@@ -25,12 +29,24 @@ const HEADERS = [proseColumn('Header', (header) => header.name), proseColumn('Va
 /** Browsers offer the clipboard only on https and on localhost. */
 function CopyButton({ what, text }) {
   const [label, setLabel] = useState('Copy');
-  const copy = () => navigator.clipboard.writeText(text).then(() => setLabel('Copied'), () => setLabel('Not allowed'));
-  return navigator.clipboard && button(label, copy, { 'aria-label': `Copy the ${what}`, onBlur: () => setLabel('Copy') });
+  const copy = () =>
+    navigator.clipboard.writeText(text).then(
+      () => setLabel('Copied'),
+      () => setLabel('Not allowed'),
+    );
+  return (
+    navigator.clipboard && button(label, copy, { 'aria-label': `Copy the ${what}`, onBlur: () => setLabel('Copy') })
+  );
 }
 
 function schemaName({ id, subject, version, message }) {
-  return h('small', null, subject && [linkTo('schemas', subject), ` version ${version}, `], `schema ${id}`, message && `, ${message}`);
+  return h(
+    'small',
+    null,
+    subject && [linkTo('schemas', subject), ` version ${version}, `],
+    `schema ${id}`,
+    message && `, ${message}`,
+  );
 }
 
 function payloadView(title, payload, absent) {
@@ -40,7 +56,14 @@ function payloadView(title, payload, absent) {
     h(
       'div.spread',
       null,
-      h('div.row', null, h('h3', null, title), badge(format), h('small', null, formatBytes(size)), schema && schemaName(schema)),
+      h(
+        'div.row',
+        null,
+        h('h3', null, title),
+        badge(format),
+        h('small', null, formatBytes(size)),
+        schema && schemaName(schema),
+      ),
       !truncated && h(CopyButton, { what: title.toLowerCase(), text }),
     ),
     problem && notice('warning', problem),
@@ -68,7 +91,8 @@ export function RecordPanel({ topic, place, formats, rows }) {
   const record = result.data;
   const close = () => changeQuery({ record: null });
   const index = rows.findIndex((row) => placeOf(row) === place);
-  const turn = (label, row) => button(label, () => location.replace(changedUrl({ record: placeOf(row) })), { disabled: index < 0 || !row });
+  const turn = (label, row) =>
+    button(label, () => location.replace(changedUrl({ record: placeOf(row) })), { disabled: index < 0 || !row });
   return h(
     Modal,
     { title: `Partition ${partition}, offset ${offset}`, onClose: close },

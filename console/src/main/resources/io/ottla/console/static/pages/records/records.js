@@ -1,4 +1,13 @@
-import { formatAmount, formatBytes, formatCount, formatExactTime, inUtc, parseWallClock, showInUtc, wallClock } from '../../core/format.js';
+import {
+  formatAmount,
+  formatBytes,
+  formatCount,
+  formatExactTime,
+  inUtc,
+  parseWallClock,
+  showInUtc,
+  wallClock,
+} from '../../core/format.js';
 import { refreshAll } from '../../core/polling.js';
 import { changeQuery, changedUrl } from '../../core/router.js';
 import { h, useState } from '../../core/view.js';
@@ -46,21 +55,36 @@ function openRow({ target }) {
   if (!target.closest('a') && getSelection().isCollapsed) target.closest('tbody tr')?.querySelector('a').click();
 }
 
-const toggle = (label, on, change) => button(label, () => change(!on), { class: 'switch', role: 'switch', 'aria-checked': on });
+const toggle = (label, on, change) =>
+  button(label, () => change(!on), { class: 'switch', role: 'switch', 'aria-checked': on });
 
 function Filters({ search }) {
   const at = Number(search.at);
-  const time = wallClock(search.from === 'timestamp' && at >= 0 && at < 2.5e14 ? at : Math.floor(Date.now() / 1000) * 1000);
+  const time = wallClock(
+    search.from === 'timestamp' && at >= 0 && at < 2.5e14 ? at : Math.floor(Date.now() / 1000) * 1000,
+  );
   const { field, values, submit } = useForm({ ...search, time, offset: search.from === 'offset' ? search.at : '0' });
   const apply = ({ from, partition, key, text, where, offset, time: chosen }) =>
-    changeQuery({ from, partition, key, text, where, at: { offset, timestamp: parseWallClock(chosen) }[from], cursor: null });
+    changeQuery({
+      from,
+      partition,
+      key,
+      text,
+      where,
+      at: { offset, timestamp: parseWallClock(chosen) }[from],
+      cursor: null,
+    });
   return h(
     'form.toolbar',
     { onSubmit: submit(apply) },
     field('from', 'Start at', { options: STARTS }),
     values.from === 'offset' && field('offset', 'Offset', { type: 'number', min: 0, required: true }),
     values.from === 'timestamp' &&
-      field('time', inUtc.get() ? 'Time in UTC' : 'Local time', { type: 'datetime-local', step: 0.001, required: true }),
+      field('time', inUtc.get() ? 'Time in UTC' : 'Local time', {
+        type: 'datetime-local',
+        step: 0.001,
+        required: true,
+      }),
     field('partition', 'Partition', { type: 'number', min: 0, placeholder: 'All' }),
     field('key', 'Key equals'),
     field('text', 'Contains text'),
@@ -85,7 +109,12 @@ function footer(found, tail, onMore) {
       remaining > 0 ? ` ${formatAmount(remaining, 'offset')} to go.` : ` This is the ${tail ? 'beginning' : 'end'}.`,
     ),
     searching
-      ? h('div.row', null, h('progress', { 'aria-label': 'Search', value: scanned, max: scanned + remaining }), button('Stop', found.stop))
+      ? h(
+          'div.row',
+          null,
+          h('progress', { 'aria-label': 'Search', value: scanned, max: scanned + remaining }),
+          button('Stop', found.stop),
+        )
       : remaining > 0 && button(tail ? 'Older' : 'Continue', onMore),
   );
 }
@@ -109,7 +138,9 @@ function Results({ name, topic, search, formats, query }) {
     found.more();
   };
   // A phone shows the records first.
-  const [unfolded, setUnfolded] = useState(!tail || Boolean(search.key || search.text || search.where || search.partition));
+  const [unfolded, setUnfolded] = useState(
+    !tail || Boolean(search.key || search.text || search.where || search.partition),
+  );
   const folding = { class: !unfolded && 'wide-only' };
   const switchZone = (on) => {
     showInUtc(on);
@@ -129,7 +160,8 @@ function Results({ name, topic, search, formats, query }) {
       tools,
       h('div', folding, h(Filters, { key: inUtc.get(), search })),
       loaded({ data: last, error }, ({ offline }) => [
-        offline.length > 0 && notice('warning', `Partitions without a leader that answers are left out: ${offline.join(', ')}`),
+        offline.length > 0 &&
+          notice('warning', `Partitions without a leader that answers are left out: ${offline.join(', ')}`),
         h(
           'div.records',
           { class: longestKey > 10 && 'long-keys', onClick: openRow },

@@ -22,7 +22,7 @@ const readStep = (topic, search, signal) =>
 /** Yields the steps of a search, from the oldest record to those that were the last when it began. */
 export async function* allSteps(topic, search, signal) {
   let place = isTail(search) ? { from: 'beginning' } : {};
-  for (let more = true; more; ) {
+  for (let more = true; more;) {
     const step = await readStep(topic, { ...search, ...place }, signal);
     if (step.offline.length > 0) throw new Error(`Partition ${step.offline.join(', ')} has no leader that answers.`);
     yield step;
@@ -72,7 +72,12 @@ function append(state, step) {
 function prepend(state, step) {
   if (step.skipped > 0) return begin(true)(state, step);
   const rows = [...step.records, ...state.rows];
-  const ends = new Map(state.cursor.split(',').filter(Boolean).map((entry) => entry.split(':')));
+  const ends = new Map(
+    state.cursor
+      .split(',')
+      .filter(Boolean)
+      .map((entry) => entry.split(':')),
+  );
   const excess = rows.splice(Math.max(MAX_LIVE_ROWS, state.wanted));
   excess.reverse().forEach((row) => ends.set(String(row.partition), row.offset + 1));
   return {
@@ -84,7 +89,8 @@ function prepend(state, step) {
   };
 }
 
-const isSearching = (state) => !state.stopped && (!state.rows || (state.remaining > 0 && state.rows.length < state.wanted));
+const isSearching = (state) =>
+  !state.stopped && (!state.rows || (state.remaining > 0 && state.rows.length < state.wanted));
 
 /** The next request: its query, how long it waits, and how its answer changes the state. */
 function nextRequest(search, state, live) {
@@ -95,7 +101,10 @@ function nextRequest(search, state, live) {
     const place = { ...(tail && { from: 'older' }), cursor: state.cursor, until: state.until };
     return { query: { ...place, limit: state.wanted - state.rows.length }, merge: append };
   }
-  return tail && live && { query: { from: 'newest', cursor: state.newer, limit: MAX_LIVE_ROWS }, waitMs: LIVE_MS, merge: prepend };
+  return (
+    tail &&
+    live && { query: { from: 'newest', cursor: state.newer, limit: MAX_LIVE_ROWS }, waitMs: LIVE_MS, merge: prepend }
+  );
 }
 
 /** Searches until a page of rows is found or the end is reached, and then follows new records while `live`. */
