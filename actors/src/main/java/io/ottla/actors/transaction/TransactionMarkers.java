@@ -74,7 +74,18 @@ public final class TransactionMarkers {
                 elsewhere.computeIfAbsent(leader, unused -> new HashSet<>()).add(partition);
             }
         }
-        elsewhere.forEach((leader, theirs) -> remote.writeMarkers(leader, end, theirs, answer));
+        elsewhere.forEach((leader, theirs) -> remote.writeMarkers(
+                leader, end, theirs, (partition, error) -> answer.accept(partition, checked(partition, error))));
+    }
+
+    /**
+     * A replica that has moved away refuses as a deleted one does, and so does a node that does not know the topic yet. The partition
+     * still needs its marker then, or the producer's next marker would decide this transaction too.
+     */
+    private Errors checked(TopicPartition partition, Errors error) {
+        return error == Errors.UNKNOWN_TOPIC_OR_PARTITION && find(partition).isPresent()
+                ? Errors.NOT_LEADER_OR_FOLLOWER
+                : error;
     }
 
     /** Ends a transaction in one partition of this node; answers once the marker is committed. */
@@ -92,7 +103,9 @@ public final class TransactionMarkers {
                     end.nextEpoch(),
                     ANY_LEADER_EPOCH,
                     answer -> reply.complete(
-                            answer instanceof AppendReply.Refused refused ? refused.error() : Errors.NONE)));
+                            answer instanceof AppendReply.Refused refused
+                                    ? checked(partition, refused.error())
+                                    : Errors.NONE)));
         }
     }
 }
