@@ -26,6 +26,7 @@
     <module>platform/keys</module>
     <module>storage</module>
     <module>actors</module>
+    <module>coordinators</module>
     <module>protocol</module>
     <module>platform/clients</module>
     <module>platform/web</module>
@@ -183,6 +184,11 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>actors</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>coordinators</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

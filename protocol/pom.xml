@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>coordinators</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>keys</artifactId>
     </dependency>
     <dependency>

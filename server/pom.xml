@@ -56,6 +56,10 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>coordinators</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>connect</artifactId>
     </dependency>
     <dependency>

@@ -14,12 +14,13 @@ import java.util.stream.Stream;
 
 /** Which way dependencies point, and what the rules of safety may touch. */
 @AnalyzeClasses(packages = "io.ottla.actors", importOptions = ImportOption.DoNotIncludeTests.class)
-class ArchitectureTest {
+public class ArchitectureTest {
     @ArchTest
     static final ArchRule ACTORS_KNOW_STORAGE_AND_NOTHING_ABOVE = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
+                    "io.ottla.coordinators..",
                     "io.ottla.protocol..",
                     "io.ottla.http..",
                     "io.ottla.web..",
@@ -28,7 +29,7 @@ class ArchitectureTest {
                     "akka.http..");
 
     @ArchTest
-    static final ArchRule KAFKAS_REQUESTS_STAY_IN_PROTOCOL = noClasses()
+    public static final ArchRule KAFKAS_REQUESTS_STAY_IN_PROTOCOL = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.apache.kafka.common.requests..")
@@ -38,7 +39,7 @@ class ArchitectureTest {
 
     /** Commands carry references to whom to answer; the rules themselves touch neither actors nor machines. */
     @ArchTest
-    static final ArchRule STATE_IS_PURE = noClasses()
+    public static final ArchRule STATE_IS_PURE = noClasses()
             .that()
             .resideInAPackage("..state..")
             .should()
@@ -72,18 +73,16 @@ class ArchitectureTest {
             .because("messages that leave the JVM are CBOR");
 
     @ArchTest
-    static final ArchRule PACKAGES_FORM_NO_CYCLE =
+    public static final ArchRule PACKAGES_FORM_NO_CYCLE =
             slices().matching("io.ottla.(**)").should().beFreeOfCycles();
 
-    /** The module's three subjects. The node, which starts all of them, lies above the coordinators. */
+    /** The module's subjects. The node, which starts them, lies above all others. */
     @ArchTest
     static final ArchRule SUBJECTS_ARE_LAYERS = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
             .ensureAllClassesAreContainedInArchitecture()
             .layer("node")
             .definedBy("io.ottla.actors", "io.ottla.actors.node..")
-            .layer("coordinators")
-            .definedBy(packages("coordinator", "group", "transaction"))
             .layer("controller and partitions")
             .definedBy(packages(
                     "access",
@@ -102,8 +101,6 @@ class ArchitectureTest {
             .definedBy(packages("courier", "remote", "reply", "time"))
             .whereLayer("node")
             .mayNotBeAccessedByAnyLayer()
-            .whereLayer("coordinators")
-            .mayOnlyAccessLayers("controller and partitions", "messages and time")
             .whereLayer("controller and partitions")
             .mayOnlyAccessLayers("journal and membership", "messages and time")
             .whereLayer("journal and membership")

@@ -1,9 +1,9 @@
 package io.ottla.server;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.RestartSafety;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
+import io.ottla.protocol.Broker;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import java.util.List;

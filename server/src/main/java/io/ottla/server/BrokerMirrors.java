@@ -1,6 +1,5 @@
 package io.ottla.server;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.TopicImage;
@@ -11,6 +10,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.mirror.MirrorProgress;
 import io.ottla.parts.MirrorState;
 import io.ottla.parts.NodeMirrors;
+import io.ottla.protocol.Broker;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.ottla.server;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.protocol.Broker;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
-import io.ottla.actors.Broker;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.protocol.sasl.IssuerTls;

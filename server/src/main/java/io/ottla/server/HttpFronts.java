@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.node.BrokerNode;
+import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.stats.NodeStats;
 import io.ottla.web.FrontAccess;
@@ -60,7 +61,7 @@ final class HttpFronts {
      */
     static List<RouteSource> sources(
             ActorSystem<?> system,
-            BrokerNode node,
+            BrokerNode<NodeCoordinators> node,
             NodeStats stats,
             List<HealthCheck> checks,
             List<RouteSource> parts,

@@ -1,11 +1,11 @@
 package io.ottla.server;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.sasl.BearerTokens;
 import io.ottla.protocol.sasl.Credentials;

@@ -1,9 +1,9 @@
 package io.ottla.server;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.outbound.ClusterEngines;
 import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.protocol.outbound.IncarnationKey;

@@ -1,8 +1,9 @@
 package io.ottla.server;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.node.BrokerNode;
+import io.ottla.coordinators.NodeCoordinators;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.AdminHandlers;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiHandlers;
@@ -59,9 +60,10 @@ final class KafkaPorts {
     }
 
     /** Starts to serve, with authentication and quotas. */
-    static void serve(KafkaPort port, BrokerNode node, PortSecurity security, RequestMetrics metrics) {
-        port.limitConnections(ConnectionRates.of(node.broker(), metrics.quotas()));
-        port.serve(handlers(node.broker(), security, metrics), node.stallDetector(), security);
+    static void serve(
+            KafkaPort port, BrokerNode<NodeCoordinators> node, PortSecurity security, RequestMetrics metrics) {
+        port.limitConnections(ConnectionRates.of(Broker.of(node), metrics.quotas()));
+        port.serve(handlers(Broker.of(node), security, metrics), node.stallDetector(), security);
     }
 
     /** Every API this node answers. */

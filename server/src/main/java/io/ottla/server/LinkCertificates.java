@@ -2,11 +2,11 @@ package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.mirror.LinkSecrets;
 import io.ottla.keys.UsedCertificates;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.outbound.KafkaConnector;
 import java.time.Duration;
 import java.util.Map;

@@ -3,6 +3,8 @@ package io.ottla.server;
 import akka.actor.typed.ActorSystem;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.node.BrokerNode;
+import io.ottla.coordinators.NodeCoordinators;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.server.stats.NodeStats;
 import io.ottla.web.jmx.BrokerBeans;
@@ -28,7 +30,7 @@ final class NodeBeans implements AutoCloseable {
     private static final long CHECK_INTERVAL_SECONDS = 5;
 
     private final ActorSystem<?> system;
-    private final BrokerNode node;
+    private final BrokerNode<NodeCoordinators> node;
     private final RequestMetrics metrics;
     private final long startNanos = System.nanoTime();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -39,7 +41,7 @@ final class NodeBeans implements AutoCloseable {
     private @Nullable BrokerBeans beans;
     private List<Number> sampledShape = List.of();
 
-    private NodeBeans(ActorSystem<?> system, BrokerNode node, RequestMetrics metrics) {
+    private NodeBeans(ActorSystem<?> system, BrokerNode<NodeCoordinators> node, RequestMetrics metrics) {
         this.system = system;
         this.node = node;
         this.metrics = metrics;
@@ -48,7 +50,7 @@ final class NodeBeans implements AutoCloseable {
     /** Starts to publish them, unless nobody could read them. */
     @SuppressWarnings("FutureReturnValueIgnored") // The task catches its failures, and ends with the timer.
     static Optional<NodeBeans> start(
-            ActorSystem<?> system, BrokerNode node, RequestMetrics metrics, BrokerSettings settings) {
+            ActorSystem<?> system, BrokerNode<NodeCoordinators> node, RequestMetrics metrics, BrokerSettings settings) {
         List<String> jvmOptions = ManagementFactory.getRuntimeMXBean().getInputArguments();
         unheededVariable(System.getenv(), jvmOptions)
                 .ifPresent(name -> log.warn(
@@ -95,7 +97,7 @@ final class NodeBeans implements AutoCloseable {
     /** Numbers of which one changes when beans come or go. */
     private List<Number> shape() {
         return List.of(
-                node.broker().metadata().image().sequenceNr(),
+                Broker.of(node).metadata().image().sequenceNr(),
                 metrics.traffic().topicCount(),
                 metrics.byRequestName().size());
     }
@@ -104,7 +106,7 @@ final class NodeBeans implements AutoCloseable {
         if (beans == null) {
             beans = BrokerBeans.open(
                     ManagementFactory.getPlatformMBeanServer(),
-                    node.broker().clusterId(),
+                    Broker.of(node).clusterId(),
                     new NodeStats(system, node, metrics),
                     SeriesLimits.defaults(),
                     () -> System.nanoTime() - startNanos);

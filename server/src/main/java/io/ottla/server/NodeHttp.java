@@ -6,9 +6,11 @@ import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.remote.NodeActors;
+import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
 import io.ottla.parts.Trouble;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.ClusterTls;
@@ -62,22 +64,22 @@ final class NodeHttp {
      */
     Started start(
             ActorSystem<?> system,
-            BrokerNode broker,
+            BrokerNode<NodeCoordinators> broker,
             PortSecurity security,
             List<HealthCheck> nodeChecks,
             RequestMetrics metrics,
             NodeResources resources) {
         CompletableFuture<String> url = new CompletableFuture<>();
-        ClusterPeers peers = ClusterPeers.start(system, broker.broker(), url);
+        ClusterPeers peers = ClusterPeers.start(system, Broker.of(broker), url);
         HttpLogins logins =
                 new HttpLogins(settings.broker().getInt("connection.failed.authentication.delay.ms"), metrics);
         HttpAccess access = HttpAccess.of(
-                system, settings, advertised, () -> peers.callKey(peers.ownId()), broker.broker(), security, logins);
+                system, settings, advertised, () -> peers.callKey(peers.ownId()), Broker.of(broker), security, logins);
         NodeStats stats = new NodeStats(system, broker, metrics);
         NodeParts parts = new NodeParts(
                 system,
-                broker.broker(),
-                new NodeFacts(system, broker.broker(), stats),
+                Broker.of(broker),
+                new NodeFacts(system, Broker.of(broker), stats),
                 peers,
                 access.tls(),
                 security,
@@ -92,16 +94,16 @@ final class NodeHttp {
             checks.add(running.health());
             routes.add(Right.guard(running.routes()));
         }
-        SecretSteps secret = new SecretSteps(broker.broker());
+        SecretSteps secret = new SecretSteps(Broker.of(broker));
         secret.start(system, peers::signAgain);
         CertificatesInUse certificates = CertificatesInUse.of(
                 settings.broker(),
                 security,
                 ClusterTls.of(system),
                 access.tls(),
-                LinkCertificates.start(system, broker.broker()));
+                LinkCertificates.start(system, Broker.of(broker)));
         parts.export(certificates);
-        SecurityWarnings warnings = new SecurityWarnings(broker.broker(), clients, certificates, secret);
+        SecurityWarnings warnings = new SecurityWarnings(Broker.of(broker), clients, certificates, secret);
         checks.add(warnings);
         Exposure exposure = Exposure.of(options, settings.broker());
         exposure.health().ifPresent(checks::add);

@@ -2,7 +2,6 @@ package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.HttpsConnectionContext;
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.Feature;
@@ -15,6 +14,7 @@ import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
 import io.ottla.parts.worker.Worker;
 import io.ottla.parts.worker.WorkerProcess;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.web.access.Tls;
 import io.ottla.web.endpoint.CallObserver;

@@ -9,6 +9,8 @@ import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.node.NodeIdentity;
 import io.ottla.actors.node.VitalActor;
 import io.ottla.actors.node.Vitals;
+import io.ottla.coordinators.NodeCoordinators;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.KafkaPort;
 import io.ottla.protocol.net.PortSecurity;
@@ -126,10 +128,12 @@ final class NodeStartup {
                 settings.broker(), options.join().advertise(), node.port().addresses());
         Optional<HostAndPort> internal =
                 InternalListener.address(options, settings.broker(), node.port().addresses());
-        BrokerNode broker = startBroker(node, identity(node, advertised.first(), advertised.endpoints(internal)));
+        BrokerNode<NodeCoordinators> broker =
+                startBroker(node, identity(node, advertised.first(), advertised.endpoints(internal)));
         internal.ifPresent(address ->
-                InternalListener.secure(security, node.tls(), broker.broker().metadata()));
-        InternalClients clients = new InternalClients(broker.broker(), advertised, internal, IncarnationKey.of(system));
+                InternalListener.secure(security, node.tls(), Broker.of(broker).metadata()));
+        InternalClients clients =
+                new InternalClients(Broker.of(broker), advertised, internal, IncarnationKey.of(system));
         CompletionStage<Boolean> serving = node.membership()
                 .entered()
                 .thenCompose(entered -> broker.serving().thenApply(done -> true));
@@ -138,18 +142,18 @@ final class NodeStartup {
             WaitingFront.during(serving, system, options.http(), settings, security);
             clients.requireRegistered();
             // The HTTP port must not open with users or authorities that dynamic settings have removed.
-            security.start(broker.broker());
+            security.start(Broker.of(broker));
         }
-        BrokerHealth health = new BrokerHealth(broker.broker(), isBrokerless() ? "node" : "broker");
+        BrokerHealth health = new BrokerHealth(Broker.of(broker), isBrokerless() ? "node" : "broker");
         List<HealthCheck> checks = isBrokerless()
-                ? List.of(health, new BrokerlessHealth(broker.broker(), clients, Warnings.of(system)))
+                ? List.of(health, new BrokerlessHealth(Broker.of(broker), clients, Warnings.of(system)))
                 : List.of(health);
         NodeResources http = resources.add(new NodeResources());
         NodeHttp.Started started = new NodeHttp(options, settings, advertised, clients)
                 .start(system, broker, security, checks, metrics, http);
         Awaits.doneUnlessEnded(serving, system.getWhenTerminated());
         if (!secured) {
-            security.start(broker.broker());
+            security.start(Broker.of(broker));
         }
         KafkaPorts.serve(node.port(), broker, security, metrics);
         int httpPort = Awaits.done(started.front(), START_TIMEOUT_SECONDS).port();
@@ -166,14 +170,14 @@ final class NodeStartup {
                 crash(node, http));
     }
 
-    private BrokerNode startBroker(Admitted node, NodeIdentity identity) {
+    private BrokerNode<NodeCoordinators> startBroker(Admitted node, NodeIdentity identity) {
         resources.add(() -> {
             // Replicas may be following already, and must not write while the disks close.
             if (!brokerHasStopped.get()) {
                 ActorSystems.end(node.system());
             }
         });
-        BrokerNode broker = BrokerNode.start(
+        BrokerNode<NodeCoordinators> broker = BrokerNode.start(
                 node.system(),
                 node.vitals(),
                 identity,
@@ -181,12 +185,13 @@ final class NodeStartup {
                 node.disks().disks(),
                 node.membership(),
                 context -> TcpOutbound.create(context, node.port().sockets()),
+                TcpOutbound::coordinators,
                 Clock.systemUTC());
         resources.add(() -> stop(broker, node));
         return broker;
     }
 
-    private void stop(BrokerNode broker, Admitted node) {
+    private void stop(BrokerNode<NodeCoordinators> broker, Admitted node) {
         CompletableFuture<?> serving = broker.serving().toCompletableFuture();
         if (serving.isDone() && !serving.isCompletedExceptionally()) {
             node.disks().closedCleanlyAt(Awaits.done(broker.stop(), STOP_TIMEOUT_SECONDS));

@@ -2,10 +2,10 @@ package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
-import io.ottla.actors.Broker;
 import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.SecretReplacement;
+import io.ottla.protocol.Broker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

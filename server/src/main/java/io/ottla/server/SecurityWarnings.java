@@ -1,10 +1,10 @@
 package io.ottla.server;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.parts.Trouble;
+import io.ottla.protocol.Broker;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.ottla.server;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.controller.state.PartitionRules;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.health.state.VoterCount;
@@ -8,15 +7,17 @@ import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.RestartSafety;
 import io.ottla.actors.node.BrokerNode;
+import io.ottla.coordinators.NodeCoordinators;
+import io.ottla.protocol.Broker;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 
 /** Whether the cluster keeps its controller and accepts {@code acks=all} writes when this node stops now. */
 final class StopCheck implements HealthCheck {
-    private final BrokerNode node;
+    private final BrokerNode<NodeCoordinators> node;
     private final Warnings warnings;
 
-    StopCheck(BrokerNode node, Warnings warnings) {
+    StopCheck(BrokerNode<NodeCoordinators> node, Warnings warnings) {
         this.node = node;
         this.warnings = warnings;
     }
@@ -28,7 +29,7 @@ final class StopCheck implements HealthCheck {
 
     @Override
     public Health check() {
-        Broker broker = node.broker();
+        Broker broker = Broker.of(node);
         MetadataImage image = broker.metadata().image();
         if (image.brokerless().containsKey(broker.nodeId())) {
             return Health.ready();

@@ -3,7 +3,7 @@ package io.ottla.actors.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
-import io.ottla.actors.Broker;
+import io.ottla.actors.NodeServices;
 import io.ottla.actors.access.Authorizers;
 import io.ottla.actors.cleaning.LogCleaner;
 import io.ottla.actors.config.BrokerSettings;
@@ -12,7 +12,6 @@ import io.ottla.actors.controller.BrokerLink;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.client.ControllerClient;
 import io.ottla.actors.courier.Courier;
-import io.ottla.actors.group.GroupCoordinators;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.VoterRules;
 import io.ottla.actors.journal.state.QuorumDescription;
@@ -29,19 +28,23 @@ import io.ottla.actors.producer.ProducerIdBlocks;
 import io.ottla.actors.remote.DroppedMessages;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.time.Uptime;
-import io.ottla.actors.transaction.TransactionCoordinators;
-import io.ottla.actors.transaction.TransactionMarkers;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** The broker of one node: joins the cluster, reaches its controller and has its share of the partitions. */
-public final class BrokerNode {
-    private final Broker broker;
+/**
+ * The broker of one node: joins the cluster, reaches its controller and has its share of the partitions.
+ *
+ * @param <C> its coordinators
+ */
+public final class BrokerNode<C extends Coordination> {
+    private final NodeServices services;
+    private final C coordinators;
     private final ActorRef<NodeActor.Command> actor;
     private final ActorRef<LogCleaner.Command> cleaner;
     private final CompletionStage<@Nullable Void> serving;
@@ -50,14 +53,16 @@ public final class BrokerNode {
     private final ActorSystem<?> system;
 
     private BrokerNode(
-            Broker broker,
+            NodeServices services,
+            C coordinators,
             ActorRef<NodeActor.Command> actor,
             ActorRef<LogCleaner.Command> cleaner,
             CompletionStage<@Nullable Void> serving,
             StallDetector stallDetector,
             Vitals vitals,
             ActorSystem<?> system) {
-        this.broker = broker;
+        this.services = services;
+        this.coordinators = coordinators;
         this.actor = actor;
         this.cleaner = cleaner;
         this.serving = serving;
@@ -75,8 +80,9 @@ public final class BrokerNode {
      * @param disks its open log directories; the caller closes them after {@link #stop}
      * @param membership the node's membership, which has admitted it
      * @param outbound makes its streams to other nodes
+     * @param coordination makes its coordinators
      */
-    public static BrokerNode start(
+    public static <C extends Coordination> BrokerNode<C> start(
             ActorSystem<?> system,
             Vitals vitals,
             NodeIdentity identity,
@@ -84,6 +90,7 @@ public final class BrokerNode {
             Disks disks,
             Membership membership,
             OutboundFactory outbound,
+            Function<CoordinationContext, C> coordination,
             Clock clock) {
         DroppedMessages.log(system);
         voterRules(started).warning().ifPresent(LoggerFactory.getLogger(BrokerNode.class)::warn);
@@ -106,9 +113,7 @@ public final class BrokerNode {
 
         QuorumJournal.get(system.classicSystem()).keepVotersBy(() -> voterRules(settings.get()));
         ControllerClient client = new ControllerClient(controller, system, metadata);
-        GroupCoordinators groups =
-                GroupCoordinators.create(system, identity.nodeId(), settings, metadata, disks.reads(), clock);
-        OutboundStreams streams = outbound.create(new OutboundContext(
+        OutboundContext context = new OutboundContext(
                 system,
                 identity.clusterId(),
                 identity.nodeId(),
@@ -116,38 +121,28 @@ public final class BrokerNode {
                 settings,
                 membership.peers()::connectionLost,
                 partitions.moveRates(),
-                Uptime::ms));
-        TransactionCoordinators transactions = TransactionCoordinators.create(
-                system,
-                identity.nodeId(),
-                settings,
-                metadata,
-                new TransactionMarkers(identity.nodeId(), metadata, partitions, groups, streams.transactions(), clock),
-                streams.transactions(),
-                disks.reads(),
-                clock);
-        Replication replication = replication(system, identity, metadata, controller, streams);
+                Uptime::ms);
+        C coordinators = coordination.apply(new CoordinationContext(context, partitions, client, disks.reads(), clock));
+        Replication replication = replication(system, identity, metadata, controller, outbound.create(context));
         BrokerParts parts = new BrokerParts(
                 metadata,
                 partitions,
                 settings,
                 disks,
                 replication,
-                new CoordinatorEvents(groups, transactions),
-                groups::onTopicsDeleted,
+                coordinators,
+                coordinators::topicsDeleted,
                 serving,
                 clock);
         ControllerContact contact = new ControllerContact(identity.incarnation(), membership.gate());
         vitals.whenOneHasEnded(contact::silence);
         ActorRef<NodeActor.Command> actor = node(system, identity, parts, controller, contact, membership.probe());
-        Broker broker = new Broker(
+        NodeServices services = new NodeServices(
                 identity.nodeId(),
                 identity.clusterId(),
                 metadata,
                 partitions,
                 client,
-                groups,
-                transactions,
                 new ProducerIdBlocks(identity.nodeId(), client),
                 Authorizers.of(started, metadata),
                 settings,
@@ -160,7 +155,7 @@ public final class BrokerNode {
         StallDetector stallDetector =
                 StallDetector.start(system, settings::silenceMs, stood -> actor.tell(new NodeActor.StoodStill(stood)));
         watch(vitals);
-        return new BrokerNode(broker, actor, cleaner, serving, stallDetector, vitals, system);
+        return new BrokerNode<>(services, coordinators, actor, cleaner, serving, stallDetector, vitals, system);
     }
 
     /** Tells the membership where the brokers are, and whom to tell when one looks gone. */
@@ -251,8 +246,13 @@ public final class BrokerNode {
     }
 
     /** What the front doors of the node work with. */
-    public Broker broker() {
-        return broker;
+    public NodeServices services() {
+        return services;
+    }
+
+    /** The coordinators that the node hosts. */
+    public C coordinators() {
+        return coordinators;
     }
 
     /** Completes when the controller lets the node serve: its logs are open. */
@@ -275,7 +275,7 @@ public final class BrokerNode {
 
     /** Whether no other broker stays, as far as this node knows: all are fenced, or leave too. */
     public boolean isLast() {
-        return ControlledShutdown.isLast(broker.metadata().image(), broker.nodeId());
+        return ControlledShutdown.isLast(services.metadata().image(), services.nodeId());
     }
 
     /**

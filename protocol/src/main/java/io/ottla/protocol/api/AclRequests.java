@@ -2,13 +2,13 @@ package io.ottla.protocol.api;
 
 import static io.ottla.protocol.api.SecurityRequests.require;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.security.Acl;
 import io.ottla.actors.metadata.security.AclPattern;
 import io.ottla.actors.metadata.security.Acls;
+import io.ottla.protocol.Broker;
 import java.util.List;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBindingFilter;

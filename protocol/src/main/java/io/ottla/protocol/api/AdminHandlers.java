@@ -1,6 +1,6 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.listener.ListenerSecurity;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.controller.Controller.PartitionName;
 import io.ottla.actors.controller.Controller.PartitionResult;
 import io.ottla.actors.controller.Controller.Reassignment;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

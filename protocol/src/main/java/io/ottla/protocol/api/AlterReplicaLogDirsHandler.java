@@ -1,9 +1,9 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;

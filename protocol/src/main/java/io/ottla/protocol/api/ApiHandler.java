@@ -1,9 +1,9 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**

@@ -1,6 +1,6 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
+import io.ottla.protocol.Broker;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;

@@ -1,11 +1,11 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.Controller.TopicResult;
 import io.ottla.actors.controller.Controller.TopicsChanged;
 import io.ottla.limits.RateLimitedLog;
+import io.ottla.protocol.Broker;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.config.AlterationResult;
@@ -8,6 +7,7 @@ import io.ottla.actors.config.ConfigSource;
 import io.ottla.actors.controller.BalanceText;
 import io.ottla.actors.controller.Controller.BalanceDescribed;
 import io.ottla.actors.controller.state.balance.BalanceRun;
+import io.ottla.protocol.Broker;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.config.AlterationResult;
@@ -9,6 +8,7 @@ import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.ConfigResult;
 import io.ottla.actors.controller.Controller.ConfigsAltered;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.listener.ListenerSecurity;
 import io.ottla.protocol.listener.SecurityChanges;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.group.state.ConsumerGroupCommand;
-import io.ottla.actors.group.state.assignor.PartitionSet;
-import io.ottla.actors.group.state.consumer.GroupError;
-import io.ottla.actors.group.state.consumer.HeartbeatAnswer;
-import io.ottla.actors.group.state.consumer.HeartbeatAsk;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.group.state.ConsumerGroupCommand;
+import io.ottla.coordinators.group.state.assignor.PartitionSet;
+import io.ottla.coordinators.group.state.consumer.GroupError;
+import io.ottla.coordinators.group.state.consumer.HeartbeatAnswer;
+import io.ottla.coordinators.group.state.consumer.HeartbeatAsk;
+import io.ottla.protocol.Broker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.controller.Controller.MorePartitions;
 import io.ottla.actors.controller.Controller.TopicResult;
 import io.ottla.actors.controller.state.ControllerDefaults;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.config.ConfigDescriber;
@@ -8,6 +7,7 @@ import io.ottla.actors.controller.Controller.TopicResult;
 import io.ottla.actors.controller.Controller.TopicSummary;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.CreateTopicsRequestData;

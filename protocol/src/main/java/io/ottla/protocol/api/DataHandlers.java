@@ -1,6 +1,6 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.TrafficMetrics;
 import java.util.List;
 

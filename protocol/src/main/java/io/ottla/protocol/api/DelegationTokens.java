@@ -1,6 +1,5 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.access.Operation;
@@ -8,6 +7,7 @@ import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.Token;
+import io.ottla.protocol.Broker;
 import java.security.MessageDigest;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.security.Acl;
 import io.ottla.actors.metadata.security.Acls;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

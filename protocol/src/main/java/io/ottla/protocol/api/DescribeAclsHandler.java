@@ -1,11 +1,11 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.metadata.security.Acl;
 import io.ottla.actors.metadata.security.Acls;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclBinding;

@@ -1,10 +1,10 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.config.ConfigDescriber;
 import io.ottla.actors.config.DescribedConfig;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

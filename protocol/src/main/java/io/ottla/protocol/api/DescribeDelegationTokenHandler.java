@@ -1,8 +1,8 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.security.Token;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeDelegationTokenRequestData;
 import org.apache.kafka.common.message.DescribeDelegationTokenResponseData;

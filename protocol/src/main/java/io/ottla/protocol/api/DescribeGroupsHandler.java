@@ -1,12 +1,12 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.group.state.GroupCommand;
-import io.ottla.actors.group.state.GroupDescription;
-import io.ottla.actors.group.state.GroupPhase;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.group.state.GroupCommand;
+import io.ottla.coordinators.group.state.GroupDescription;
+import io.ottla.coordinators.group.state.GroupPhase;
+import io.ottla.protocol.Broker;
 import java.util.List;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;

@@ -1,6 +1,5 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
@@ -8,6 +7,7 @@ import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.partition.Replicas;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.journal.state.QuorumDescription;
@@ -8,6 +7,7 @@ import io.ottla.actors.journal.state.QuorumDescription.Copy;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,8 +1,8 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;

@@ -1,12 +1,12 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.reply.Reply;
-import io.ottla.actors.transaction.state.StoredTransaction;
-import io.ottla.actors.transaction.state.TransactionCommand;
-import io.ottla.actors.transaction.state.TransactionDescription;
+import io.ottla.coordinators.transaction.state.StoredTransaction;
+import io.ottla.coordinators.transaction.state.TransactionCommand;
+import io.ottla.coordinators.transaction.state.TransactionDescription;
+import io.ottla.protocol.Broker;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,12 +1,12 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.reply.Reply;
-import io.ottla.actors.transaction.state.InitResult;
-import io.ottla.actors.transaction.state.TransactionCommand;
+import io.ottla.coordinators.transaction.state.InitResult;
+import io.ottla.coordinators.transaction.state.TransactionCommand;
+import io.ottla.protocol.Broker;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;

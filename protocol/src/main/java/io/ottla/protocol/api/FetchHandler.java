@@ -1,8 +1,8 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.fetch.Consumer;
 import io.ottla.protocol.fetch.FetchContext;
 import io.ottla.protocol.fetch.FetchSessions;

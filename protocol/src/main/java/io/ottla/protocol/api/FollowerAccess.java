@@ -1,12 +1,12 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.protocol.Broker;
 import java.util.Optional;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;

@@ -1,9 +1,9 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.reply.Reply;
-import io.ottla.actors.transaction.state.InitResult;
-import io.ottla.actors.transaction.state.TransactionCommand;
+import io.ottla.coordinators.transaction.state.InitResult;
+import io.ottla.coordinators.transaction.state.TransactionCommand;
+import io.ottla.protocol.Broker;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.protocol.ApiKeys;

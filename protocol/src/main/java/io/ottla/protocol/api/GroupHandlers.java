@@ -1,6 +1,6 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
+import io.ottla.protocol.Broker;
 import java.util.List;
 
 /** The handlers of the APIs of groups: both protocols, committed offsets and what administrators need. */

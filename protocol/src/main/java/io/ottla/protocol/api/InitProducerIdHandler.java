@@ -1,12 +1,12 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.reply.Reply;
-import io.ottla.actors.transaction.state.TransactionCommand;
+import io.ottla.coordinators.transaction.state.TransactionCommand;
+import io.ottla.protocol.Broker;
 import java.util.Optional;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;

@@ -1,12 +1,12 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.group.state.GroupCommand;
-import io.ottla.actors.group.state.LeaveResult;
-import io.ottla.actors.group.state.LeavingMember;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.group.state.GroupCommand;
+import io.ottla.coordinators.group.state.LeaveResult;
+import io.ottla.coordinators.group.state.LeavingMember;
+import io.ottla.protocol.Broker;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.message.LeaveGroupRequestData;

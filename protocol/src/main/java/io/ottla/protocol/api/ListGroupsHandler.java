@@ -1,11 +1,11 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.group.GroupList;
-import io.ottla.actors.group.state.GroupListing;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.group.GroupList;
+import io.ottla.coordinators.group.state.GroupListing;
+import io.ottla.protocol.Broker;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

@@ -2,13 +2,13 @@ package io.ottla.protocol.api;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.reply.Reply;
-import io.ottla.actors.transaction.TransactionList;
-import io.ottla.actors.transaction.state.TransactionListing;
-import io.ottla.actors.transaction.state.TransactionPhase;
+import io.ottla.coordinators.transaction.TransactionList;
+import io.ottla.coordinators.transaction.state.TransactionListing;
+import io.ottla.coordinators.transaction.state.TransactionPhase;
+import io.ottla.protocol.Broker;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;

@@ -1,8 +1,8 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.ottla.protocol.api;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.group.state.OffsetToCommit;
-import io.ottla.actors.group.state.OffsetsAnswer;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.coordinators.group.state.OffsetToCommit;
+import io.ottla.coordinators.group.state.OffsetsAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

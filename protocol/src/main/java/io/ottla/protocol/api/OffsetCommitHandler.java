@@ -1,10 +1,10 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.group.state.GroupCommand;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.group.state.GroupCommand;
+import io.ottla.protocol.Broker;
 import java.util.Optional;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;

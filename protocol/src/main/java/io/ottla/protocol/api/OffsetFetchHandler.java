@@ -1,10 +1,10 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.List;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;

@@ -2,11 +2,11 @@ package io.ottla.protocol.api;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.group.GroupCoordinators;
-import io.ottla.actors.group.state.CommittedOffset;
-import io.ottla.actors.group.state.FetchedOffsets;
-import io.ottla.actors.group.state.GroupCommand;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.coordinators.group.GroupCoordinators;
+import io.ottla.coordinators.group.state.CommittedOffset;
+import io.ottla.coordinators.group.state.FetchedOffsets;
+import io.ottla.coordinators.group.state.GroupCommand;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.partition.Lookup;
 import io.ottla.protocol.partition.Replicas;
 import io.ottla.storage.EpochEndOffset;

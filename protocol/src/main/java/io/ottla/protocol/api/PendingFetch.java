@@ -1,11 +1,11 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.partition.DataWaiter;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.reply.WakeUps;
 import io.ottla.actors.time.Uptime;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.fetch.ColdReads;
 import io.ottla.protocol.fetch.Consumer;
 import io.ottla.protocol.fetch.FetchContext;

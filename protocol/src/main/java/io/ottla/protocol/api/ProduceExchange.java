@@ -1,11 +1,11 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.TrafficMetrics;
 import io.ottla.protocol.partition.LeaderHints;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.fetch.ColdReads;
 import io.ottla.protocol.fetch.FetchContext;
 import io.ottla.protocol.fetch.PartitionRead;

@@ -1,10 +1,10 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.TopicsImage;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.fetch.FetchKey;
 import io.ottla.protocol.fetch.Follower;
 import io.ottla.protocol.fetch.NearReplicas;

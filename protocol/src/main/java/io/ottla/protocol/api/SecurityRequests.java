@@ -1,12 +1,12 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;

@@ -1,11 +1,11 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.group.state.GroupCommand;
-import io.ottla.actors.group.state.SyncResult;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.group.state.GroupCommand;
+import io.ottla.coordinators.group.state.SyncResult;
+import io.ottla.protocol.Broker;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.reply.Reply;
-import io.ottla.actors.transaction.RemoteTransactions;
-import io.ottla.actors.transaction.state.PartitionsAnswer;
+import io.ottla.coordinators.transaction.RemoteTransactions;
+import io.ottla.coordinators.transaction.state.PartitionsAnswer;
+import io.ottla.protocol.Broker;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;

@@ -1,15 +1,15 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.group.state.GroupCommand;
-import io.ottla.actors.group.state.OffsetsAnswer;
 import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.group.state.GroupCommand;
+import io.ottla.coordinators.group.state.OffsetsAnswer;
+import io.ottla.protocol.Broker;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;

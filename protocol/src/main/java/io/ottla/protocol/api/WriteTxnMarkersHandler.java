@@ -1,11 +1,11 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.reply.Reply;
+import io.ottla.protocol.Broker;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;

@@ -1,9 +1,9 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Caller;
-import io.ottla.actors.coordinator.Coordinators;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.runtime.Coordinators;
+import io.ottla.protocol.Broker;
 import java.util.List;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;

@@ -1,10 +1,10 @@
 package io.ottla.protocol.fetch;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.protocol.Broker;
 import java.util.Optional;
 import java.util.OptionalInt;
 

@@ -1,10 +1,10 @@
 package io.ottla.protocol.fetch;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.partition.Lookup;
 import io.ottla.protocol.partition.Replicas;
 import io.ottla.storage.LogView;

@@ -1,6 +1,5 @@
 package io.ottla.protocol.fetch;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.Partition;
@@ -8,6 +7,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.FollowerFetch;
 import io.ottla.actors.time.Uptime;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.partition.Replicas;
 import io.ottla.protocol.partition.ReplicationThrottle;
 import io.ottla.storage.LogView;

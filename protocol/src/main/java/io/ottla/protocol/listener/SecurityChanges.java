@@ -1,9 +1,9 @@
 package io.ottla.protocol.listener;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.config.AlterationResult;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.sasl.Credentials;
 import io.ottla.protocol.tls.ServerTls;
 import java.io.IOException;

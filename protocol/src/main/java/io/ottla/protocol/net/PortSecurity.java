@@ -1,11 +1,11 @@
 package io.ottla.protocol.net;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.ottla.actors.Broker;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.SettingsException;
 import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.security.SecurityImage;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.listener.ListenerSecurity;
 import io.ottla.protocol.listener.ReloadingSecurity;
 import io.ottla.protocol.sasl.BearerTokens;

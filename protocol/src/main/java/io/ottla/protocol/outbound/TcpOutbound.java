@@ -1,7 +1,9 @@
 package io.ottla.protocol.outbound;
 
+import io.ottla.actors.node.CoordinationContext;
 import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.node.OutboundStreams;
+import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.protocol.mirror.SourceLinks;
 
 /** A node's streams to other nodes, over TCP connections to their Kafka ports. */
@@ -12,7 +14,11 @@ public final class TcpOutbound {
     public static OutboundStreams create(OutboundContext context, Sockets replication) {
         return new OutboundStreams(
                 new TcpLeaderFeeds(context, replication),
-                new TcpTransactions(new NodeRequests(context)),
                 new SourceLinks(context, link -> new TcpSourceNetwork(context, link)));
+    }
+
+    /** The coordinators of a node, with their own connections to other nodes. */
+    public static NodeCoordinators coordinators(CoordinationContext context) {
+        return NodeCoordinators.create(context, new TcpTransactions(new NodeRequests(context.node())));
     }
 }

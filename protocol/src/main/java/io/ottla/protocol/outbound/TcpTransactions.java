@@ -2,8 +2,8 @@ package io.ottla.protocol.outbound;
 
 import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.reply.Reply;
-import io.ottla.actors.transaction.RemoteTransactions;
-import io.ottla.actors.transaction.state.PartitionsAnswer;
+import io.ottla.coordinators.transaction.RemoteTransactions;
+import io.ottla.coordinators.transaction.state.PartitionsAnswer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

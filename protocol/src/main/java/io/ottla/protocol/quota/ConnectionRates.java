@@ -1,7 +1,7 @@
 package io.ottla.protocol.quota;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.QuotaMetrics;
 import io.ottla.protocol.metrics.QuotaMetrics.Client;
 import java.net.InetAddress;

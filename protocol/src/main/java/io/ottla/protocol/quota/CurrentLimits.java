@@ -1,6 +1,6 @@
 package io.ottla.protocol.quota;
 
-import io.ottla.actors.Broker;
+import io.ottla.protocol.Broker;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

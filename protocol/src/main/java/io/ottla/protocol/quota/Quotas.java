@@ -1,12 +1,12 @@
 package io.ottla.protocol.quota;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Authorizer;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.api.RequestContext;

@@ -1,11 +1,11 @@
 package io.ottla.protocol.sasl;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.security.ScramKeys;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.Token;
+import io.ottla.protocol.Broker;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;

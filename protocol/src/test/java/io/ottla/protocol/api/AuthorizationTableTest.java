@@ -3,11 +3,11 @@ package io.ottla.protocol.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.security.Acl;
 import io.ottla.actors.metadata.security.AclPattern;
 import io.ottla.actors.metadata.security.SecurityEvent;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.KafkaPort;
 import io.ottla.protocol.net.KafkaPortSettings;

@@ -2,7 +2,7 @@ package io.ottla.protocol.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.Broker;
+import io.ottla.protocol.Broker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.ottla.protocol.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.protocol.Broker;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.message.CreateTopicsRequestData;

@@ -1,11 +1,11 @@
 package io.ottla.protocol.api;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.KafkaPort;
 import io.ottla.protocol.net.KafkaPortSettings;

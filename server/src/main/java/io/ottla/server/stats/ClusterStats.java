@@ -1,11 +1,11 @@
 package io.ottla.server.stats;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.controller.state.HealingPause;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.protocol.Broker;
 import io.ottla.web.metrics.BrokerStats.Cluster;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.ottla.server.stats;
 
-import io.ottla.actors.Broker;
-import io.ottla.actors.group.GroupList;
-import io.ottla.actors.group.state.ConsumerGroupCommand;
-import io.ottla.actors.group.state.FetchedOffsets;
-import io.ottla.actors.group.state.GroupCommand;
-import io.ottla.actors.group.state.GroupListing;
-import io.ottla.actors.group.state.GroupPhase;
-import io.ottla.actors.group.state.consumer.ConsumerPhase;
+import io.ottla.coordinators.group.GroupList;
+import io.ottla.coordinators.group.state.ConsumerGroupCommand;
+import io.ottla.coordinators.group.state.FetchedOffsets;
+import io.ottla.coordinators.group.state.GroupCommand;
+import io.ottla.coordinators.group.state.GroupListing;
+import io.ottla.coordinators.group.state.GroupPhase;
+import io.ottla.coordinators.group.state.consumer.ConsumerPhase;
+import io.ottla.protocol.Broker;
 import io.ottla.web.metrics.BrokerStats.GroupCounts;
 import io.ottla.web.metrics.BrokerStats.GroupOffset;
 import io.ottla.web.metrics.BrokerStats.Groups;

@@ -1,8 +1,8 @@
 package io.ottla.server.stats;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.outbound.RemoteHighWatermarks;
 import java.time.Duration;
 import java.util.ArrayList;

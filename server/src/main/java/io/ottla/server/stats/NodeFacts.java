@@ -1,7 +1,6 @@
 package io.ottla.server.stats;
 
 import akka.actor.typed.ActorSystem;
-import io.ottla.actors.Broker;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.state.QuorumDescription;
@@ -14,6 +13,7 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.parts.ClusterFacts;
+import io.ottla.protocol.Broker;
 import io.ottla.server.Node;
 import io.ottla.storage.Disk;
 import io.ottla.web.metrics.BrokerStats;

@@ -1,7 +1,6 @@
 package io.ottla.server.stats;
 
 import akka.actor.typed.ActorSystem;
-import io.ottla.actors.Broker;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.metadata.BrokerImage;
@@ -9,6 +8,8 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.time.Uptime;
+import io.ottla.coordinators.NodeCoordinators;
+import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.ApiMetrics;
 import io.ottla.protocol.metrics.LatencyHistogram;
 import io.ottla.protocol.metrics.RequestMetrics;
@@ -47,8 +48,8 @@ public final class NodeStats implements BrokerStats {
      *
      * @param system runs the connections over which other nodes are asked for their high watermarks
      */
-    public NodeStats(ActorSystem<?> system, BrokerNode node, RequestMetrics requests) {
-        this.broker = node.broker();
+    public NodeStats(ActorSystem<?> system, BrokerNode<NodeCoordinators> node, RequestMetrics requests) {
+        this.broker = Broker.of(node);
         this.serving = node.serving().toCompletableFuture();
         this.requests = requests;
         this.warnings = Warnings.of(system);

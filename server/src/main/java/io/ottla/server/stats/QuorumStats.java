@@ -1,8 +1,8 @@
 package io.ottla.server.stats;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.state.QuorumDescription;
+import io.ottla.protocol.Broker;
 import io.ottla.web.metrics.BrokerStats.Quorum;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.ottla.server.stats;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
@@ -9,6 +8,7 @@ import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
+import io.ottla.protocol.Broker;
 import io.ottla.storage.LogView;
 import io.ottla.web.metrics.BrokerStats.PartitionState;
 import io.ottla.web.metrics.BrokerStats.ReplicaLog;

@@ -1,10 +1,10 @@
 package io.ottla.server.stats;
 
-import io.ottla.actors.Broker;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.Warning;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.protocol.Broker;
 import io.ottla.web.health.NodeWarnings;
 import io.ottla.web.metrics.BrokerStats.Trouble;
 import java.nio.file.Path;

@@ -1,7 +1,0 @@
-package io.ottla.actors.coordinator;
-
-import io.ottla.actors.coordinator.state.Entity;
-import java.util.Map;
-
-/** The result of a log replay: the entities, and which of them have records in open transactions. */
-record ReplayedState(Map<String, Entity> entities, OpenTransactions transactions) {}

@@ -1,8 +1,0 @@
-/**
- * The interfaces between the coordinator runtime and its state machines, which decide commands and change state by
- * replaying records. Plain objects without actors, clocks, threads or I/O.
- */
-@NullMarked
-package io.ottla.actors.coordinator.state;
-
-import org.jspecify.annotations.NullMarked;
