@@ -1,10 +1,16 @@
 package io.ottla.coordinators;
 
+import io.ottla.actors.health.Warnings;
 import io.ottla.actors.node.Coordination;
 import io.ottla.actors.node.CoordinationContext;
 import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.coordinators.delivery.ShareDelivery;
 import io.ottla.coordinators.group.GroupCoordinators;
+import io.ottla.coordinators.group.StateJobRunner;
+import io.ottla.coordinators.share.RemoteShares;
+import io.ottla.coordinators.share.ShareStateTopic;
+import io.ottla.coordinators.share.ShareStates;
 import io.ottla.coordinators.transaction.RemoteTransactions;
 import io.ottla.coordinators.transaction.TransactionCoordinators;
 import io.ottla.coordinators.transaction.TransactionMarkers;
@@ -12,12 +18,25 @@ import java.util.Set;
 import org.apache.kafka.common.internals.Topic;
 
 /** The coordinators of one node. They start and stop with the leadership of the partitions that hold their state. */
-public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators transactions) implements Coordination {
-    /** Starts the coordinators, which reach other nodes by {@code remote}. */
-    public static NodeCoordinators create(CoordinationContext context, RemoteTransactions remote) {
+public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators transactions, ShareDelivery shares)
+        implements Coordination {
+    /** Starts the coordinators, which reach other nodes by {@code remote} and {@code remoteShares}. */
+    public static NodeCoordinators create(
+            CoordinationContext context, RemoteTransactions remote, RemoteShares remoteShares) {
         OutboundContext node = context.node();
-        GroupCoordinators groups = GroupCoordinators.create(
-                node.system(), node.nodeId(), node.settings(), node.metadata(), context.diskReads(), context.clock());
+        ShareStates states = new ShareStates(context, remoteShares);
+        ShareDelivery shares = new ShareDelivery(context, states, remoteShares);
+        StateJobRunner jobs = new StateJobRunner(states);
+        Warnings.of(node.system()).add(shares);
+        Warnings.of(node.system()).add(jobs);
+        GroupCoordinators groups = new GroupCoordinators(
+                node.system(),
+                node.nodeId(),
+                node.settings(),
+                node.metadata(),
+                context.diskReads(),
+                context.clock(),
+                jobs::run);
         TransactionMarkers markers = new TransactionMarkers(
                 node.nodeId(), node.metadata(), context.partitions(), groups, remote, context.clock());
         return new NodeCoordinators(
@@ -30,7 +49,8 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
                         markers,
                         remote,
                         context.diskReads(),
-                        context.clock()));
+                        context.clock()),
+                shares);
     }
 
     @Override
@@ -38,6 +58,7 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
         switch (partition.id().topic()) {
             case Topic.GROUP_METADATA_TOPIC_NAME -> groups.onElected(partition, leaderEpoch);
             case Topic.TRANSACTION_STATE_TOPIC_NAME -> transactions.onElected(partition, leaderEpoch);
+            case ShareStateTopic.NAME -> shares.states().onElected(partition, leaderEpoch);
             default -> {}
         }
     }
@@ -48,6 +69,7 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
         switch (partition.id().topic()) {
             case Topic.GROUP_METADATA_TOPIC_NAME -> groups.onResigned(number);
             case Topic.TRANSACTION_STATE_TOPIC_NAME -> transactions.onResigned(number);
+            case ShareStateTopic.NAME -> shares.states().onResigned(number);
             default -> {}
         }
     }
@@ -55,5 +77,6 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
     @Override
     public void topicsDeleted(Set<String> topics) {
         groups.onTopicsDeleted(topics);
+        shares.states().onTopicsDeleted();
     }
 }

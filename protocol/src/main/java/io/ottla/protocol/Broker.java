@@ -11,6 +11,7 @@ import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.producer.ProducerIds;
 import io.ottla.coordinators.NodeCoordinators;
+import io.ottla.coordinators.delivery.ShareDelivery;
 import io.ottla.coordinators.group.GroupCoordinators;
 import io.ottla.coordinators.transaction.TransactionCoordinators;
 import java.time.Clock;
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
  * @param controller the way to the cluster's controller
  * @param groups the group coordinators it hosts
  * @param transactions the transaction coordinators it hosts
+ * @param shares its share sessions, share partitions and share coordinators
  * @param producerIds hands out producer ids
  * @param authorizer says who may do what
  * @param settings its settings with the dynamic ones applied; ask anew each time
@@ -43,6 +45,7 @@ public record Broker(
         ControllerClient controller,
         GroupCoordinators groups,
         TransactionCoordinators transactions,
+        ShareDelivery shares,
         ProducerIds producerIds,
         Authorizer authorizer,
         Supplier<BrokerSettings> settings,
@@ -62,6 +65,7 @@ public record Broker(
                 node.controller(),
                 coordinators.groups(),
                 coordinators.transactions(),
+                coordinators.shares(),
                 node.producerIds(),
                 node.authorizer(),
                 node.settings(),

@@ -9,6 +9,7 @@ import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.api.DataHandlers;
 import io.ottla.protocol.api.GroupHandlers;
+import io.ottla.protocol.api.ShareHandlers;
 import io.ottla.protocol.api.TransactionHandlers;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.KafkaPort;
@@ -72,6 +73,7 @@ final class KafkaPorts {
         all.addAll(DataHandlers.create(broker, metrics.traffic()));
         all.addAll(AdminHandlers.create(broker, LogbackLevels.ofProcess(), security::of));
         all.addAll(GroupHandlers.create(broker));
+        all.addAll(ShareHandlers.create(broker, metrics.traffic()));
         all.addAll(TransactionHandlers.create(broker));
         return ApiHandlers.advertised(
                 broker, Quotas.of(broker, metrics.quotas()).enforcedOn(all));

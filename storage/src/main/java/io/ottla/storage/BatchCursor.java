@@ -93,6 +93,10 @@ final class BatchCursor {
         return BatchHeader.producerId(window, header());
     }
 
+    boolean isTransactional() throws IOException {
+        return BatchHeader.isTransactional(window, header());
+    }
+
     boolean isControl() throws IOException {
         return BatchHeader.isControl(window, header());
     }

@@ -3,7 +3,9 @@ package io.ottla.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogSlice {
     private static final int READ_AHEAD_BYTES = 128 * 1024;
+
+    /** Small batches share a read, and little of a large one is copied. */
+    private static final int HEADER_WINDOW = 2 * 1024;
 
     private final @Nullable OpenFile file;
     private final long position;
@@ -120,13 +125,60 @@ public final class LogSlice {
         }
     }
 
+    /**
+     * Visits the headers of the whole batches in the range, as long as the visitor returns true. Waits for the disk.
+     *
+     * @throws StorageException if the disk fails, or the range has bytes that are no batch
+     */
+    public void visitBatches(Predicate<SlicedBatch> visitor) {
+        if (file == null) {
+            return;
+        }
+        int start = (int) position;
+        BatchCursor cursor = new BatchCursor(file.channel(), start, segment.size(), HEADER_WINDOW);
+        try {
+            while (cursor.next() && cursor.position() + (long) cursor.sizeInBytes() <= position + length) {
+                SlicedBatch batch = new SlicedBatch(
+                        cursor.baseOffset(),
+                        cursor.lastOffset(),
+                        cursor.producerId(),
+                        cursor.isTransactional(),
+                        cursor.isControl(),
+                        cursor.position() - start,
+                        cursor.sizeInBytes());
+                if (!visitor.test(batch)) {
+                    return;
+                }
+            }
+            if (cursor.position() < position + length) {
+                segment.requireIntact(cursor);
+            }
+        } catch (IOException failure) {
+            throw new StorageException(
+                    "segment " + segmentBaseOffset() + ": reading the batch at position " + cursor.position()
+                            + " failed",
+                    failure);
+        }
+    }
+
+    /** A part of the range, in bytes from its start. The part takes the file over, so this slice counts as released. */
+    public LogSlice narrow(int from, int to) {
+        Objects.checkFromToIndex(from, to, length);
+        markReleased();
+        return new LogSlice(file, position + from, to - from, segment, view);
+    }
+
     /** Gives the file back; to be called exactly once, when the last byte has been sent. */
     public void release() {
-        if (!released.compareAndSet(false, true)) {
-            throw new IllegalStateException("slice of segment " + segmentBaseOffset() + " released twice");
-        }
+        markReleased();
         if (file != null) {
             file.release();
+        }
+    }
+
+    private void markReleased() {
+        if (!released.compareAndSet(false, true)) {
+            throw new IllegalStateException("slice of segment " + segmentBaseOffset() + " released twice");
         }
     }
 }

@@ -63,6 +63,7 @@ final class ServiceGuard implements Authorizer {
                 "_ottla_rest_members",
                 "_ottla_link_offsets",
                 Topic.GROUP_METADATA_TOPIC_NAME,
+                Topic.SHARE_GROUP_STATE_TOPIC_NAME,
                 Topic.TRANSACTION_STATE_TOPIC_NAME));
         this.unifiedTopics = ownTopics.stream().map(Topic::unifyCollisionChars).collect(Collectors.toSet());
     }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /** The settings of a group (KIP-1043). The broker's {@code group.*} settings provide their defaults and bounds. */
@@ -58,6 +59,17 @@ public final class GroupSettings {
     /** The value of a group's setting of type STRING. */
     public static String getString(String name, Map<String, String> overrides, BrokerSettings broker) {
         return values(overrides, broker).getString(name);
+    }
+
+    /** The value of a group's setting of type BOOLEAN. */
+    public static boolean getBoolean(String name, Map<String, String> overrides, BrokerSettings broker) {
+        return values(overrides, broker).getBoolean(name);
+    }
+
+    /** The number of a group's setting if an operator gave one, for the group or for the broker. */
+    public static OptionalInt getIntIfSet(String name, Map<String, String> overrides, BrokerSettings broker) {
+        boolean set = overrides.containsKey(name) || broker.isSet("group." + name);
+        return set ? OptionalInt.of(getInt(name, overrides, broker)) : OptionalInt.empty();
     }
 
     static SettingValues values(Map<String, String> overrides, BrokerSettings broker) {

@@ -19,8 +19,14 @@ public enum Feature {
      * every level up to its own. The operator raises it when the last node is upgraded, and from then on there is no way back.
      */
     OTTLA_VERSION("ottla.version", 1, 3),
+    /** Share groups (KIP-932), and from 2 on their dead-letter queues (KIP-1191). */
+    SHARE_VERSION("share.version", 0, 2),
+    /** Streams groups (KIP-1071). */
+    STREAMS_VERSION("streams.version", 0, 1),
     /** Transactions that get a new epoch with every end (KIP-890). */
     TRANSACTION_VERSION("transaction.version", 0, 2);
+
+    private static final int LEVEL_OF_NEW_GROUPS = 3;
 
     private final String key;
     private final int min;
@@ -58,6 +64,14 @@ public enum Feature {
         if (this == OTTLA_VERSION) {
             return set == null ? min : Math.max(min, set);
         }
+        if (!isOffered(image)) {
+            return 0;
+        }
         return set == null ? max : set;
+    }
+
+    /** Whether the cluster's level allows the feature. Below it, the feature is off and is not advertised. */
+    public boolean isOffered(MetadataImage image) {
+        return (this != SHARE_VERSION && this != STREAMS_VERSION) || OTTLA_VERSION.level(image) >= LEVEL_OF_NEW_GROUPS;
     }
 }

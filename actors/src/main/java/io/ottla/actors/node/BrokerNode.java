@@ -203,6 +203,7 @@ public final class BrokerNode<C extends Coordination> {
                 VitalActor.ISR_PROPOSER,
                 VitalActor.GROUPS,
                 VitalActor.TRANSACTIONS,
+                VitalActor.SHARE_STATES,
                 VitalActor.LOG_CLEANER);
     }
 

@@ -44,6 +44,8 @@ public enum VitalActor {
     /** Has the transactions that this node coordinates. */
     TRANSACTIONS("transaction-coordinators"),
 
+    /** Has the states of share partitions that this node coordinates. */
+    SHARE_STATES("share-coordinators"),
     /** Compacts logs. */
     LOG_CLEANER("log-cleaner");
 

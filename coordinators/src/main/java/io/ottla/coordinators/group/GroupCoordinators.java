@@ -10,6 +10,8 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.group.state.GroupCommand;
 import io.ottla.coordinators.group.state.GroupListing;
+import io.ottla.coordinators.group.state.SeparateContexts;
+import io.ottla.coordinators.group.state.share.StateJob;
 import io.ottla.coordinators.runtime.Coordinators;
 import io.ottla.coordinators.runtime.EntityList;
 import java.time.Clock;
@@ -17,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
@@ -24,37 +28,36 @@ import org.apache.kafka.common.protocol.Errors;
 /** The way to the groups that this node coordinates; usable from any thread. */
 public final class GroupCoordinators {
     /** Longer names could not be stored: a record's strings have a length of two bytes. */
-    private static final int MAX_GROUP_ID_CHARS = 10_000;
+    public static final int MAX_GROUP_ID_CHARS = 10_000;
 
     private final Coordinators coordinators;
-
-    private GroupCoordinators(Coordinators coordinators) {
-        this.coordinators = coordinators;
-    }
 
     /**
      * The coordinators of a node; they begin their work with {@link #onElected}.
      *
      * @param diskReads runs the replay of the logs
+     * @param stateJobs runs a share group's job, and gives its end to the consumer
      */
-    public static GroupCoordinators create(
+    public GroupCoordinators(
             ActorSystem<?> system,
             int nodeId,
             Supplier<BrokerSettings> settings,
             MetadataCache metadata,
             Executor diskReads,
-            Clock clock) {
+            Clock clock,
+            BiConsumer<StateJob, Consumer<GroupCommand>> stateJobs) {
         ConsumerSurroundings surroundings = new ConsumerSurroundings(settings, metadata);
+        SeparateContexts others = new SeparateSurroundings(surroundings, job -> stateJobs.accept(job, this::tell));
         TopicBatchLimit batchLimit = new TopicBatchLimit(Topic.GROUP_METADATA_TOPIC_NAME, settings, metadata);
-        return new GroupCoordinators(Coordinators.create(
+        this.coordinators = Coordinators.create(
                 system,
                 "group-coordinators",
                 nodeId,
                 Topic.GROUP_METADATA_TOPIC_NAME,
-                leaderEpoch -> GroupKind.from(settings.get(), surroundings, batchLimit),
+                leaderEpoch -> GroupKind.from(settings.get(), surroundings, others, batchLimit),
                 metadata,
                 diskReads,
-                clock));
+                clock);
     }
 
     /**

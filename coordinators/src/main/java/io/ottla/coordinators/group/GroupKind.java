@@ -7,6 +7,7 @@ import io.ottla.coordinators.group.state.Group;
 import io.ottla.coordinators.group.state.GroupCommand;
 import io.ottla.coordinators.group.state.GroupLimits;
 import io.ottla.coordinators.group.state.GroupRecord;
+import io.ottla.coordinators.group.state.SeparateContexts;
 import io.ottla.coordinators.runtime.CoordinatorKind;
 import io.ottla.coordinators.runtime.EntityJournal;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param limits what a group may cost and how long things take
  * @param surroundings what consumer groups find around them
+ * @param others what other kinds of groups find around them
  * @param batchLimit the largest batch the offsets topic takes now, in bytes
  * @param writeTimeout how long somebody waits for a write (offsets.commit.timeout.ms)
  * @param expiryInterval how often expired offsets are looked for (offsets.retention.check.interval.ms)
@@ -30,11 +32,16 @@ import org.jspecify.annotations.Nullable;
 record GroupKind(
         GroupLimits limits,
         ConsumerSurroundings surroundings,
+        SeparateContexts others,
         IntSupplier batchLimit,
         Duration writeTimeout,
         Duration expiryInterval)
         implements CoordinatorKind {
-    static GroupKind from(BrokerSettings settings, ConsumerSurroundings surroundings, IntSupplier batchLimit) {
+    static GroupKind from(
+            BrokerSettings settings,
+            ConsumerSurroundings surroundings,
+            SeparateContexts others,
+            IntSupplier batchLimit) {
         GroupLimits limits = new GroupLimits(
                 settings.getInt("group.min.session.timeout.ms"),
                 settings.getInt("group.max.session.timeout.ms"),
@@ -46,6 +53,7 @@ record GroupKind(
         return new GroupKind(
                 limits,
                 surroundings,
+                others,
                 batchLimit,
                 Duration.ofMillis(settings.getInt("offsets.commit.timeout.ms")),
                 Duration.ofMillis(settings.getLong("offsets.retention.check.interval.ms")));
@@ -63,7 +71,7 @@ record GroupKind(
 
     @Override
     public Entity create(String id) {
-        return new Group(id, limits, surroundings.of(id));
+        return new Group(id, limits, surroundings.of(id), others);
     }
 
     @Override

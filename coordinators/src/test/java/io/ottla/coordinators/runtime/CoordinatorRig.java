@@ -64,8 +64,14 @@ final class CoordinatorRig implements AutoCloseable {
         MetadataCache metadata = new MetadataCache();
         metadata.publish(MetadataReplay.replay(
                 MetadataImage.EMPTY, List.of(new MetadataEvent.TopicCreated(TOPIC, id, 1, List.of(List.of(NODE))))));
-        groups = GroupCoordinators.create(
-                kit.system(), NODE, () -> settings, metadata, ForkJoinPool.commonPool(), Clock.systemUTC());
+        groups = new GroupCoordinators(
+                kit.system(),
+                NODE,
+                () -> settings,
+                metadata,
+                ForkJoinPool.commonPool(),
+                Clock.systemUTC(),
+                (job, group) -> {});
         directory = LogDirectory.open(Disk.real(), folder, LogDirectoryOptions.DEFAULT);
         partition = new PartitionHandle(new TopicIdPartition(id, new TopicPartition(TOPIC, 0)));
         ActorRef<Partition.Command> replica = kit.spawn(PartitionActor.create(

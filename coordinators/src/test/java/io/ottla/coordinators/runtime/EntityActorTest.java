@@ -37,7 +37,8 @@ class EntityActorTest {
     private static final GroupLimits LIMITS = new GroupLimits(1, 1_000_000, 100, 1_000, 0, 100, 1_000);
 
     private final TestInbox<CoordinatorShard.Command> shard = TestInbox.create();
-    private BehaviorTestKit<EntityActor.Command> actor = start(new Group(ID, LIMITS, TestGroups.CONTEXT));
+    private BehaviorTestKit<EntityActor.Command> actor =
+            start(new Group(ID, LIMITS, TestGroups.CONTEXT, TestGroups.NO_OTHERS));
 
     /** The method of {@link #faultyGroup} that throws. */
     private String failingMethod = "";
@@ -189,7 +190,7 @@ class EntityActorTest {
     }
 
     private Entity faultyGroup() {
-        Entity group = new Group(ID, LIMITS, TestGroups.CONTEXT);
+        Entity group = new Group(ID, LIMITS, TestGroups.CONTEXT, TestGroups.NO_OTHERS);
         return (Entity) Proxy.newProxyInstance(
                 Entity.class.getClassLoader(), new Class<?>[] {Entity.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals(failingMethod)) {

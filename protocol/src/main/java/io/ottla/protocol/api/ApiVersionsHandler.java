@@ -65,14 +65,18 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
                     .setErrorCode(misroutedError(context, request).code());
         }
         ApiVersionsResponseData response = new ApiVersionsResponseData();
+        MetadataImage image = broker.metadata().image();
         for (ApiVersionRange range : served) {
+            if (range.feature().filter(feature -> !feature.isOffered(image)).isPresent()) {
+                continue;
+            }
             response.apiKeys()
                     .add(new ApiVersion()
                             .setApiKey(range.api().id)
                             .setMinVersion(range.min())
                             .setMaxVersion(range.max()));
         }
-        addFeatures(version, response);
+        addFeatures(image, version, response);
         return response;
     }
 
@@ -99,10 +103,9 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
                 : Errors.REBOOTSTRAP_REQUIRED;
     }
 
-    private void addFeatures(short version, ApiVersionsResponseData response) {
-        MetadataImage image = broker.metadata().image();
+    private static void addFeatures(MetadataImage image, short version, ApiVersionsResponseData response) {
         for (Feature feature : Feature.values()) {
-            if (feature.min() > 0 || version >= FIRST_WITH_LEVEL_ZERO) {
+            if (feature.isOffered(image) && (feature.min() > 0 || version >= FIRST_WITH_LEVEL_ZERO)) {
                 response.supportedFeatures().add(supported(feature));
             }
             short level = (short) feature.level(image);

@@ -25,6 +25,11 @@ public interface ClientConnection {
      */
     Cancellable schedule(Runnable task, long delayMs);
 
+    /** Runs a task on the event loop when the connection closes. Any thread may cancel it. */
+    default Cancellable whenClosed(Runnable task) {
+        return () -> {};
+    }
+
     /**
      * Has this connection read from now on however much memory the requests of clients hold: it is another node's, and what they wait for
      * may depend on it.

@@ -3,8 +3,11 @@ package io.ottla.protocol.api;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.BrokerImage;
-import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.runtime.Coordinators;
+import io.ottla.coordinators.share.ShareStateTopic;
+import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.protocol.Broker;
 import java.util.List;
 import java.util.Optional;
@@ -17,14 +20,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
 /**
- * FindCoordinator: the node that leads the partition which holds a group or a transactional id. The topic of these partitions is created when the first
+ * FindCoordinator: the node that leads the partition which holds a group, a transactional id or a share partition's state. The topic of these partitions is created when the first
  * client asks; the request waits for it, so that a first consumer need not back off.
- *
- * <p>There are no coordinators of share groups yet; who asks for one is told INVALID_REQUEST, as Kafka does for a
- * kind of coordinator that is switched off.
  */
 final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestData, FindCoordinatorResponseData> {
     private static final int BATCHED_SINCE = 4;
+    private static final int SHARE_SINCE = 6;
     private static final int NO_NODE = -1;
 
     private final Broker broker;
@@ -44,8 +45,9 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     public void handle(
             RequestContext context, FindCoordinatorRequestData request, Reply<FindCoordinatorResponseData> reply) {
         List<String> keys = context.version() >= BATCHED_SINCE ? request.coordinatorKeys() : List.of(request.key());
-        Optional<Sought> sought = Sought.of(request.keyType());
         ClusterView cluster = ClusterView.now(broker, access(broker, context));
+        boolean knowsShares = context.version() >= SHARE_SINCE && Feature.SHARE_VERSION.isOffered(cluster.image());
+        Optional<Sought> sought = Sought.of(request.keyType()).filter(kind -> kind != Sought.SHARE || knowsShares);
         boolean shareDenied = request.keyType() == CoordinatorType.SHARE.id()
                 && !cluster.allows(Operation.CLUSTER_ACTION, Resource.CLUSTER);
         boolean create = sought.filter(kind -> isMissing(cluster, kind, keys)).isPresent();
@@ -69,7 +71,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
 
     private static boolean isMissing(ClusterView cluster, Sought sought, List<String> keys) {
         return cluster.image().topics().topic(sought.topic).isEmpty()
-                && keys.stream().anyMatch(key -> cluster.access().permits(Operation.DESCRIBE, sought.resource(key)));
+                && keys.stream().anyMatch(key -> cluster.access().permits(sought.operation(), sought.resource(key)));
     }
 
     private FindCoordinatorResponseData response(RequestContext context, List<String> keys, Optional<Sought> sought) {
@@ -95,11 +97,14 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     }
 
     private Coordinator coordinator(ClusterView cluster, Sought sought, String key) {
-        if (!cluster.allows(Operation.DESCRIBE, sought.resource(key))) {
+        if (!cluster.allows(sought.operation(), sought.resource(key))) {
             return none(key, sought.forbidden);
         }
-        Optional<BrokerImage> leader =
-                sought.partitionOf(broker, key).flatMap(partition -> cluster.reachableBroker(partition.leader()));
+        if (sought == Sought.SHARE && SharePartitionId.parse(key).isEmpty()) {
+            return none(key, Errors.INVALID_REQUEST);
+        }
+        Optional<BrokerImage> leader = Coordinators.partitionOf(cluster.image(), sought.topic, key)
+                .flatMap(partition -> cluster.reachableBroker(partition.leader()));
         return leader.map(node -> new Coordinator()
                         .setKey(key)
                         .setErrorCode(Errors.NONE.code())
@@ -113,7 +118,8 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     /** The kinds of coordinators there are. */
     private enum Sought {
         GROUP(Topic.GROUP_METADATA_TOPIC_NAME, Errors.GROUP_AUTHORIZATION_FAILED),
-        TRANSACTION(Topic.TRANSACTION_STATE_TOPIC_NAME, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+        TRANSACTION(Topic.TRANSACTION_STATE_TOPIC_NAME, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED),
+        SHARE(ShareStateTopic.NAME, Errors.CLUSTER_AUTHORIZATION_FAILED);
 
         final String topic;
         final Errors forbidden;
@@ -127,17 +133,22 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
             if (keyType == CoordinatorType.GROUP.id()) {
                 return Optional.of(GROUP);
             }
+            if (keyType == CoordinatorType.SHARE.id()) {
+                return Optional.of(SHARE);
+            }
             return keyType == CoordinatorType.TRANSACTION.id() ? Optional.of(TRANSACTION) : Optional.empty();
         }
 
-        Resource resource(String key) {
-            return this == GROUP ? Resource.group(key) : Resource.transactionalId(key);
+        Operation operation() {
+            return this == SHARE ? Operation.CLUSTER_ACTION : Operation.DESCRIBE;
         }
 
-        Optional<PartitionImage> partitionOf(Broker broker, String key) {
-            return this == GROUP
-                    ? broker.groups().partitionOf(key)
-                    : broker.transactions().partitionOf(key);
+        Resource resource(String key) {
+            return switch (this) {
+                case GROUP -> Resource.group(key);
+                case TRANSACTION -> Resource.transactionalId(key);
+                case SHARE -> Resource.CLUSTER;
+            };
         }
     }
 

@@ -2,6 +2,7 @@ package io.ottla.protocol.api;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.Controller.NewTopic;
+import io.ottla.coordinators.share.ShareStateTopic;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.TopicConfig;
@@ -16,6 +17,7 @@ final class InternalTopics {
         return switch (name) {
             case Topic.GROUP_METADATA_TOPIC_NAME -> Optional.of(groups(settings));
             case Topic.TRANSACTION_STATE_TOPIC_NAME -> Optional.of(transactions(settings));
+            case ShareStateTopic.NAME -> Optional.of(ShareStateTopic.of(settings));
             default -> Optional.empty();
         };
     }

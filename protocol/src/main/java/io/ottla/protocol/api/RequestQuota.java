@@ -18,6 +18,9 @@ public interface RequestQuota {
         return true;
     }
 
+    /** Charges the record bytes of a ShareFetch response. Its records are locked already, so it is sent in any case. */
+    default void chargeFetch(long bytes) {}
+
     /** Charges partitions to be created or deleted. If false, their topic fails with THROTTLING_QUOTA_EXCEEDED. */
     default boolean admitMutation(int partitions) {
         return true;

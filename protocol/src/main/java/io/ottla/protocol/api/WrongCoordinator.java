@@ -21,6 +21,7 @@ import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -51,6 +52,7 @@ record WrongCoordinator<Q extends ApiMessage, S extends ApiMessage>(Broker broke
                     SYNC_GROUP,
                     HEARTBEAT,
                     CONSUMER_GROUP_HEARTBEAT,
+                    SHARE_GROUP_HEARTBEAT,
                     LEAVE_GROUP,
                     DELETE_GROUPS,
                     DESCRIBE_GROUPS,
@@ -115,6 +117,8 @@ record WrongCoordinator<Q extends ApiMessage, S extends ApiMessage>(Broker broke
         } else if (request instanceof HeartbeatRequestData heartbeat) {
             return heartbeat.groupId();
         } else if (request instanceof ConsumerGroupHeartbeatRequestData heartbeat) {
+            return heartbeat.groupId();
+        } else if (request instanceof ShareGroupHeartbeatRequestData heartbeat) {
             return heartbeat.groupId();
         } else if (request instanceof LeaveGroupRequestData leave) {
             return leave.groupId();

@@ -3,6 +3,7 @@ package io.ottla.protocol.fetch;
 import io.ottla.storage.LogSlice;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.RecordsSend;
@@ -57,13 +58,17 @@ public final class SliceRecords implements BaseRecords {
     /** Releases whatever slices a response that is not sent still holds. */
     public static void releaseAll(ApiMessage response) {
         if (response instanceof FetchResponseData fetch) {
-            for (FetchResponseData.FetchableTopicResponse topic : fetch.responses()) {
-                for (FetchResponseData.PartitionData partition : topic.partitions()) {
-                    if (partition.records() instanceof SliceRecords records) {
-                        records.release();
-                    }
-                }
-            }
+            fetch.responses()
+                    .forEach(topic -> topic.partitions().forEach(partition -> releaseIfSlice(partition.records())));
+        } else if (response instanceof ShareFetchResponseData fetch) {
+            fetch.responses()
+                    .forEach(topic -> topic.partitions().forEach(partition -> releaseIfSlice(partition.records())));
+        }
+    }
+
+    private static void releaseIfSlice(@Nullable BaseRecords records) {
+        if (records instanceof SliceRecords slice) {
+            slice.release();
         }
     }
 

@@ -3,6 +3,7 @@ package io.ottla.protocol.net;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
@@ -11,6 +12,7 @@ import io.ottla.actors.access.Caller;
 import io.ottla.actors.reply.WakeUps;
 import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.api.ClientConnection;
+import io.ottla.protocol.api.ClientConnection.Cancellable;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
@@ -142,6 +144,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     @Override
     public Cancellable schedule(Runnable task, long delayMs) {
         return timers.schedule(tasks.guarded(task), delayMs);
+    }
+
+    @Override
+    public Cancellable whenClosed(Runnable task) {
+        Runnable guarded = tasks.guarded(task);
+        ChannelFutureListener listener = closed -> guarded.run();
+        ChannelFuture closing = channel.closeFuture().addListener(listener);
+        return () -> {
+            ChannelFuture unused = closing.removeListener(listener);
+        };
     }
 
     @Override

@@ -19,6 +19,9 @@ public final class TcpOutbound {
 
     /** The coordinators of a node, with their own connections to other nodes. */
     public static NodeCoordinators coordinators(CoordinationContext context) {
-        return NodeCoordinators.create(context, new TcpTransactions(new NodeRequests(context.node())));
+        return NodeCoordinators.create(
+                context,
+                new TcpTransactions(new NodeRequests(context.node())),
+                new TcpShares(new NodeRequests(context.node()), new RemoteHighWatermarks(context.node())));
     }
 }

@@ -76,6 +76,11 @@ final class RequestCharges implements RequestQuota {
     }
 
     @Override
+    public void chargeFetch(long bytes) {
+        limits.apply(QuotaType.FETCH).ifPresent(limit -> throttle(limit, charge(limit, (double) bytes)));
+    }
+
+    @Override
     public boolean admitMutation(int partitions) {
         Limit limit = limits.apply(QuotaType.MUTATION).orElse(null);
         if (limit == null || partitions <= 0) {

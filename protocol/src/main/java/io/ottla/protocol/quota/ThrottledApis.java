@@ -4,6 +4,8 @@ import io.ottla.protocol.api.RequestContext;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
+import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -17,12 +19,14 @@ final class ThrottledApis {
 
     private ThrottledApis() {}
 
-    /** Client quotas never delay replication or transaction markers. */
+    /** Client quotas never delay replication, transaction markers or the states of share partitions. */
     static boolean isBetweenBrokers(ApiMessage request) {
         return (request instanceof FetchRequestData fetch
                         && FetchRequest.isValidBrokerId(FetchRequest.replicaId(fetch)))
                 || (request instanceof OffsetForLeaderEpochRequestData epochs && epochs.replicaId() >= 0)
-                || request instanceof WriteTxnMarkersRequestData;
+                || request instanceof WriteTxnMarkersRequestData
+                || request instanceof ReadShareGroupStateRequestData
+                || request instanceof WriteShareGroupStateRequestData;
     }
 
     /** Whether a version knows THROTTLING_QUOTA_EXCEEDED. Older ones are executed and then delayed. */

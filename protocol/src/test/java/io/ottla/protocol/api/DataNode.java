@@ -161,6 +161,7 @@ final class DataNode implements AutoCloseable {
                 broker.controller(),
                 broker.groups(),
                 broker.transactions(),
+                broker.shares(),
                 () -> CompletableFuture.completedFuture(producerIds.getAndIncrement()),
                 broker.authorizer(),
                 broker.settings(),

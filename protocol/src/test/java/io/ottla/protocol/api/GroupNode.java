@@ -60,13 +60,14 @@ final class GroupNode implements AutoCloseable {
         settings.forEach(cluster::with);
         directory = LogDirectory.open(Disk.real(), folder, LogDirectoryOptions.DEFAULT);
         Broker without = cluster.broker();
-        GroupCoordinators groups = GroupCoordinators.create(
+        GroupCoordinators groups = new GroupCoordinators(
                 system,
                 without.nodeId(),
                 without.settings(),
                 without.metadata(),
                 ForkJoinPool.commonPool(),
-                without.clock());
+                without.clock(),
+                (job, group) -> {});
         TransactionCoordinators transactions = TransactionCoordinators.create(
                 system,
                 without.nodeId(),
@@ -93,6 +94,7 @@ final class GroupNode implements AutoCloseable {
                 without.controller(),
                 groups,
                 transactions,
+                null,
                 () -> CompletableFuture.completedFuture(producerIds.getAndIncrement()),
                 without.authorizer(),
                 without.settings(),

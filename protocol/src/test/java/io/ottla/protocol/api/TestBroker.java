@@ -171,6 +171,7 @@ final class TestBroker {
                 null,
                 null,
                 null,
+                null,
                 authorizer,
                 () -> BrokerSettings.of(settings),
                 Runnable::run,

@@ -278,6 +278,7 @@ final class ConnectedNodes implements AutoCloseable {
                 null,
                 null,
                 null,
+                null,
                 (caller, operation, resource) -> true,
                 () -> BrokerSettings.of(Map.of()),
                 Runnable::run,

@@ -9,8 +9,8 @@ import org.apache.kafka.common.protocol.Errors;
  * that number: with another one, most groups would be looked for where none of their committed offsets are.
  */
 final class FixedPartitionCounts {
-    private static final Set<String> TOPICS =
-            Set.of(Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME);
+    private static final Set<String> TOPICS = Set.of(
+            Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME, Topic.SHARE_GROUP_STATE_TOPIC_NAME);
 
     private FixedPartitionCounts() {}
 

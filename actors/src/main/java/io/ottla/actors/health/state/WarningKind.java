@@ -16,6 +16,8 @@ public enum WarningKind {
     NO_LEADER,
     /** A follower has not fetched successfully for some seconds. */
     STALLED_FOLLOWER,
+    /** A share group cannot store its state, read its records or write its dead letters. */
+    STALLED_QUEUE,
     /** A log, or the checkpoints of a directory, cannot be written to disk. */
     FLUSH,
     /** Expired segments or the files of deleted logs cannot be removed. */

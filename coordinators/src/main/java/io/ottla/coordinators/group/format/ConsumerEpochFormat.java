@@ -26,7 +26,7 @@ final class ConsumerEpochFormat {
         return write(computed.epoch(), computed.timestampMs());
     }
 
-    private static byte[] write(int epoch, long tagged) {
+    static byte[] write(int epoch, long tagged) {
         FieldWriter out = new FieldWriter().int16(VERSION).int32(epoch);
         if (tagged == 0) {
             out.unsignedVarint(0);
@@ -44,7 +44,7 @@ final class ConsumerEpochFormat {
         return new ConsumerRecord.TargetComputed(group, in.int32(), tagged(in));
     }
 
-    private static long tagged(FieldReader in) {
+    static long tagged(FieldReader in) {
         long[] value = {0};
         in.taggedFields(TAG, () -> value[0] = in.int64());
         return value[0];

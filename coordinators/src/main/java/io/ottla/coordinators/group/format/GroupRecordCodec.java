@@ -2,6 +2,7 @@ package io.ottla.coordinators.group.format;
 
 import io.ottla.coordinators.group.state.GroupRecord;
 import io.ottla.coordinators.group.state.consumer.ConsumerRecord;
+import io.ottla.coordinators.group.state.share.ShareRecord;
 import io.ottla.coordinators.runtime.format.FieldReader;
 import io.ottla.coordinators.runtime.format.FieldWriter;
 import io.ottla.coordinators.runtime.format.MalformedRecordException;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *   key of a classic group:  2 | group
  * </pre>
  *
- * <p>Those of consumer groups are in {@link ConsumerRecordCodec}.
+ * <p>Those of other kinds of groups are in {@link ConsumerRecordCodec} and {@link ShareRecordCodec}.
  */
 public final class GroupRecordCodec {
     private static final int OLD_OFFSET_KEY = 0;
@@ -33,6 +34,9 @@ public final class GroupRecordCodec {
     public static byte[] key(CoordinatorRecord record) {
         if (record instanceof ConsumerRecord consumer) {
             return ConsumerRecordCodec.key(consumer);
+        }
+        if (record instanceof ShareRecord share) {
+            return ShareRecordCodec.key(share);
         }
         if (record instanceof GroupRecord.OffsetCommitted committed) {
             return offsetKey(committed.groupId(), committed.partition());
@@ -50,6 +54,9 @@ public final class GroupRecordCodec {
     public static byte @Nullable [] value(CoordinatorRecord record) {
         if (record instanceof ConsumerRecord consumer) {
             return ConsumerRecordCodec.value(consumer);
+        }
+        if (record instanceof ShareRecord share) {
+            return ShareRecordCodec.value(share);
         }
         if (record instanceof GroupRecord.OffsetCommitted committed) {
             return OffsetCommitFormat.write(committed.offset());
@@ -74,7 +81,10 @@ public final class GroupRecordCodec {
         return switch (kind) {
             case OLD_OFFSET_KEY, OFFSET_KEY -> Optional.of(offset(in, value));
             case GROUP_KEY -> Optional.of(group(in, value));
-            default -> ConsumerRecordCodec.read(kind, in, value).map(CoordinatorRecord.class::cast);
+            default ->
+                ConsumerRecordCodec.read(kind, in, value)
+                        .map(CoordinatorRecord.class::cast)
+                        .or(() -> ShareRecordCodec.read(kind, in, value));
         };
     }
 

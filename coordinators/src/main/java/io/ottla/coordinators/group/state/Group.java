@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
  * records; the same records in the same order give the same group to the next coordinator.
  *
  * <p>This is the whole of what the coordinator's runtime knows of a group. It speaks the consumer protocol (KIP-848) or the classic one,
- * and {@link Migration} leads from one to the other; offsets do not care. Another kind of group is another {@link GroupMembership} here.
+ * and {@link Migration} leads from one to the other; offsets do not care. Other kinds of groups are {@link SeparateMemberships}.
  */
 public final class Group implements Entity {
     private static final String DEAD = GroupPhase.DEAD.label();
@@ -36,12 +36,14 @@ public final class Group implements Entity {
     private final ConsumerProtocol consumerProtocol;
     private final Migration migration;
     private final MixedMembers mixed;
+    private final SeparateMemberships separate;
     private final GroupOffsets offsets = new GroupOffsets();
     private final OffsetRequests offsetRequests;
 
     /** A group that nobody knows yet. */
-    public Group(String id, GroupLimits limits, ConsumerContext context) {
+    public Group(String id, GroupLimits limits, ConsumerContext context, SeparateContexts others) {
         this.id = id;
+        this.separate = new SeparateMemberships(id, others);
         this.context = context;
         this.classic = new ClassicGroup(id, limits);
         this.consumers = new ConsumerGroup(id, context.load());
@@ -69,6 +71,10 @@ public final class Group implements Entity {
 
     /** How many generations it has had, or the epoch it is in. */
     public int generationId() {
+        SeparateMembership other = separate.stored();
+        if (other != null) {
+            return other.epoch();
+        }
         return consumers.exists() ? consumers.epoch() : classic.generationId;
     }
 
@@ -79,16 +85,25 @@ public final class Group implements Entity {
 
     /** How many members it has. */
     public int size() {
+        SeparateMembership other = separate.stored();
+        if (other != null) {
+            return other.size();
+        }
         return consumers.exists() ? consumers.size() : classic.members.size();
     }
 
     private GroupMembership members() {
+        SeparateMembership other = separate.stored();
+        if (other != null) {
+            return other;
+        }
         return consumers.exists() ? consumerMembership : classic;
     }
 
     @Override
     public long nextDeadlineMs() {
-        return Math.min(classic.nextDeadlineMs, consumers.nextDeadlineMs());
+        SeparateMembership other = separate.stored();
+        return other != null ? other.nextDeadlineMs() : Math.min(classic.nextDeadlineMs, consumers.nextDeadlineMs());
     }
 
     @Override
@@ -97,6 +112,7 @@ public final class Group implements Entity {
                 && classic.members.pending.isEmpty()
                 && !classic.isStored()
                 && !consumers.exists()
+                && separate.stored() == null
                 && offsets.isEmpty();
     }
 
@@ -115,7 +131,10 @@ public final class Group implements Entity {
     @Override
     public void heardOf(CoordinatorCommand command, Moment now) {
         String memberId = ((GroupCommand) command).memberId();
-        if (consumers.exists()) {
+        SeparateMembership other = separate.stored();
+        if (other != null) {
+            other.heardOf(memberId, now);
+        } else if (consumers.exists()) {
             int sessionTimeoutMs = context.settings().get().sessionTimeoutMs();
             consumers
                     .member(memberId)
@@ -127,6 +146,10 @@ public final class Group implements Entity {
 
     @Override
     public Outcome onTime(Moment now) {
+        SeparateMembership other = separate.stored();
+        if (other != null) {
+            return other.onTime(now);
+        }
         Outcome outcome = consumers.nextDeadlineMs() <= now.steadyMs() ? consumerProtocol.onTime(now) : Outcome.NOTHING;
         return classic.nextDeadlineMs <= now.steadyMs() ? outcome.and(classic.onTime(now)) : outcome;
     }
@@ -134,6 +157,7 @@ public final class Group implements Entity {
     @Override
     public void start(Moment now) {
         classic.start(now);
+        separate.start(now);
         consumers.start(now, context.settings().get().sessionTimeoutMs());
     }
 
@@ -141,7 +165,7 @@ public final class Group implements Entity {
     public void replay(CoordinatorRecord record) {
         if (record instanceof ConsumerRecord consumerRecord) {
             consumers.replay(consumerRecord);
-        } else {
+        } else if (!separate.replay(record)) {
             ((GroupRecord) record).replayIn(this);
         }
         boolean known = classic.isStored() || !offsets.isEmpty();
@@ -155,6 +179,7 @@ public final class Group implements Entity {
     @Override
     public Outcome onRefused(Outcome outcome, Moment now) {
         consumers.refused();
+        separate.refused();
         boolean generation =
                 outcome.records().stream().anyMatch(record -> record instanceof GroupRecord.GenerationStored);
         return generation && !consumers.exists() ? classic.onRefused(now) : Outcome.NOTHING;
@@ -163,12 +188,16 @@ public final class Group implements Entity {
     @Override
     public List<Answer<?>> abandon(Errors error) {
         consumers.stop();
+        separate.stop();
         Outcome.Builder out = new Outcome.Builder();
         classic.members.all().forEach(member -> classic.rebalance.dismiss(member, error, out));
         return out.build().answers();
     }
 
     Outcome join(GroupCommand.Join join, Moment now) {
+        if (separate.stored() != null) {
+            return Outcome.answer(join.reply(), JoinResult.failed(Errors.INCONSISTENT_GROUP_PROTOCOL, join.memberId()));
+        }
         if (!consumers.exists()) {
             return classic.join(join, now);
         }
@@ -198,14 +227,14 @@ public final class Group implements Entity {
 
     Outcome describe(GroupCommand.Describe describe) {
         return Outcome.answer(
-                describe.reply(), consumers.exists() ? GroupDescription.notClassic(id) : classic.describe());
+                describe.reply(), members() == classic ? classic.describe() : GroupDescription.notClassic(id));
     }
 
     Outcome consumerHeartbeat(ConsumerGroupCommand.Heartbeat heartbeat, Moment now) {
         if (consumers.exists()) {
             return consumerProtocol.heartbeat(heartbeat.ask(), heartbeat.reply(), now);
         }
-        boolean joins = heartbeat.ask().memberEpoch() == 0;
+        boolean joins = heartbeat.ask().memberEpoch() == 0 && separate.stored() == null;
         if (joins && !classic.hasMembers()) {
             return takeOver(consumerProtocol.heartbeat(heartbeat.ask(), heartbeat.reply(), now));
         }
@@ -256,8 +285,19 @@ public final class Group implements Entity {
     }
 
     private GroupError notConsumers() {
-        String what = classic.phase == GroupPhase.DEAD ? " not found." : " is not a consumer group.";
+        return notOfKind(GroupListing.CONSUMER);
+    }
+
+    /** The error for a request that needs a group of this kind. */
+    GroupError notOfKind(String kind) {
+        String what = state().equals(DEAD) ? " not found." : " is not a " + kind + " group.";
         return GroupError.of(Errors.GROUP_ID_NOT_FOUND, "Group " + id + what);
+    }
+
+    /** The group as a share group; empty if it is none. With {@code creates}, a group that does not exist may become one. */
+    Optional<ShareMembership> asShareGroup(boolean creates) {
+        boolean fits = separate.stored() instanceof ShareMembership || (creates && isVacant());
+        return fits ? Optional.of(separate.shares()) : Optional.empty();
     }
 
     Outcome commit(GroupCommand.CommitOffsets commit, Moment now) {
@@ -272,7 +312,10 @@ public final class Group implements Entity {
         return offsetRequests.delete(delete, members());
     }
 
-    Outcome delete(GroupCommand.Delete delete) {
+    Outcome delete(GroupCommand.Delete delete, Moment now) {
+        if (separate.stored() instanceof ShareMembership shares) {
+            return shares.jobs.deleteGroup(delete.reply(), now);
+        }
         String state = state();
         if (state.equals(EMPTY)) {
             return offsetRequests.deleteGroup(delete, members());
@@ -281,6 +324,9 @@ public final class Group implements Entity {
     }
 
     Outcome expire(Moment now) {
+        if (separate.stored() instanceof ShareMembership shares) {
+            return shares.jobs.forgetDeletedTopics();
+        }
         return offsetRequests.expire(members(), state().equals(EMPTY), now);
     }
 

@@ -17,6 +17,7 @@ import org.apache.kafka.common.utils.Bytes;
 /** A command for a group. Each gets exactly one reply. */
 public sealed interface GroupCommand extends CoordinatorCommand
         permits ConsumerGroupCommand,
+                ShareGroupCommand,
                 GroupCommand.Join,
                 GroupCommand.Sync,
                 GroupCommand.Heartbeat,
@@ -269,7 +270,7 @@ public sealed interface GroupCommand extends CoordinatorCommand
 
         @Override
         public Outcome decideIn(Group group, Moment now) {
-            return group.delete(this);
+            return group.delete(this, now);
         }
 
         @Override

@@ -7,7 +7,7 @@ import io.ottla.coordinators.runtime.state.EntityListing;
  *
  * @param protocolType for example {@code consumer}; empty when it has none
  * @param state where it stands, as clients call it
- * @param kind {@link #CLASSIC} or {@link #CONSUMER}
+ * @param kind one of the constants here
  */
 public record GroupListing(String groupId, String protocolType, String state, String kind) implements EntityListing {
     /** The kind of group that the classic protocol makes. */
@@ -15,6 +15,9 @@ public record GroupListing(String groupId, String protocolType, String state, St
 
     /** The kind of group that the consumer protocol (KIP-848) makes. */
     public static final String CONSUMER = "consumer";
+
+    /** A share group (KIP-932). */
+    public static final String SHARE = "share";
 
     @Override
     public String id() {

@@ -6,8 +6,7 @@ import java.util.OptionalLong;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The view that a group and its offsets have of the rebalance protocol. A group uses one protocol at a time. Another
- * protocol (KIP-932, KIP-1071) needs an implementation in {@link Group}, with its own commands and records.
+ * The view that a group and its offsets have of the rebalance protocol. A group uses one protocol at a time.
  */
 interface GroupMembership {
     /** The kind of group, as clients call it. */

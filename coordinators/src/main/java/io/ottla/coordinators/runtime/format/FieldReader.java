@@ -2,8 +2,12 @@ package io.ottla.coordinators.runtime.format;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Bytes;
 
@@ -85,6 +89,25 @@ public final class FieldReader {
             throw new MalformedRecordException(claimed + " elements in " + in.remaining() + " bytes");
         }
         return claimed;
+    }
+
+    /** An array with a variable length; null counts as empty. */
+    public <T> List<T> array(Supplier<T> element) {
+        int count = count(Math.max(0, unsignedVarint() - 1));
+        List<T> elements = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            elements.add(element.get());
+        }
+        return Collections.unmodifiableList(elements);
+    }
+
+    /** An array of structures. The tagged fields at the end of each are skipped. */
+    public <T> List<T> structs(Supplier<T> fields) {
+        return array(() -> {
+            T element = fields.get();
+            taggedFields(tag -> {});
+            return element;
+        });
     }
 
     /** Seven bits a byte, the lowest first; the top bit says that more follow. */

@@ -5,7 +5,9 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Bytes;
 
@@ -72,6 +74,21 @@ public final class FieldWriter {
     /** Bytes with a length of four bytes. */
     public FieldWriter bytes(Bytes value) {
         return int32(value.get().length).raw(value.get());
+    }
+
+    /** An array with a variable length. */
+    public <T> FieldWriter array(Collection<T> elements, Consumer<T> element) {
+        unsignedVarint(elements.size() + 1);
+        elements.forEach(element);
+        return this;
+    }
+
+    /** An array of structures without tagged fields. */
+    public <T> FieldWriter structs(Collection<T> elements, Consumer<T> fields) {
+        return array(elements, element -> {
+            fields.accept(element);
+            unsignedVarint(0);
+        });
     }
 
     /** Seven bits a byte, the lowest first; the top bit says that more follow. */

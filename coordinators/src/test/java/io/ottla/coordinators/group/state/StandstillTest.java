@@ -16,7 +16,7 @@ class StandstillTest {
     private static final int SESSION_MS = 10_000;
 
     private final List<Turns.Write> log = new ArrayList<>();
-    private final Group group = new Group(TestGroup.ID, TestGroup.LIMITS, TestGroups.CONTEXT);
+    private final Group group = new Group(TestGroup.ID, TestGroup.LIMITS, TestGroups.CONTEXT, TestGroups.NO_OTHERS);
     private final Turns turns = new Turns(group, new HeldLog(), 5_000);
     private long nowMs = 1_000_000;
 

@@ -48,7 +48,7 @@ final class TestGroup {
 
     TestGroup(GroupLimits limits) {
         this.limits = limits;
-        this.group = new Group(ID, limits, context);
+        this.group = new Group(ID, limits, context, TestGroups.NO_OTHERS);
         group.start(now());
     }
 
@@ -89,7 +89,7 @@ final class TestGroup {
     }
 
     Group replayed() {
-        Group other = new Group(ID, limits, context);
+        Group other = new Group(ID, limits, context, TestGroups.NO_OTHERS);
         log.forEach(other::replay);
         return other;
     }

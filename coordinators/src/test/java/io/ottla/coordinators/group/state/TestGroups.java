@@ -4,6 +4,7 @@ import io.ottla.coordinators.group.state.assignor.Assignors;
 import io.ottla.coordinators.group.state.consumer.ConsumerContext;
 import io.ottla.coordinators.group.state.consumer.ConsumerSettings;
 import io.ottla.coordinators.group.state.consumer.MemberLoad;
+import io.ottla.coordinators.group.state.share.ShareContext;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -34,6 +35,14 @@ public final class TestGroups {
 
     /** A cluster without topics. */
     public static final ConsumerContext CONTEXT = new ConsumerContext(() -> SETTINGS, () -> TestTopics.EMPTY, NO_LOAD);
+
+    /** For groups that never become another kind. */
+    public static final SeparateContexts NO_OTHERS = new SeparateContexts() {
+        @Override
+        public ShareContext shares(String groupId) {
+            throw new AssertionError(groupId + " is not to be a share group");
+        }
+    };
 
     private TestGroups() {}
 }

@@ -66,7 +66,10 @@ final class Coordination {
                         world,
                         partition,
                         id -> new Group(
-                                id, GROUPS, new ConsumerContext(() -> CONSUMERS, () -> TOPICS, TestGroups.NO_LOAD))));
+                                id,
+                                GROUPS,
+                                new ConsumerContext(() -> CONSUMERS, () -> TOPICS, TestGroups.NO_LOAD),
+                                TestGroups.NO_OTHERS)));
             default -> Optional.empty();
         };
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.ObjIntConsumer;
 import org.apache.kafka.common.Uuid;
 
@@ -61,6 +62,25 @@ public final class PartitionSet {
     /** How many partitions it has. */
     public int size() {
         return byTopic.values().stream().mapToInt(BitSet::cardinality).sum();
+    }
+
+    /** The partitions of both sets. */
+    public PartitionSet plus(PartitionSet other) {
+        Builder union = new Builder();
+        forEach(union::add);
+        other.forEach(union::add);
+        return union.build();
+    }
+
+    /** Its partitions that pass a test of topic id and number. */
+    public PartitionSet filter(BiPredicate<Uuid, Integer> keeps) {
+        Builder kept = new Builder();
+        forEach((topic, number) -> {
+            if (keeps.test(topic, number)) {
+                kept.add(topic, number);
+            }
+        });
+        return kept.build();
     }
 
     /** Visits every partition. */

@@ -9,47 +9,47 @@ import java.util.Map;
  * The members' deadlines for sending a heartbeat, revoking partitions and rejoining. All times are milliseconds on the
  * monotonic clock.
  */
-final class Deadlines {
+public final class Deadlines {
     private final Map<String, Long> sessions = new HashMap<>();
     private final Map<String, Long> expected = new HashMap<>();
 
     /** A lower bound of all of them. */
     private long next = Long.MAX_VALUE;
 
-    void heardOf(String memberId, long untilMs) {
+    public void heardOf(String memberId, long untilMs) {
         sessions.put(memberId, untilMs);
         next = Math.min(next, untilMs);
     }
 
     /** Something is expected of the member; a time set before stays. */
-    void expect(String memberId, long untilMs) {
+    public void expect(String memberId, long untilMs) {
         if (expected.putIfAbsent(memberId, untilMs) == null) {
             next = Math.min(next, untilMs);
         }
     }
 
     /** Nothing is expected of the member any more. */
-    void fulfilled(String memberId) {
+    public void fulfilled(String memberId) {
         expected.remove(memberId);
     }
 
-    void forget(String memberId) {
+    public void forget(String memberId) {
         sessions.remove(memberId);
         expected.remove(memberId);
     }
 
-    void takeAll(Deadlines other) {
+    public void takeAll(Deadlines other) {
         sessions.putAll(other.sessions);
         expected.putAll(other.expected);
         next = Math.min(next, other.next);
     }
 
-    long next() {
+    public long next() {
         return next;
     }
 
     /** Whose time is up; nothing is due of them afterwards. */
-    List<String> takeOverdue(long nowMs) {
+    public List<String> takeOverdue(long nowMs) {
         List<String> overdue = new ArrayList<>();
         sessions.forEach((memberId, until) -> {
             if (until <= nowMs || expected.getOrDefault(memberId, Long.MAX_VALUE) <= nowMs) {

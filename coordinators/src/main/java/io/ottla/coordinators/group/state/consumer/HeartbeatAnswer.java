@@ -29,7 +29,8 @@ public record HeartbeatAnswer(
         return new HeartbeatAnswer(refusal.error(), refusal.message(), "", 0, 0, Optional.empty());
     }
 
-    static HeartbeatAnswer left(String memberId, int memberEpoch) {
+    /** The answer to a member that has left. */
+    public static HeartbeatAnswer left(String memberId, int memberEpoch) {
         return new HeartbeatAnswer(Errors.NONE, Optional.empty(), memberId, memberEpoch, 0, Optional.empty());
     }
 }

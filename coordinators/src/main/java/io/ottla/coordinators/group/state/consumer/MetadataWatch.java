@@ -10,7 +10,7 @@ import java.util.SortedSet;
  * Notices when the topics of a group change. Looking is cheap as long as the metadata stays the same, as it does between most
  * heartbeats; a new coordinator looks once.
  */
-final class MetadataWatch {
+public final class MetadataWatch {
     private static final long NEVER = -1L;
     private static final long PRIME = 0x100000001b3L;
     private static final long SEED = 0xcbf29ce484222325L;
@@ -19,31 +19,31 @@ final class MetadataWatch {
     private long namesMatched = NEVER;
     private long matchedAtMs;
 
-    boolean hasSeen(TopicsView topics) {
+    public boolean hasSeen(TopicsView topics) {
         return seen == topics.version();
     }
 
-    void saw(TopicsView topics) {
+    public void saw(TopicsView topics) {
         seen = topics.version();
     }
 
     /** Whether patterns are as they would be if they were matched again. */
-    boolean hasMatched(TopicsView topics, int refreshMs, long nowMs) {
+    public boolean hasMatched(TopicsView topics, int refreshMs, long nowMs) {
         return namesMatched == topics.namesVersion() && nowMs - matchedAtMs < refreshMs;
     }
 
-    void matched(TopicsView topics, long nowMs) {
+    public void matched(TopicsView topics, long nowMs) {
         namesMatched = topics.namesVersion();
         matchedAtMs = nowMs;
     }
 
-    void forget() {
+    public void forget() {
         seen = NEVER;
         namesMatched = NEVER;
     }
 
     /** A number that stands for everything about these topics that assignments depend on; 0 for no topics. */
-    static long hash(SortedSet<String> names, TopicsView topics) {
+    public static long hash(SortedSet<String> names, TopicsView topics) {
         long hash = 0;
         for (String name : names) {
             Optional<TopicFacts> topic = topics.topic(name);

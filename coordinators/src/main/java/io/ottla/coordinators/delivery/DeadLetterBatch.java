@@ -1,0 +1,164 @@
+package io.ottla.coordinators.delivery;
+
+import io.ottla.coordinators.delivery.state.DeliveryRules;
+import io.ottla.coordinators.delivery.state.Run;
+import io.ottla.coordinators.delivery.state.Standing;
+import io.ottla.storage.LogView;
+import io.ottla.storage.ReadResult;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.AbstractRecords;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.CloseableIterator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The dead letters of some failed records (KIP-1191).
+ *
+ * @param covered the offsets that they stand for
+ */
+record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
+    private static final int MAX_LETTERS = 1_000;
+    private static final int MAX_BYTES = 256 * 1024;
+    private static final String HEADER = "__dlq.errors.";
+
+    /** Where the records have failed. */
+    record Origin(String group, TopicPartition partition, DeliveryRules rules) {}
+
+    /**
+     * The letters of the first failed records; it waits for the disk. A record that the log has lost gets a letter without its content.
+     *
+     * @param maxBatchBytes what the dead-letter topic takes; the first letter is written whatever its size
+     * @return empty if the log has changed meanwhile
+     */
+    static Optional<DeadLetterBatch> of(Origin origin, List<Run> failed, LogView log, int maxBatchBytes, long wallMs) {
+        long first = failed.get(0).first();
+        long last = Long.MAX_VALUE;
+        RecordBatch source = null;
+        if (origin.rules().copiesRecords() && first < log.logStartOffset()) {
+            last = log.logStartOffset() - 1;
+        } else if (origin.rules().copiesRecords() && first < log.logEndOffset()) {
+            Optional<MemoryRecords> read = read(log, first);
+            if (read.isEmpty()) {
+                return Optional.empty();
+            }
+            source = read.get().firstBatch();
+            last = source == null ? last : source.lastOffset();
+        }
+        // The letters are compressed as their records were, so that what fitted into the source also fits here.
+        Compression compression = source == null
+                ? Compression.NONE
+                : Compression.of(source.compressionType()).build();
+        try (MemoryRecordsBuilder letters =
+                        MemoryRecords.builder(ByteBuffer.allocate(1024), compression, TimestampType.CREATE_TIME, 0L);
+                CloseableIterator<Record> records = source == null
+                        ? CloseableIterator.wrap(Collections.emptyIterator())
+                        : source.streamingIterator(BufferSupplier.NO_CACHING)) {
+            Writer writer = new Writer(origin, letters, records, Math.min(MAX_BYTES, maxBatchBytes / 2), wallMs);
+            for (Run run : failed) {
+                if (run.first() > last || !writer.add(run.within(first, last))) {
+                    break;
+                }
+            }
+            return Optional.of(new DeadLetterBatch(letters.build(), writer.covered));
+        }
+    }
+
+    private static Optional<MemoryRecords> read(LogView log, long offset) {
+        if (!(log.read(offset, 1, log.logEndOffset(), true) instanceof ReadResult.Read read)) {
+            return Optional.empty();
+        }
+        try {
+            ByteBuffer bytes = ByteBuffer.allocate(read.slice().length());
+            read.slice().copyTo(bytes);
+            return read.slice().isOutdated()
+                    ? Optional.empty()
+                    : Optional.of(MemoryRecords.readableRecords(bytes.flip()));
+        } finally {
+            read.slice().release();
+        }
+    }
+
+    private static final class Writer {
+        final List<Run> covered = new ArrayList<>();
+        private final Origin origin;
+        private final MemoryRecordsBuilder letters;
+        private final Iterator<Record> records;
+        private final long wallMs;
+        private @Nullable Record ahead;
+        private long room;
+
+        Writer(Origin origin, MemoryRecordsBuilder letters, Iterator<Record> records, int room, long wallMs) {
+            this.origin = origin;
+            this.letters = letters;
+            this.records = records;
+            this.room = room;
+            this.wallMs = wallMs;
+        }
+
+        /** Returns whether all letters of the run have fitted. */
+        boolean add(Run run) {
+            long offset = run.first();
+            while (offset <= run.last() && letters.numRecords() < MAX_LETTERS) {
+                SimpleRecord letter = letter(offset, run.standing(), recordAt(offset));
+                room -= AbstractRecords.estimateSizeInBytes(
+                        RecordBatch.CURRENT_MAGIC_VALUE, CompressionType.NONE, List.of(letter));
+                if (room < 0 && letters.numRecords() > 0) {
+                    break;
+                }
+                letters.append(letter);
+                offset++;
+            }
+            if (offset > run.first()) {
+                covered.add(run.within(run.first(), offset - 1));
+            }
+            return offset > run.last();
+        }
+
+        private @Nullable Record recordAt(long offset) {
+            while ((ahead == null || ahead.offset() < offset) && records.hasNext()) {
+                ahead = records.next();
+            }
+            return ahead != null && ahead.offset() == offset ? ahead : null;
+        }
+
+        private SimpleRecord letter(long offset, Standing standing, @Nullable Record record) {
+            boolean rejected = standing.rejected()
+                    || standing.deliveryCount() < origin.rules().deliveryLimit();
+            List<Header> headers = new ArrayList<>(record == null ? List.of() : List.of(record.headers()));
+            headers.add(header("topic", origin.partition().topic()));
+            headers.add(header("partition", origin.partition().partition()));
+            headers.add(header("offset", offset));
+            headers.add(header("group", origin.group()));
+            headers.add(header("delivery.count", standing.deliveryCount()));
+            headers.add(header(
+                    "message",
+                    rejected ? "A worker rejected the record." : "The record reached the delivery count limit."));
+            return new SimpleRecord(
+                    wallMs,
+                    record == null ? null : record.key(),
+                    record == null ? null : record.value(),
+                    headers.toArray(Header[]::new));
+        }
+
+        private static Header header(String name, Object value) {
+            return new RecordHeader(HEADER + name, value.toString().getBytes(StandardCharsets.UTF_8));
+        }
+    }
+}

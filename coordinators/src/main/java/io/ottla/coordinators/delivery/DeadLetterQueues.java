@@ -1,0 +1,104 @@
+package io.ottla.coordinators.delivery;
+
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.TopicBatchLimit;
+import io.ottla.actors.controller.Controller.NewTopic;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.node.CoordinationContext;
+import io.ottla.actors.partition.AppendReply;
+import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.Uptime;
+import io.ottla.coordinators.share.RemoteShares;
+import io.ottla.storage.append.AppendOrigin;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/** Writes dead letters to their topics, on whichever node leads them. Thread-safe. */
+final class DeadLetterQueues {
+    private static final String ENABLE = "errors.deadletterqueue.group.enable";
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private final CoordinationContext context;
+    private final RemoteShares remote;
+
+    DeadLetterQueues(CoordinationContext context, RemoteShares remote) {
+        this.context = context;
+        this.remote = remote;
+    }
+
+    /** The largest batch that a topic takes, in bytes. */
+    int maxBatchBytes(String topic) {
+        return new TopicBatchLimit(
+                        topic, context.node().settings(), context.node().metadata())
+                .getAsInt();
+    }
+
+    /** Why letters cannot go to this topic now. A missing topic is created if the broker's settings say so. */
+    Optional<String> obstacle(String topic) {
+        BrokerSettings settings = context.node().settings().get();
+        MetadataImage image = context.node().metadata().image();
+        String prefix = settings.getString("errors.deadletterqueue.topic.name.prefix");
+        if (!topic.startsWith(prefix) || !Topic.isValid(topic)) {
+            return Optional.of("its name must be valid and begin with '" + prefix + "'");
+        }
+        if (image.topics().topic(topic).isPresent()) {
+            boolean enabled = Boolean.parseBoolean(image.config(ConfigResource.topic(topic))
+                    .getOrDefault(ENABLE, "")
+                    .strip());
+            return enabled ? Optional.empty() : Optional.of("it needs the setting " + ENABLE + "=true");
+        }
+        if (settings.getBoolean("errors.deadletterqueue.auto.create.topics.enable")) {
+            NewTopic wanted = new NewTopic(topic, -1, -1, Map.of(), Map.of(ENABLE, "true"));
+            CompletionStage<?> unused = context.controller().createTopics(List.of(wanted), false, PATIENCE);
+        }
+        return Optional.of("it does not exist");
+    }
+
+    /** Appends letters with {@code acks=all}. Those of one source partition go to one partition, as long as that has a leader. */
+    void append(String topic, int sourcePartition, MemoryRecords letters, Reply<Errors> reply) {
+        List<PartitionImage> all = context.node()
+                .metadata()
+                .image()
+                .topics()
+                .topic(topic)
+                .map(image -> List.copyOf(image.partitions()))
+                .orElse(List.of());
+        Optional<PartitionImage> target = IntStream.range(0, all.size())
+                .mapToObj(step -> all.get((sourcePartition + step) % all.size()))
+                .filter(PartitionImage::hasLeader)
+                .findFirst();
+        if (target.isEmpty()) {
+            reply.complete(Errors.LEADER_NOT_AVAILABLE);
+            return;
+        }
+        TopicPartition partition = new TopicPartition(topic, target.get().partition());
+        PartitionHandle here = context.partitions().find(partition);
+        if (target.get().leader() != context.node().nodeId()) {
+            remote.produce(target.get().leader(), partition, letters, reply);
+        } else if (here == null) {
+            reply.complete(Errors.NOT_LEADER_OR_FOLLOWER);
+        } else {
+            here.tell(new Partition.Append(
+                    letters,
+                    (short) -1,
+                    AppendOrigin.CLIENT,
+                    -1,
+                    null,
+                    Uptime.ms() + PATIENCE.toMillis(),
+                    answer -> reply.complete(
+                            answer instanceof AppendReply.Refused refused ? refused.error() : Errors.NONE)));
+        }
+    }
+}

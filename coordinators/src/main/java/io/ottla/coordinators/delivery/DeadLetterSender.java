@@ -1,0 +1,121 @@
+package io.ottla.coordinators.delivery;
+
+import io.ottla.actors.time.Backoff;
+import io.ottla.coordinators.delivery.state.DeliveryRules;
+import io.ottla.coordinators.delivery.state.Run;
+import io.ottla.coordinators.delivery.state.SharePartition;
+import io.ottla.coordinators.delivery.state.Stall;
+import io.ottla.storage.LogView;
+import io.ottla.storage.StorageException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Sends the dead letters of one share partition, a batch at a time, and never gives up. Used by its actor alone. */
+final class DeadLetterSender {
+    private static final Backoff BACKOFF = new Backoff(50, 2_000);
+
+    private final SharePartitionHandle handle;
+    private final SharePartition partition;
+    private final DeliveryContext context;
+    private boolean sending;
+    private long pauseMs;
+    private long retryAtMs = Long.MAX_VALUE;
+    private long written;
+    private Optional<Stall> stall = Optional.empty();
+
+    DeadLetterSender(SharePartitionHandle handle, SharePartition partition, DeliveryContext context) {
+        this.handle = handle;
+        this.partition = partition;
+        this.context = context;
+    }
+
+    /** Sends the next letters, unless some are under way or the last attempt was just now. */
+    void sendIfDue(LogView log, DeliveryRules rules, long nowMs) {
+        if (sending || (retryAtMs != Long.MAX_VALUE && nowMs < retryAtMs)) {
+            return;
+        }
+        retryAtMs = Long.MAX_VALUE;
+        List<Run> failed = partition.failed();
+        String topic = rules.deadLetterTopic();
+        if (failed.isEmpty() || topic.isEmpty()) {
+            partition.buried(failed, partition.loads(), nowMs);
+            stall = Optional.empty();
+            return;
+        }
+        try {
+            context.deadLetters()
+                    .obstacle(topic)
+                    .ifPresentOrElse(why -> failed(topic, why, nowMs), () -> send(failed, log, rules, nowMs));
+        } catch (StorageException | KafkaException unreadable) {
+            failed(
+                    topic,
+                    "the record at offset " + failed.get(0).first() + " cannot be read: " + unreadable.getMessage(),
+                    nowMs);
+        }
+    }
+
+    private void send(List<Run> failed, LogView log, DeliveryRules rules, long nowMs) {
+        String topic = rules.deadLetterTopic();
+        DeadLetterBatch.Origin origin = new DeadLetterBatch.Origin(
+                handle.id.group(), handle.replica.id().topicPartition(), rules);
+        Optional<DeadLetterBatch> batch = DeadLetterBatch.of(
+                origin,
+                failed,
+                log,
+                context.deadLetters().maxBatchBytes(topic),
+                context.clock().millis());
+        if (batch.isEmpty()) {
+            retryAtMs = nowMs + BACKOFF.firstMs();
+            return;
+        }
+        sending = true;
+        int load = partition.loads();
+        context.counters().add(ShareCounters.Event.DEAD_LETTER_WRITE, 1);
+        context.deadLetters()
+                .append(
+                        topic,
+                        handle.id.partition(),
+                        batch.get().records(),
+                        error -> handle.tell(new SharePartitionActor.LettersAnswered(
+                                topic, batch.get().covered(), load, error)));
+    }
+
+    void answered(SharePartitionActor.LettersAnswered answer, long nowMs) {
+        sending = false;
+        if (answer.error() != Errors.NONE) {
+            failed(answer.topic(), "it answers " + answer.error(), nowMs);
+            return;
+        }
+        long letters = answer.covered().stream().mapToLong(Run::size).sum();
+        written += letters;
+        context.counters().add(ShareCounters.Event.DEAD_LETTER, letters);
+        pauseMs = 0;
+        stall = Optional.empty();
+        partition.buried(answer.covered(), answer.load(), nowMs);
+    }
+
+    private void failed(String topic, String why, long nowMs) {
+        context.counters().add(ShareCounters.Event.FAILED_DEAD_LETTER_WRITE, 1);
+        pauseMs = BACKOFF.nextMs(pauseMs);
+        retryAtMs = nowMs + pauseMs;
+        stall = Optional.of(new Stall(
+                "its dead letters cannot be written to " + topic + ": " + why,
+                stall.map(Stall::sinceMs).orElse(nowMs)));
+        // The group may have been reset or deleted, and then no letter is owed.
+        partition.confirm(receipt -> {}, nowMs);
+    }
+
+    long nextDeadlineMs() {
+        return retryAtMs;
+    }
+
+    long written() {
+        return written;
+    }
+
+    Optional<Stall> stall() {
+        return stall;
+    }
+}

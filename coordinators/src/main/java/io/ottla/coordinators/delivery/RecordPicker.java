@@ -1,0 +1,155 @@
+package io.ottla.coordinators.delivery;
+
+import io.ottla.actors.time.Uptime;
+import io.ottla.coordinators.delivery.state.DeliveryRules;
+import io.ottla.coordinators.delivery.state.Selection;
+import io.ottla.coordinators.delivery.state.SharePartition;
+import io.ottla.coordinators.share.state.SharePartitionId;
+import io.ottla.storage.LogSlice;
+import io.ottla.storage.LogView;
+import io.ottla.storage.OffsetAndTimestamp;
+import io.ottla.storage.ReadResult;
+import io.ottla.storage.SlicedBatch;
+import io.ottla.storage.producer.AbortedTransaction;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Fills a fetch from the log of one share partition. It waits for the disk. */
+final class RecordPicker {
+    private static final String BY_DURATION = "by_duration:";
+
+    private final SharePartitionId id;
+    private final SharePartition partition;
+    private final ShareCounters counters;
+
+    /** What came of an attempt. */
+    enum Result {
+        /** No fetch can get anything now. */
+        EXHAUSTED,
+        /** The fetch got records, or does not want those that are there. */
+        DONE,
+        /** Something has changed, and another attempt may succeed. */
+        AGAIN
+    }
+
+    RecordPicker(SharePartitionId id, SharePartition partition, ShareCounters counters) {
+        this.id = id;
+        this.partition = partition;
+        this.counters = counters;
+    }
+
+    /** Where a group without a start offset begins. */
+    static long resetOffset(LogView log, DeliveryRules rules, long wallMs) {
+        long latest = readableEnd(log, rules);
+        if (!rules.offsetReset().startsWith(BY_DURATION)) {
+            return rules.offsetReset().equals("earliest") ? log.logStartOffset() : latest;
+        }
+        Duration age = Duration.parse(rules.offsetReset().substring(BY_DURATION.length()));
+        long sinceMs = age.compareTo(Duration.ofMillis(wallMs)) >= 0 ? 0 : wallMs - age.toMillis();
+        return Math.min(
+                latest,
+                log.offsetForTimestamp(sinceMs).map(OffsetAndTimestamp::offset).orElse(latest));
+    }
+
+    private static long readableEnd(LogView log, DeliveryRules rules) {
+        return rules.committedOnly() ? log.lastStableOffset() : log.highWatermark();
+    }
+
+    Result fill(ShareFetch fetch, FetchBudget budget, LogView log, DeliveryRules rules) {
+        long end = readableEnd(log, rules);
+        partition.logStartsAt(log.logStartOffset(), Uptime.ms());
+        Optional<Selection> found = partition.select(budget.demand(), end);
+        if (found.isEmpty()) {
+            return budget.demand().maxRecords() > 0 ? Result.EXHAUSTED : Result.DONE;
+        }
+        Selection selection = found.get();
+        if (!(log.read(selection.nextOffset(), budget.maxBytes(), end, budget.first())
+                instanceof ReadResult.Read read)) {
+            return Result.AGAIN;
+        }
+        Pick pick = new Pick(selection, read.slice());
+        try {
+            Optional<List<AbortedTransaction>> aborted =
+                    rules.committedOnly() && !read.slice().isEmpty()
+                            ? log.abortedTransactions(selection.nextOffset(), read.slice(), end)
+                            : Optional.of(List.of());
+            if (aborted.isEmpty() || !pick.scan(aborted.get())) {
+                return Result.AGAIN;
+            }
+            return deliver(fetch, budget, pick);
+        } finally {
+            pick.release();
+        }
+    }
+
+    private Result deliver(ShareFetch fetch, FetchBudget budget, Pick pick) {
+        Selection selection = pick.selection;
+        boolean enough = selection.isFull() || pick.slice.length() >= Math.min(budget.minBytes(), budget.maxBytes());
+        if (selection.size() == 0 || !enough) {
+            return partition.skip(selection, Uptime.ms()) ? Result.AGAIN : Result.DONE;
+        }
+        pick.trim();
+        boolean taken = fetch.take(
+                budget,
+                () -> new Delivered(id, Errors.NONE, pick.handOver(), partition.acquire(selection, Uptime.ms())));
+        partition.skip(selection, Uptime.ms());
+        counters.add(ShareCounters.Event.DELIVERED_RECORD, taken ? selection.size() : 0);
+        return taken ? Result.DONE : Result.AGAIN;
+    }
+
+    /** A slice of the log, and the bytes of it that hold the selected records. */
+    private static final class Pick {
+        final Selection selection;
+        LogSlice slice;
+        private int from = -1;
+        private int to;
+        private boolean handedOver;
+
+        Pick(Selection selection, LogSlice slice) {
+            this.selection = selection;
+            this.slice = slice;
+        }
+
+        /** Offers the batches to the selection. Returns false if the log was cut meanwhile. */
+        boolean scan(List<AbortedTransaction> aborted) {
+            slice.visitBatches(batch -> {
+                if (selection.offer(
+                        batch.baseOffset(), batch.lastOffset(), !batch.control() && !isAborted(batch, aborted))) {
+                    from = from < 0 ? batch.position() : from;
+                    to = batch.position() + batch.size();
+                }
+                return !selection.isFull();
+            });
+            return !slice.isOutdated();
+        }
+
+        private static boolean isAborted(SlicedBatch batch, List<AbortedTransaction> aborted) {
+            return batch.transactional()
+                    && aborted.stream()
+                            .anyMatch(transaction -> transaction.producerId() == batch.producerId()
+                                    && transaction.firstOffset() <= batch.lastOffset()
+                                    && batch.baseOffset() <= transaction.lastOffset());
+        }
+
+        /** Cuts the slice to the selected batches, and loads them so that sending them blocks no event loop. */
+        void trim() {
+            slice = slice.narrow(from, to);
+            if (slice.isCold()) {
+                slice.readAhead();
+            }
+        }
+
+        LogSlice handOver() {
+            handedOver = true;
+            return slice;
+        }
+
+        void release() {
+            if (!handedOver) {
+                slice.release();
+            }
+        }
+    }
+}

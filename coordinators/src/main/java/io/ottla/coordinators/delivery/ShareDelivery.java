@@ -1,0 +1,102 @@
+package io.ottla.coordinators.delivery;
+
+import io.ottla.actors.health.WarningSource;
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.WarningKind;
+import io.ottla.actors.node.CoordinationContext;
+import io.ottla.coordinators.share.RemoteShares;
+import io.ottla.coordinators.share.ShareStates;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** The way to a node's share sessions, share partitions and share coordinators. Thread-safe. */
+public final class ShareDelivery implements WarningSource {
+    final SharePartitions partitions;
+    private final DeliveryContext context;
+    private final RemoteShares remote;
+    private final Map<Key, ShareSession> sessions = new ConcurrentHashMap<>();
+
+    private record Key(String group, String member) {}
+
+    /** The delivery of a node, which reaches other nodes by {@code remote}. It starts no thread until a member fetches. */
+    public ShareDelivery(CoordinationContext node, ShareStates states, RemoteShares remote) {
+        this.remote = remote;
+        this.context = new DeliveryContext(
+                node.node(), states, new DeadLetterQueues(node, remote), new ShareCounters(), node.clock());
+        this.partitions = new SharePartitions(context);
+    }
+
+    /** A new session of a member, in the place of its earlier one; empty if the node has {@code group.share.max.share.sessions}. */
+    public synchronized Optional<ShareSession> open(String group, String member) {
+        Key key = new Key(group, member);
+        if (!sessions.containsKey(key)
+                && sessions.size() >= context.node().settings().get().getInt("group.share.max.share.sessions")) {
+            return Optional.empty();
+        }
+        ShareSession session = new ShareSession(group, member, this, context.rules(group));
+        ShareSession earlier = sessions.get(key);
+        if (earlier != null) {
+            session.replace(earlier);
+        }
+        sessions.put(key, session);
+        return Optional.of(session);
+    }
+
+    /** The session of a member. */
+    public Optional<ShareSession> session(String group, String member) {
+        return Optional.ofNullable(sessions.get(new Key(group, member)));
+    }
+
+    void forget(ShareSession session) {
+        sessions.remove(new Key(session.group, session.member), session);
+        counters().add(ShareCounters.Event.SESSION_EVICTION, 1);
+    }
+
+    /** The stored states. */
+    public ShareStates states() {
+        return context.states();
+    }
+
+    /** The requests to other nodes. */
+    public RemoteShares remote() {
+        return remote;
+    }
+
+    /** What has happened since the node started. */
+    public ShareCounters counters() {
+        return context.counters();
+    }
+
+    /** How many sessions there are. */
+    public int sessionCount() {
+        return sessions.size();
+    }
+
+    /** How many partitions all sessions together fetch from. */
+    public long sessionPartitionCount() {
+        return sessions.values().stream()
+                .mapToLong(ShareSession::partitionCount)
+                .sum();
+    }
+
+    /** The share partitions that this node leads and that members use or that owe dead letters. Waits for no actor. */
+    public List<SharePartitionStats> stats() {
+        return partitions.stats();
+    }
+
+    @Override
+    public void look(long nowMs, Consumer<Finding> found) {
+        for (SharePartitionStats stats : stats()) {
+            stats.stall()
+                    .ifPresent(stall -> found.accept(new Finding(
+                            WarningKind.STALLED_QUEUE,
+                            stats.partition() + " in group " + stats.group(),
+                            stats.partition(),
+                            stall.reason(),
+                            nowMs - stall.sinceMs())));
+        }
+    }
+}

@@ -1,0 +1,250 @@
+package io.ottla.coordinators.delivery;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import io.ottla.actors.partition.PartitionView;
+import io.ottla.actors.partition.ViewListener;
+import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.Uptime;
+import io.ottla.coordinators.delivery.state.Acknowledgement;
+import io.ottla.coordinators.delivery.state.DeliveryRules;
+import io.ottla.coordinators.delivery.state.Receipt;
+import io.ottla.coordinators.delivery.state.Run;
+import io.ottla.coordinators.delivery.state.SharePartition;
+import io.ottla.coordinators.delivery.state.StateCall;
+import io.ottla.coordinators.share.state.StateAnswer;
+import io.ottla.coordinators.share.state.StateRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one {@link SharePartition} beside the partition's leader. It ends with the leader epoch, and stops when no session holds it. */
+final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Command> {
+    private static final Logger LOG = LoggerFactory.getLogger(SharePartitionActor.class);
+
+    /** An idle share partition writes nothing, so it asks whether the group was reset while a silent member kept its session. */
+    private static final long CONFIRM_EVERY_MS = 15_000;
+
+    private final TimerScheduler<Command> timers;
+    private final SharePartitionHandle handle;
+    private final SharePartitions registry;
+    private final DeliveryContext shared;
+    private final Supplier<DeliveryRules> rules;
+    private final SharePartition partition;
+    private final WaitingFetches fetches;
+    private final DeadLetterSender letters;
+    private final AtomicBoolean wantsRecords = new AtomicBoolean();
+    private final ViewListener listener;
+    private final long startedMs = Uptime.ms();
+    private long tickAtMs = Long.MAX_VALUE;
+    private long answeredAtMs = startedMs;
+    private long sessionsLeft;
+
+    private SharePartitionActor(
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            SharePartitionHandle handle,
+            SharePartitions registry,
+            DeliveryContext shared) {
+        super(context);
+        this.timers = timers;
+        this.handle = handle;
+        this.registry = registry;
+        this.shared = shared;
+        this.rules = shared.rules(handle.id.group());
+        this.partition = new SharePartition(handle.id, handle.leaderEpoch, new Surroundings(), startedMs);
+        this.fetches = new WaitingFetches(handle, new RecordPicker(handle.id, partition, shared.counters()));
+        this.letters = new DeadLetterSender(handle, partition, shared);
+        ActorRef<Command> self = context.getSelf();
+        this.listener = () -> {
+            if (wantsRecords.compareAndSet(true, false) || handle.view() == null) {
+                self.tell(Prompt.LOOK);
+            }
+        };
+        handle.replica.listen(listener);
+    }
+
+    static Behavior<Command> create(SharePartitionHandle handle, SharePartitions registry, DeliveryContext shared) {
+        return Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new SharePartitionActor(context, timers, handle, registry, shared)));
+    }
+
+    /** What a share partition can be told. */
+    sealed interface Command {}
+
+    /** A fetch has come to the partition at this index of its round. */
+    record Visit(ShareFetch fetch, int index) implements Command {}
+
+    record Acknowledge(String member, List<Acknowledgement> verdicts, Reply<Receipt> reply) implements Command {}
+
+    record Confirm(Reply<Receipt> reply) implements Command {}
+
+    /** A session gives its handle back. */
+    record Leave(String member) implements Command {}
+
+    record LettersAnswered(String topic, List<Run> covered, int load, Errors error) implements Command {}
+
+    private record StateAnswered(StateCall call, StateAnswer answer) implements Command {}
+
+    private enum Prompt implements Command {
+        /** The log or the leadership has changed. */
+        LOOK,
+        TICK
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(Visit.class, this::onVisit)
+                .onMessage(Acknowledge.class, message -> step(nowMs -> acknowledge(message, nowMs)))
+                .onMessage(Confirm.class, message -> step(nowMs -> partition.confirm(message.reply(), nowMs)))
+                .onMessage(Leave.class, message -> step(nowMs -> leave(message, nowMs)))
+                .onMessage(LettersAnswered.class, message -> step(nowMs -> letters.answered(message, nowMs)))
+                .onMessage(StateAnswered.class, message -> step(nowMs -> answered(message, nowMs)))
+                .onMessage(
+                        Prompt.class,
+                        prompt -> step(nowMs -> tickAtMs = prompt == Prompt.TICK ? Long.MAX_VALUE : tickAtMs))
+                .onSignal(PostStop.class, stop -> {
+                    handle.replica.unlisten(listener);
+                    return this;
+                })
+                .build();
+    }
+
+    private Behavior<Command> onVisit(Visit visit) {
+        Behavior<Command> next = step(nowMs -> {
+            fetches.add(visit.fetch());
+            if (nowMs - answeredAtMs > CONFIRM_EVERY_MS) {
+                answeredAtMs = nowMs;
+                partition.confirm(receipt -> {}, nowMs);
+            }
+        });
+        visit.fetch().visit(visit.index() + 1);
+        return next;
+    }
+
+    private void acknowledge(Acknowledge message, long nowMs) {
+        partition.acknowledge(
+                message.member(),
+                message.verdicts(),
+                receipt -> {
+                    if (receipt.error() == Errors.NONE) {
+                        message.verdicts()
+                                .forEach(one -> shared.counters().add(one.verdict(), one.last() - one.first() + 1));
+                    }
+                    message.reply().complete(receipt);
+                },
+                nowMs);
+    }
+
+    private void leave(Leave leave, long nowMs) {
+        sessionsLeft++;
+        fetches.remove(leave.member());
+        partition.release(leave.member(), nowMs);
+    }
+
+    private void answered(StateAnswered message, long nowMs) {
+        answeredAtMs = nowMs;
+        partition.answered(message.call(), message.answer(), nowMs);
+        if (message.call().request() instanceof StateRequest.Read
+                && message.answer().error() == Errors.NONE
+                && partition.loads() == 1) {
+            shared.counters().add(ShareCounters.Event.LOAD, 1);
+            shared.counters().add(ShareCounters.Event.LOAD_TIME_MS, nowMs - startedMs);
+        }
+    }
+
+    /** Handles a message, and does whatever has become due. After a failure, the sessions start over with a new share partition. */
+    private Behavior<Command> step(LongConsumer work) {
+        long nowMs = Uptime.ms();
+        try {
+            if (handle.view() == null) {
+                partition.end(Errors.NOT_LEADER_OR_FOLLOWER);
+            }
+            partition.onTime(nowMs);
+            work.accept(nowMs);
+            proceed(nowMs);
+        } catch (RuntimeException failure) {
+            LOG.error(
+                    "a share partition has failed: group={} partition={}",
+                    handle.id.group(),
+                    handle.replica.id().topicPartition(),
+                    failure);
+            partition.end(Errors.UNKNOWN_SERVER_ERROR);
+        }
+        boolean ended = partition.ending() != Errors.NONE;
+        handle.show(new SharePartitionHandle.Shown(
+                partition.tally(),
+                letters.written(),
+                partition.stall().or(letters::stall).or(fetches::stall),
+                ended));
+        if (ended) {
+            handle.replica.unlisten(listener);
+            fetches.refuseAll(partition.ending());
+        }
+        return sessionsLeft > 0 && partition.isSettled() && registry.forgetIfUnused(handle, sessionsLeft)
+                ? stop()
+                : this;
+    }
+
+    private Behavior<Command> stop() {
+        partition.end(Errors.NOT_LEADER_OR_FOLLOWER);
+        return Behaviors.stopped();
+    }
+
+    private void proceed(long nowMs) {
+        // The flag is set before the view is read, so that no later view goes unnoticed.
+        wantsRecords.set(!fetches.isEmpty());
+        PartitionView view = handle.view();
+        if (view == null || partition.ending() != Errors.NONE) {
+            return;
+        }
+        DeliveryRules now = rules.get();
+        letters.sendIfDue(view.log(), now, nowMs);
+        if (fetches.serve(view.log(), now)) {
+            getContext().getSelf().tell(Prompt.LOOK);
+        }
+        partition
+                .takeCall(nowMs)
+                .ifPresent(call ->
+                        shared.states().call(call.request(), answer -> handle.tell(new StateAnswered(call, answer))));
+        long deadlineMs = Math.min(partition.nextDeadlineMs(), letters.nextDeadlineMs());
+        if (deadlineMs < tickAtMs) {
+            tickAtMs = deadlineMs;
+            timers.startSingleTimer(Prompt.TICK, Duration.ofMillis(Math.max(nowMs, deadlineMs) - nowMs));
+        }
+    }
+
+    private final class Surroundings implements SharePartition.Host {
+        @Override
+        public DeliveryRules rules() {
+            return rules.get();
+        }
+
+        @Override
+        public long resetOffset() {
+            return RecordPicker.resetOffset(
+                    Objects.requireNonNull(handle.view(), "the leader epoch has ended")
+                            .log(),
+                    rules(),
+                    shared.clock().millis());
+        }
+
+        @Override
+        public void locksExpired(long records) {
+            shared.counters().add(ShareCounters.Event.LOCK_TIMEOUT, records);
+        }
+    }
+}

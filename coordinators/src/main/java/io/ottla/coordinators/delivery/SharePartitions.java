@@ -1,0 +1,62 @@
+package io.ottla.coordinators.delivery;
+
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Props;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionView;
+import io.ottla.actors.time.Uptime;
+import io.ottla.coordinators.share.state.SharePartitionId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The share partitions of this node. One exists while a session holds it, and until it has nothing left to store. Thread-safe. */
+final class SharePartitions {
+    private static final Props DISPATCHER = DispatcherSelector.fromConfig("ottla.share-dispatcher");
+
+    private final DeliveryContext context;
+    private final Map<SharePartitionId, SharePartitionHandle> handles = new ConcurrentHashMap<>();
+    private long spawned;
+
+    SharePartitions(DeliveryContext context) {
+        this.context = context;
+    }
+
+    /** The share partition, for one more session; empty unless the replica leads. */
+    synchronized Optional<SharePartitionHandle> take(SharePartitionId id, PartitionHandle replica) {
+        SharePartitionHandle handle = handles.get(id);
+        if (handle == null || !handle.lasts()) {
+            PartitionView view = replica.leadingView();
+            if (view == null) {
+                return Optional.empty();
+            }
+            handle = new SharePartitionHandle(id, replica, view.leaderEpoch());
+            handle.bind(context.node()
+                    .system()
+                    .systemActorOf(
+                            SharePartitionActor.create(handle, this, context),
+                            "share-partition-" + spawned++,
+                            DISPATCHER));
+            handles.put(id, handle);
+        }
+        handle.taken++;
+        return Optional.of(handle);
+    }
+
+    /** Forgets a share partition if every session that took it has left it, and returns whether it did. */
+    synchronized boolean forgetIfUnused(SharePartitionHandle handle, long left) {
+        if (handle.taken > left) {
+            return false;
+        }
+        handles.remove(handle.id, handle);
+        return true;
+    }
+
+    List<SharePartitionStats> stats() {
+        long nowMs = Uptime.ms();
+        return handles.values().stream()
+                .flatMap(handle -> handle.stats(nowMs).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,124 @@
+package io.ottla.coordinators.delivery.state;
+
+import io.ottla.coordinators.share.state.DeliveryState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Chooses the records for one fetch, as it is offered the log's batches in order. It changes nothing: {@link SharePartition#acquire}
+ * does, so a fetch that has ended meanwhile costs no delivery.
+ */
+public final class Selection {
+    /** How far a whole batch may exceed the limit of records in flight. It bounds the stored state. */
+    private static final int MAX_EXCESS = 10_000;
+
+    private static final int FIRST_THROTTLED_COUNT = 2;
+
+    final Demand demand;
+    final List<Run> chosen = new ArrayList<>();
+
+    /** Offsets that have no record for this group: compacted, aborted, or markers. */
+    final List<Run> skipped = new ArrayList<>();
+
+    private final InFlight records;
+    private final DeliveryRules rules;
+    private long cursor;
+    private long taken;
+    private long limit;
+    private boolean throttled;
+    private boolean full;
+
+    Selection(InFlight records, DeliveryRules rules, Demand demand, long from) {
+        this.records = records;
+        this.rules = rules;
+        this.demand = demand;
+        this.cursor = from;
+        this.limit = demand.maxRecords();
+    }
+
+    /** The offset from which batches are to be offered. */
+    public long nextOffset() {
+        return cursor;
+    }
+
+    /** How many offsets are chosen. */
+    public long size() {
+        return taken;
+    }
+
+    /** Whether it takes no more, however much the log has. */
+    public boolean isFull() {
+        return full || taken >= limit;
+    }
+
+    /**
+     * Offers the next batch, and returns whether any of its records is chosen.
+     *
+     * @param deliverable false for a marker, or for an aborted batch that the group must not see
+     */
+    public boolean offer(long baseOffset, long lastOffset, boolean deliverable) {
+        long before = taken;
+        long first = Math.max(cursor, baseOffset);
+        if (first > lastOffset) {
+            return false;
+        }
+        skip(cursor, deliverable ? first - 1 : lastOffset);
+        cursor = lastOffset + 1;
+        if (deliverable) {
+            for (Run run : records.overlapping(first, lastOffset)) {
+                if (run.state() == DeliveryState.AVAILABLE && !full) {
+                    take(run.within(first, lastOffset));
+                }
+            }
+            takeNew(Math.max(first, records.end()), lastOffset);
+        }
+        return taken > before;
+    }
+
+    private void skip(long first, long last) {
+        if (first <= last) {
+            skipped.add(new Run(first, last, Standing.NEW));
+        }
+    }
+
+    /** From half the delivery limit on, records come apart from others and in shrinking numbers, so that a poison record ends up alone. */
+    private void take(Run run) {
+        int count = run.standing().deliveryCount();
+        int threshold = Math.max(FIRST_THROTTLED_COUNT, (rules.deliveryLimit() + 1) / 2);
+        boolean suspect = count >= threshold;
+        boolean lastChance = suspect && count >= rules.deliveryLimit() - 1;
+        if (taken > 0 && (suspect != throttled || lastChance)) {
+            full = true;
+            return;
+        }
+        if (suspect && !throttled) {
+            throttled = true;
+            long share = lastChance ? 1 : Math.max(1, run.standing().companions() >> (count - threshold + 1));
+            limit = demand.exact() ? Math.min(limit, share) : share;
+        }
+        choose(run, throttled || demand.exact() ? limit - taken : run.size());
+    }
+
+    private void takeNew(long first, long last) {
+        if (first > last || full) {
+            return;
+        }
+        long room = records.start() + rules.maxInFlight() - first;
+        if (room <= 0 || throttled) {
+            full = true;
+        } else {
+            choose(
+                    new Run(first, last, Standing.NEW),
+                    demand.exact() ? Math.min(room, limit - taken) : room + MAX_EXCESS);
+        }
+    }
+
+    private void choose(Run run, long most) {
+        long size = Math.min(most, run.size());
+        if (size > 0) {
+            chosen.add(run.within(run.first(), run.first() + size - 1));
+            taken += size;
+        }
+        full = size < run.size();
+    }
+}

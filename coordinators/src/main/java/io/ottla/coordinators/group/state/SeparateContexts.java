@@ -1,0 +1,9 @@
+package io.ottla.coordinators.group.state;
+
+import io.ottla.coordinators.group.state.share.ShareContext;
+
+/** Makes the environments of the kinds of groups that most groups never are. */
+public interface SeparateContexts {
+    /** The environment of a share group. */
+    ShareContext shares(String groupId);
+}

@@ -1,0 +1,23 @@
+package io.ottla.coordinators.share;
+
+import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.share.state.StateAnswer;
+import io.ottla.coordinators.share.state.StateRequest;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/** The requests that this node's share groups send to other nodes; implemented in the protocol module. Thread-safe. */
+public interface RemoteShares {
+    /** Asks a node's share coordinator. A node that cannot be reached counts as COORDINATOR_NOT_AVAILABLE. */
+    void call(int node, StateRequest request, Reply<StateAnswer> reply);
+
+    /** Appends dead letters to a partition that the node leads, with {@code acks=all}. */
+    void produce(int node, TopicPartition partition, MemoryRecords records, Reply<Errors> reply);
+
+    /** The high watermarks of those partitions that the node leads. Fails if the node is unreachable. */
+    CompletionStage<Map<TopicPartition, Long>> highWatermarks(int node, Set<TopicPartition> partitions);
+}

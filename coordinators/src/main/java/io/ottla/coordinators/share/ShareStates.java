@@ -1,0 +1,154 @@
+package io.ottla.coordinators.share;
+
+import akka.pattern.Patterns;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
+import io.ottla.actors.config.TopicBatchLimit;
+import io.ottla.actors.controller.client.ControllerClient;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.node.CoordinationContext;
+import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.VitalActor;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.Uptime;
+import io.ottla.coordinators.runtime.Coordinators;
+import io.ottla.coordinators.share.state.SharePartitionId;
+import io.ottla.coordinators.share.state.StateAnswer;
+import io.ottla.coordinators.share.state.StateCommand;
+import io.ottla.coordinators.share.state.StateRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.protocol.Errors;
+
+/** The way to the stored states of share partitions, on whichever node their coordinators are. Thread-safe. */
+public final class ShareStates {
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
+    private static final int PARALLEL_CALLS = 64;
+
+    private final OutboundContext node;
+    private final ControllerClient controller;
+    private final RemoteShares remote;
+    private final Coordinators coordinators;
+    private final AtomicBoolean creatingTopic = new AtomicBoolean();
+
+    /** Starts the node's share coordinators; they begin their work with {@link #onElected}. */
+    public ShareStates(CoordinationContext context, RemoteShares remote) {
+        this.node = context.node();
+        this.controller = context.controller();
+        this.remote = remote;
+        TopicBatchLimit batchLimit = new TopicBatchLimit(ShareStateTopic.NAME, node.settings(), node.metadata());
+        Duration writeTimeout = Duration.ofMillis(node.settings().get().getInt("share.coordinator.write.timeout.ms"));
+        this.coordinators = Coordinators.create(
+                node.system(),
+                VitalActor.SHARE_STATES.path(),
+                node.nodeId(),
+                ShareStateTopic.NAME,
+                leaderEpoch -> new ShareStateKind(node.metadata(), batchLimit, writeTimeout),
+                node.metadata(),
+                context.diskReads(),
+                context.clock());
+    }
+
+    /** The partition of the state topic whose leader coordinates this key; empty while there is no such topic. */
+    public Optional<PartitionImage> partitionOf(String key) {
+        return coordinators.partitionOf(key);
+    }
+
+    /** Has this node's coordinator carry out a request, or refuse it if another node is responsible. */
+    public void callHere(StateRequest request, Reply<StateAnswer> reply) {
+        SharePartitionId id = request.id();
+        boolean exists = node.metadata()
+                .image()
+                .topics()
+                .topic(id.topicId())
+                .flatMap(topic -> topic.partition(id.partition()))
+                .isPresent();
+        if (exists || request instanceof StateRequest.Delete) {
+            coordinators.tell(new StateCommand.Call(request, reply));
+        } else {
+            reply.complete(StateAnswer.of(Errors.UNKNOWN_TOPIC_OR_PARTITION));
+        }
+    }
+
+    /** Sends a request to its coordinator, once. */
+    public void call(StateRequest request, Reply<StateAnswer> reply) {
+        Optional<PartitionImage> partition = partitionOf(request.id().key());
+        if (partition.isEmpty()) {
+            reply.complete(StateAnswer.of(withoutTopic(request)));
+        } else if (!partition.get().hasLeader()) {
+            reply.complete(StateAnswer.of(Errors.COORDINATOR_NOT_AVAILABLE));
+        } else if (partition.get().leader() == node.nodeId()) {
+            callHere(request, reply);
+        } else {
+            remote.call(partition.get().leader(), request, reply);
+        }
+    }
+
+    private Errors withoutTopic(StateRequest request) {
+        if (request instanceof StateRequest.Summarize) {
+            return Errors.NONE;
+        }
+        if (creatingTopic.compareAndSet(false, true)) {
+            controller
+                    .createTopics(List.of(ShareStateTopic.of(node.settings().get())), false, PATIENCE)
+                    .whenComplete((changed, failure) -> creatingTopic.set(false));
+        }
+        return Errors.COORDINATOR_NOT_AVAILABLE;
+    }
+
+    /** Sends the requests, and repeats them for up to ten seconds while their coordinators move. The answers are in their order. */
+    public CompletionStage<List<StateAnswer>> callAll(List<StateRequest> requests) {
+        long deadlineMs = Uptime.ms() + PATIENCE.toMillis();
+        return Source.from(requests)
+                .mapAsync(PARALLEL_CALLS, request -> callUntil(request, deadlineMs))
+                .runWith(Sink.seq(), node.system());
+    }
+
+    private CompletionStage<StateAnswer> callUntil(StateRequest request, long deadlineMs) {
+        StateAnswer late = StateAnswer.of(Errors.COORDINATOR_NOT_AVAILABLE);
+        long leftMs = deadlineMs - Uptime.ms();
+        if (leftMs <= 0) {
+            return CompletableFuture.completedFuture(late);
+        }
+        CompletableFuture<StateAnswer> attempt = new CompletableFuture<>();
+        call(request, attempt::complete);
+        return attempt.completeOnTimeout(late, leftMs, TimeUnit.MILLISECONDS)
+                .thenCompose(answer -> mayPass(request, answer)
+                        ? Patterns.after(RETRY_PAUSE, node.system(), () -> callUntil(request, deadlineMs))
+                        : CompletableFuture.completedFuture(answer));
+    }
+
+    /** A coordinator on another node may learn of a new topic later than this node. */
+    private boolean mayPass(StateRequest request, StateAnswer answer) {
+        return answer.isTransient()
+                || (answer.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION
+                        && request instanceof StateRequest.Initialize
+                        && node.metadata()
+                                .image()
+                                .topics()
+                                .topic(request.id().topicId())
+                                .isPresent());
+    }
+
+    /** This node leads a partition of the state topic in this epoch. */
+    public void onElected(PartitionHandle partition, int leaderEpoch) {
+        coordinators.onElected(partition, leaderEpoch);
+    }
+
+    /** This node does not lead that partition of the state topic any more. */
+    public void onResigned(int partition) {
+        coordinators.onResigned(partition);
+    }
+
+    /** Deletes the states of topics that are gone. */
+    public void onTopicsDeleted() {
+        coordinators.tellAll(StateCommand.Expire::new);
+    }
+}

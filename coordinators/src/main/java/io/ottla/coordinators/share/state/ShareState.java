@@ -1,0 +1,171 @@
+package io.ottla.coordinators.share.state;
+
+import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.runtime.state.Answer;
+import io.ottla.coordinators.runtime.state.CoordinatorCommand;
+import io.ottla.coordinators.runtime.state.CoordinatorRecord;
+import io.ottla.coordinators.runtime.state.Entity;
+import io.ottla.coordinators.runtime.state.EntityListing;
+import io.ottla.coordinators.runtime.state.Moment;
+import io.ottla.coordinators.runtime.state.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+
+/** The share coordinator's entity: it stores one share partition's state, and fences leaders that are out of date. */
+public final class ShareState implements Entity {
+    private final SharePartitionId id;
+    private final Predicate<Uuid> topicExists;
+    private final Unlisted listing;
+    private Optional<StateRecord.Snapshot> stored = Optional.empty();
+
+    /** A share partition without state. */
+    public ShareState(SharePartitionId id, Predicate<Uuid> topicExists) {
+        this.id = id;
+        this.topicExists = topicExists;
+        this.listing = new Unlisted(id.key());
+    }
+
+    @Override
+    public String id() {
+        return listing.id();
+    }
+
+    @Override
+    public Outcome decide(CoordinatorCommand command, Moment now) {
+        if (!(command instanceof StateCommand.Call call)) {
+            return topicExists.test(id.topicId()) ? Outcome.NOTHING : delete(unused -> {});
+        }
+        StateRequest request = call.request();
+        if (request instanceof StateRequest.Initialize initialize) {
+            return initialize(initialize, call.reply(), now);
+        } else if (request instanceof StateRequest.Delete) {
+            return delete(call.reply());
+        } else if (request instanceof StateRequest.Summarize) {
+            return Outcome.answer(
+                    call.reply(), stored.isEmpty() ? StateAnswer.of(Errors.NONE) : StateAnswer.of(state()));
+        } else if (stored.isEmpty()) {
+            return refuse(call.reply(), Errors.INVALID_REQUEST);
+        }
+        return request instanceof StateRequest.Write write
+                ? write(write.state(), call.reply(), now)
+                : read(((StateRequest.Read) request).leaderEpoch(), call.reply(), now);
+    }
+
+    private StoredState state() {
+        return stored.map(StateRecord.Snapshot::state).orElse(StoredState.NONE);
+    }
+
+    private Outcome initialize(StateRequest.Initialize request, Reply<StateAnswer> reply, Moment now) {
+        if (stored.isPresent()) {
+            if (request.startOffset() < 0 || request.stateEpoch() == state().stateEpoch()) {
+                return Outcome.answer(reply, StateAnswer.of(state()));
+            }
+            if (request.stateEpoch() < state().stateEpoch()) {
+                return refuse(reply, Errors.FENCED_STATE_EPOCH);
+            }
+        }
+        long startOffset = Math.max(StoredState.UNSET, request.startOffset());
+        return store(new StoredState(request.stateEpoch(), StoredState.UNSET, startOffset, List.of()), reply, now);
+    }
+
+    /** It writes even if the epoch is the stored one: only the commit proves that no newer coordinator has a newer state. */
+    private Outcome read(int leaderEpoch, Reply<StateAnswer> reply, Moment now) {
+        StoredState state = state();
+        if (leaderEpoch < state.leaderEpoch()) {
+            return refuse(reply, Errors.FENCED_LEADER_EPOCH);
+        }
+        return store(
+                new StoredState(state.stateEpoch(), leaderEpoch, state.startOffset(), state.batches()), reply, now);
+    }
+
+    /** A writer whose leader epoch is not stored has read a state that was replaced since. */
+    private Outcome write(StoredState written, Reply<StateAnswer> reply, Moment now) {
+        StoredState state = state();
+        if (written.leaderEpoch() < state.leaderEpoch()) {
+            return refuse(reply, Errors.FENCED_LEADER_EPOCH);
+        }
+        if (written.leaderEpoch() != state.leaderEpoch() || written.stateEpoch() != state.stateEpoch()) {
+            return refuse(reply, Errors.FENCED_STATE_EPOCH);
+        }
+        long startOffset = Math.max(state.startOffset(), written.startOffset());
+        StoredState next = new StoredState(
+                state.stateEpoch(),
+                state.leaderEpoch(),
+                startOffset,
+                StateBatches.combine(state.batches(), written.batches(), startOffset));
+        return next.equals(state) ? Outcome.answer(reply, StateAnswer.of(state)) : store(next, reply, now);
+    }
+
+    private Outcome store(StoredState next, Reply<StateAnswer> reply, Moment now) {
+        StateRecord.Snapshot snapshot = new StateRecord.Snapshot(
+                stored.map(before -> (before.number() + 1) & Integer.MAX_VALUE).orElse(0),
+                stored.map(StateRecord.Snapshot::createdMs).orElse(now.wallMs()),
+                now.wallMs(),
+                next);
+        Outcome.Builder out = new Outcome.Builder();
+        out.write(new StateRecord(id, Optional.of(snapshot)));
+        out.answer(reply, StateAnswer.of(next), StateAnswer::of);
+        return out.build();
+    }
+
+    private Outcome delete(Reply<StateAnswer> reply) {
+        Outcome.Builder out = new Outcome.Builder();
+        stored.ifPresent(unused -> out.write(new StateRecord(id, Optional.empty())));
+        out.answer(reply, StateAnswer.of(Errors.NONE), StateAnswer::of);
+        return out.build();
+    }
+
+    private static Outcome refuse(Reply<StateAnswer> reply, Errors error) {
+        return Outcome.answer(reply, StateAnswer.of(error));
+    }
+
+    @Override
+    public void replay(CoordinatorRecord record) {
+        stored = ((StateRecord) record).snapshot();
+    }
+
+    @Override
+    public Outcome onTime(Moment now) {
+        return Outcome.NOTHING;
+    }
+
+    @Override
+    public long nextDeadlineMs() {
+        return Long.MAX_VALUE;
+    }
+
+    @Override
+    public void start(Moment now) {
+        // It has no deadlines to set.
+    }
+
+    @Override
+    public Outcome onRefused(Outcome outcome, Moment now) {
+        return Outcome.NOTHING;
+    }
+
+    @Override
+    public List<Answer<?>> abandon(Errors error) {
+        return List.of();
+    }
+
+    @Override
+    public boolean isVacant() {
+        return stored.isEmpty();
+    }
+
+    @Override
+    public EntityListing listing() {
+        return listing;
+    }
+
+    private record Unlisted(String id) implements EntityListing {
+        @Override
+        public boolean visible() {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.ottla.coordinators.share.state;
+
+import java.util.List;
+
+/**
+ * The durable state of a share partition.
+ *
+ * @param stateEpoch grows when an administrator resets the start offset
+ * @param leaderEpoch of the last leader that has read the state; {@link #UNSET} until one has
+ * @param startOffset everything below it is done with; {@link #UNSET} until the reset policy has been applied
+ * @param batches states from the start offset on; an offset without one has not been delivered
+ */
+public record StoredState(int stateEpoch, int leaderEpoch, long startOffset, List<StateBatch> batches) {
+    /** An epoch or offset that is not known yet. */
+    public static final int UNSET = -1;
+
+    /** Of a share partition without state. */
+    public static final StoredState NONE = new StoredState(0, UNSET, UNSET, List.of());
+
+    /** How many records from the start offset on are acknowledged or archived. */
+    public int completeCount() {
+        long complete = batches.stream()
+                .filter(batch -> batch.state().isFinal())
+                .mapToLong(batch -> batch.last() - batch.first() + 1)
+                .sum();
+        return (int) Math.min(Integer.MAX_VALUE, complete);
+    }
+}

@@ -1,0 +1,16 @@
+package io.ottla.storage;
+
+/**
+ * The header of a batch in a {@link LogSlice}.
+ *
+ * @param position where it begins, in bytes from the slice's start
+ * @param size its bytes
+ */
+public record SlicedBatch(
+        long baseOffset,
+        long lastOffset,
+        long producerId,
+        boolean transactional,
+        boolean control,
+        int position,
+        int size) {}
