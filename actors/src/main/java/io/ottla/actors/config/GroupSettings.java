@@ -56,6 +56,16 @@ public final class GroupSettings {
         return values(overrides, broker).getInt(name);
     }
 
+    /** The value of a group's setting of type LONG. */
+    public static long getLong(String name, Map<String, String> overrides, BrokerSettings broker) {
+        return values(overrides, broker).getLong(name);
+    }
+
+    /** The value of a group's setting of type LIST. */
+    public static List<String> getList(String name, Map<String, String> overrides, BrokerSettings broker) {
+        return values(overrides, broker).getList(name);
+    }
+
     /** The value of a group's setting of type STRING. */
     public static String getString(String name, Map<String, String> overrides, BrokerSettings broker) {
         return values(overrides, broker).getString(name);

@@ -22,6 +22,8 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -53,6 +55,8 @@ record WrongCoordinator<Q extends ApiMessage, S extends ApiMessage>(Broker broke
                     HEARTBEAT,
                     CONSUMER_GROUP_HEARTBEAT,
                     SHARE_GROUP_HEARTBEAT,
+                    STREAMS_GROUP_HEARTBEAT,
+                    STREAMS_GROUP_DESCRIBE,
                     LEAVE_GROUP,
                     DELETE_GROUPS,
                     DESCRIBE_GROUPS,
@@ -120,6 +124,10 @@ record WrongCoordinator<Q extends ApiMessage, S extends ApiMessage>(Broker broke
             return heartbeat.groupId();
         } else if (request instanceof ShareGroupHeartbeatRequestData heartbeat) {
             return heartbeat.groupId();
+        } else if (request instanceof StreamsGroupHeartbeatRequestData heartbeat) {
+            return heartbeat.groupId();
+        } else if (request instanceof StreamsGroupDescribeRequestData describe) {
+            return first(describe.groupIds());
         } else if (request instanceof LeaveGroupRequestData leave) {
             return leave.groupId();
         } else if (request instanceof DeleteGroupsRequestData delete) {

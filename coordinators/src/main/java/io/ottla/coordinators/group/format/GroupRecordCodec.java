@@ -3,6 +3,7 @@ package io.ottla.coordinators.group.format;
 import io.ottla.coordinators.group.state.GroupRecord;
 import io.ottla.coordinators.group.state.consumer.ConsumerRecord;
 import io.ottla.coordinators.group.state.share.ShareRecord;
+import io.ottla.coordinators.group.state.streams.StreamsRecord;
 import io.ottla.coordinators.runtime.format.FieldReader;
 import io.ottla.coordinators.runtime.format.FieldWriter;
 import io.ottla.coordinators.runtime.format.MalformedRecordException;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   key of a classic group:  2 | group
  * </pre>
  *
- * <p>Those of other kinds of groups are in {@link ConsumerRecordCodec} and {@link ShareRecordCodec}.
+ * <p>Those of other kinds of groups are in {@link ConsumerRecordCodec}, {@link ShareRecordCodec} and {@link StreamsRecordCodec}.
  */
 public final class GroupRecordCodec {
     private static final int OLD_OFFSET_KEY = 0;
@@ -37,6 +38,9 @@ public final class GroupRecordCodec {
         }
         if (record instanceof ShareRecord share) {
             return ShareRecordCodec.key(share);
+        }
+        if (record instanceof StreamsRecord streams) {
+            return StreamsRecordCodec.key(streams);
         }
         if (record instanceof GroupRecord.OffsetCommitted committed) {
             return offsetKey(committed.groupId(), committed.partition());
@@ -57,6 +61,9 @@ public final class GroupRecordCodec {
         }
         if (record instanceof ShareRecord share) {
             return ShareRecordCodec.value(share);
+        }
+        if (record instanceof StreamsRecord streams) {
+            return StreamsRecordCodec.value(streams);
         }
         if (record instanceof GroupRecord.OffsetCommitted committed) {
             return OffsetCommitFormat.write(committed.offset());
@@ -84,7 +91,8 @@ public final class GroupRecordCodec {
             default ->
                 ConsumerRecordCodec.read(kind, in, value)
                         .map(CoordinatorRecord.class::cast)
-                        .or(() -> ShareRecordCodec.read(kind, in, value));
+                        .or(() -> ShareRecordCodec.read(kind, in, value))
+                        .or(() -> StreamsRecordCodec.read(kind, in, value));
         };
     }
 

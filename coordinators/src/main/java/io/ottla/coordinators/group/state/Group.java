@@ -14,6 +14,7 @@ import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -195,18 +196,22 @@ public final class Group implements Entity {
     }
 
     Outcome join(GroupCommand.Join join, Moment now) {
+        if (separate.stored() instanceof StreamsMembership streams && !streams.hasMembers()) {
+            return giveWay(streams::forget, join);
+        }
         if (separate.stored() != null) {
             return Outcome.answer(join.reply(), JoinResult.failed(Errors.INCONSISTENT_GROUP_PROTOCOL, join.memberId()));
         }
         if (!consumers.exists()) {
             return classic.join(join, now);
         }
-        if (consumers.size() > 0) {
-            return mixed.join(join, now);
-        }
-        // The next attempt finds no consumer group any more.
+        return consumers.size() > 0 ? mixed.join(join, now) : giveWay(consumers::dissolve, join);
+    }
+
+    /** Dissolves an empty group of another kind, and keeps its offsets. The member's next attempt makes a classic group. */
+    private static Outcome giveWay(Consumer<Outcome.Builder> dissolve, GroupCommand.Join join) {
         Outcome.Builder out = new Outcome.Builder();
-        consumers.dissolve(out);
+        dissolve.accept(out);
         out.answer(join.reply(), JoinResult.failed(Errors.COORDINATOR_LOAD_IN_PROGRESS, join.memberId()));
         return out.build();
     }
@@ -246,8 +251,8 @@ public final class Group implements Entity {
                                 consumerProtocol.fault(heartbeat.ask()).orElseGet(this::notConsumers))));
     }
 
-    /** A consumer group in the place of a classic one without members. */
-    private Outcome takeOver(Outcome joined) {
+    /** A consumer or streams group in the place of a classic one without members. */
+    Outcome takeOver(Outcome joined) {
         if (!joined.writes() || !classic.isStored()) {
             return joined;
         }
@@ -298,6 +303,13 @@ public final class Group implements Entity {
     Optional<ShareMembership> asShareGroup(boolean creates) {
         boolean fits = separate.stored() instanceof ShareMembership || (creates && isVacant());
         return fits ? Optional.of(separate.shares()) : Optional.empty();
+    }
+
+    /** The group as a streams group; empty if it is none. With {@code creates}, a classic group without members may become one. */
+    Optional<StreamsMembership> asStreamsGroup(boolean creates) {
+        boolean fits = separate.stored() instanceof StreamsMembership
+                || (creates && members() == classic && !classic.hasMembers());
+        return fits ? Optional.of(separate.streams()) : Optional.empty();
     }
 
     Outcome commit(GroupCommand.CommitOffsets commit, Moment now) {

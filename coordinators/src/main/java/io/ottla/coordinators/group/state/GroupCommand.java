@@ -18,6 +18,7 @@ import org.apache.kafka.common.utils.Bytes;
 public sealed interface GroupCommand extends CoordinatorCommand
         permits ConsumerGroupCommand,
                 ShareGroupCommand,
+                StreamsGroupCommand,
                 GroupCommand.Join,
                 GroupCommand.Sync,
                 GroupCommand.Heartbeat,

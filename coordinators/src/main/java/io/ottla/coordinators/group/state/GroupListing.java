@@ -19,6 +19,9 @@ public record GroupListing(String groupId, String protocolType, String state, St
     /** A share group (KIP-932). */
     public static final String SHARE = "share";
 
+    /** A streams group (KIP-1071). */
+    public static final String STREAMS = "streams";
+
     @Override
     public String id() {
         return groupId;

@@ -1,6 +1,7 @@
 package io.ottla.coordinators.group.state;
 
 import io.ottla.coordinators.group.state.share.ShareRecord;
+import io.ottla.coordinators.group.state.streams.StreamsRecord;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Moment;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ final class SeparateMemberships {
     private final SeparateContexts contexts;
     private final List<SeparateMembership> made = new ArrayList<>(0);
     private @Nullable ShareMembership shares;
+    private @Nullable StreamsMembership streams;
     private @Nullable Moment started;
 
     SeparateMemberships(String groupId, SeparateContexts contexts) {
@@ -26,6 +28,14 @@ final class SeparateMemberships {
             shares = add(new ShareMembership(groupId, contexts.shares(groupId)));
         }
         return shares;
+    }
+
+    /** The group as a streams group, whether it is one or not. */
+    StreamsMembership streams() {
+        if (streams == null) {
+            streams = add(new StreamsMembership(groupId, contexts.streams(groupId)));
+        }
+        return streams;
     }
 
     private <M extends SeparateMembership> M add(M membership) {
@@ -51,6 +61,10 @@ final class SeparateMemberships {
     boolean replay(CoordinatorRecord record) {
         if (record instanceof ShareRecord share) {
             shares().replay(share);
+            return true;
+        }
+        if (record instanceof StreamsRecord ofStreams) {
+            streams().group.replay(ofStreams);
             return true;
         }
         return false;

@@ -5,6 +5,7 @@ import io.ottla.coordinators.group.state.consumer.ConsumerContext;
 import io.ottla.coordinators.group.state.consumer.ConsumerSettings;
 import io.ottla.coordinators.group.state.consumer.MemberLoad;
 import io.ottla.coordinators.group.state.share.ShareContext;
+import io.ottla.coordinators.group.state.streams.StreamsContext;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -41,6 +42,11 @@ public final class TestGroups {
         @Override
         public ShareContext shares(String groupId) {
             throw new AssertionError(groupId + " is not to be a share group");
+        }
+
+        @Override
+        public StreamsContext streams(String groupId) {
+            throw new AssertionError(groupId + " is not to be a streams group");
         }
     };
 
