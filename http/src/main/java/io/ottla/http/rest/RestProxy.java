@@ -9,6 +9,8 @@ import io.ottla.http.rest.kafka.KafkaClients;
 import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.http.rest.kafka.TopicDirectory;
 import io.ottla.http.rest.member.MemberService;
+import io.ottla.http.rest.queue.Acknowledgements;
+import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.http.rest.stream.ReaderPool;
 import io.ottla.http.rest.stream.RecordStreams;
@@ -48,6 +50,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
     private volatile ApiDescriptions otherParts = new ApiDescriptions();
     private @Nullable KafkaClients clients;
     private @Nullable MemberService members;
+    private @Nullable Queues queues;
     private @Nullable ReaderPool readers;
     private @Nullable CallerEndpoints callers;
 
@@ -106,12 +109,22 @@ public final class RestProxy implements RouteSource, AutoCloseable {
         ReaderPool pool = new ReaderPool(kafka.settings());
         readers = pool;
         MemberService service = members();
+        Queues leasing = new Queues(kafka.settings(), service.memory());
+        queues = leasing;
+        Acknowledgements acknowledgements = new Acknowledgements(leasing, kafka.settings(), system);
         ProduceThrottle throttle = new ProduceThrottle(kafka.settings().produceLimits(), System::nanoTime);
         BiFunction<KafkaClients, Rights, List<Endpoint>> table = (acting, rights) -> {
             RecordSender sending = new RecordSender(sender, acting, rights.principal());
             Optional<SchemaFormats> formats = schemas.map(shared -> shared.limitedTo(rights));
-            List<Endpoint> all = new ArrayList<>(
-                    V3Endpoints.of(acting, sending, throttle, new RecordStreams(acting, pool), service, formats));
+            List<Endpoint> all = new ArrayList<>(V3Endpoints.of(
+                    acting,
+                    sending,
+                    throttle,
+                    new RecordStreams(acting, pool),
+                    service,
+                    leasing,
+                    acknowledgements,
+                    formats));
             all.addAll(V2Endpoints.of(acting, sending, service, formats));
             return all;
         };
@@ -151,6 +164,9 @@ public final class RestProxy implements RouteSource, AutoCloseable {
         }
         if (readers != null) {
             readers.close();
+        }
+        if (queues != null) {
+            queues.close();
         }
         if (members != null) {
             members.close();

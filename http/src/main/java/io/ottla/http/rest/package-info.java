@@ -1,5 +1,5 @@
 /**
- * The REST proxy. It uses only Kafka's public client API, so it can serve any Kafka cluster. It connects at the first
+ * The REST proxy. It uses only Kafka's protocol, so it can serve any Kafka cluster. It connects at the first
  * request that needs the cluster.
  */
 @NullMarked

@@ -2,6 +2,7 @@ package io.ottla.integration.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,26 @@ class HttpRightsTest extends SecuredHttpNodes {
         soon().until(() ->
                 send(1, "alice", "GET " + instance + "/records", "").body().contains("aGVsbG8="));
         expect(204, "alice", "DELETE " + instance, "");
+    }
+
+    @Test
+    void aLeaseNeedsRightsAndBelongsToItsWorkersUser() throws Exception {
+        String group = v3 + "/share-groups/a-workers";
+        String lease = "GET " + group + "/topics/a-jobs/records?timeout_ms=0";
+        expect(201, "admin", "POST " + v3 + "/topics", "{'topic_name':'a-jobs','partitions_count':1}");
+        awaitMetadataOnBothNodes();
+        assertThat(expect(403, "bob", lease, "")).contains("READ on group a-workers");
+        assertThat(expect(403, "alice", lease.replace("a-jobs", "b-jobs"), "")).contains("READ on topic b-jobs");
+
+        // A new group starts at the end of a partition, when it first fetches from it.
+        eventually(2, "alice", lease, "");
+        produce("alice", "a-jobs", RECORD);
+        String leased = soon().until(() -> eventually(2, "alice", lease, ""), body -> body.contains("receipt"));
+        String accept = "POST " + group + "/receipts/"
+                + new ObjectMapper().readTree(leased).at("/data/0/receipt").asText() + "/accept";
+
+        assertThat(expect(400, "admin", accept, "")).contains("did not give it to User:admin");
+        expect(200, "alice", accept, "");
     }
 
     @Test

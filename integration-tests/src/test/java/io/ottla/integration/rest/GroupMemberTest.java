@@ -13,6 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -323,14 +326,23 @@ class GroupMemberTest {
     }
 
     @Test
-    void shareGroupsAreRefusedByAClusterThatHasNone() {
+    void shareGroupsAreRefusedByAClusterThatHasNone() throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            var off = new FeatureUpdate((short) 0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
+            admin.updateFeatures(Map.of("share.version", off), new UpdateFeaturesOptions())
+                    .all()
+                    .get();
+        }
+        broker.createTopic("unshared", 1);
         try (ProxyNode one = node()) {
-            Answer refused = one.client()
-                    .post(cluster + "/share-groups/shared/members", json("{'member_name':'me','topics':['any']}"));
-
-            assertThat(refused.status()).isEqualTo(400);
-            assertThat(refused.errorCode()).isEqualTo(40002);
-            assertThat(refused.json().path("message").asText()).contains("no share groups");
+            String group = cluster + "/share-groups/shared";
+            for (Answer refused : List.of(
+                    one.client().get(group + "/topics/unshared/records"),
+                    one.client().post(group + "/members", json("{'member_name':'me','topics':['any']}")))) {
+                assertThat(refused.status()).isEqualTo(400);
+                assertThat(refused.errorCode()).isEqualTo(40002);
+                assertThat(refused.json().path("message").asText()).contains("no share groups");
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Peers;
 import io.ottla.multinode.http.HttpCalls.Answer;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Share groups by HTTP, in front of a cluster of Apache Kafka, which has them. */
+/** Share groups by HTTP, in front of Ottla and of Apache Kafka. */
 @Tag("long")
 class ShareGroupsIT {
     private static final String JSON = "application/json";
@@ -38,8 +39,24 @@ class ShareGroupsIT {
     private String cluster = "";
 
     @Test
-    void aRecordIsAcceptedReleasedOrRejectedAndComesAgainWhenTheNodeThatHadItIsKilled() throws Exception {
+    void inFrontOfOttla() throws Exception {
+        OttlaProcess broker = OttlaProcess.start(
+                NodeSettings.named("share-broker").with("group.share.min.record.lock.duration.ms", "1000"));
+        try {
+            kafka = broker.addresses().kafka().toString();
+            servesShareGroups();
+        } finally {
+            broker.closeAndForget();
+        }
+    }
+
+    @Test
+    void inFrontOfApacheKafka() throws Exception {
         kafka = ApacheKafka.start(peers, "apache-kafka-share");
+        servesShareGroups();
+    }
+
+    private void servesShareGroups() throws Exception {
         List<OttlaProcess> nodes = proxies.startCluster(kafka, "share");
         OttlaProcess one = nodes.get(0);
         OttlaProcess two = nodes.get(1);
@@ -49,11 +66,34 @@ class ShareGroupsIT {
                         .at("/data/0/metadata/self")
                         .asText()
                         .replaceFirst("^http://[^/]+", "");
+        leasesNeedNoMember(two);
         eachRecordHasAFateOfItsOwn();
         whatADeletedMemberHoldsGoesToTheNext();
         whatWasNotGivenOutIsNotAcceptedWithTheRest();
         aStreamGoesOnWhenEverythingThatItGaveOutIsAcknowledged(two);
         whatAKilledNodeHoldsComesAgain(one, two);
+    }
+
+    private void leasesNeedNoMember(OttlaProcess two) throws Exception {
+        group("leases", "jobs", "30000");
+        produce("jobs", "a", "b");
+        String group = cluster + "/share-groups/leases";
+        String elsewhere = group.replaceFirst("^http://[^/]+", url(two));
+        List<String> deliveries = new ArrayList<>();
+        for (List<String> verbs : List.of(List.of("renew", "accept"), List.of("release"), List.of("reject"))) {
+            JsonNode record = await().until(
+                            () -> HttpCalls.get(group + "/topics/jobs/records", JSON)
+                                    .json()
+                                    .at("/data/0"),
+                            JsonNode::isObject);
+            deliveries.add(value(record));
+            for (String verb : verbs) {
+                Answer answer = HttpCalls.post(
+                        elsewhere + "/receipts/" + record.path("receipt").asText() + "/" + verb, JSON, "");
+                assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+            }
+        }
+        assertThat(deliveries).containsExactly("a 1", "b 1", "b 2");
     }
 
     private void eachRecordHasAFateOfItsOwn() throws Exception {

@@ -113,6 +113,14 @@ public final class ClusterClients implements AutoCloseable {
         return tracked(ShareConsumer.class, consumer, consumer::wakeup);
     }
 
+    /** Connections for requests that the public clients cannot send. Their user closes them. */
+    public BrokerConnections connections(String clientId) {
+        if (closed.get()) {
+            throw new IllegalStateException("cannot connect to the cluster: the node is stopping");
+        }
+        return new BrokerConnections(config(clientId, Map.of("socket.connection.setup.timeout.ms", 5_000)));
+    }
+
     /** The address and the credentials. They may be the node's, so users' code must not get them. */
     public Map<String, Object> connection() {
         return new HashMap<>(connection);

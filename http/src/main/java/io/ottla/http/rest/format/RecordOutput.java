@@ -128,6 +128,10 @@ public final class RecordOutput {
         if (record.deliveryCount().isPresent()) {
             json.writeNumberField("delivery_count", record.deliveryCount().get());
         }
+        if (record instanceof LeasedRecord leased) {
+            json.writeStringField("receipt", leased.receipt());
+            json.writeNumberField("lease_ms", leased.leaseMs());
+        }
         json.writeEndObject();
     }
 

@@ -45,6 +45,10 @@ final class Members implements AutoCloseable {
         this.unused = unused;
     }
 
+    ReadMemory memory() {
+        return memory;
+    }
+
     /** The descriptor with which the member was started, if it runs here. */
     Optional<MemberDescriptor> startedAs(MemberId id) {
         return Optional.ofNullable(find(id)).map(Running::startedAs);

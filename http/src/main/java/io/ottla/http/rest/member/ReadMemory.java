@@ -6,32 +6,35 @@ import java.util.concurrent.atomic.AtomicLong;
  * The heap that all members of a node may use for fetched records and for responses. Sizes are known only after a fetch,
  * so the limit is soft: while it is exceeded, no further member starts fetching. Thread-safe.
  */
-final class ReadMemory {
+public final class ReadMemory {
     private final long limitBytes;
     private final AtomicLong usedBytes = new AtomicLong();
 
-    ReadMemory(long limitBytes) {
+    /** So many bytes. */
+    public ReadMemory(long limitBytes) {
         this.limitBytes = limitBytes;
     }
 
-    boolean isExhausted() {
+    /** Whether no further fetch may start. */
+    public boolean isExhausted() {
         return usedBytes.get() >= limitBytes;
     }
 
     /** A new account that holds nothing. */
-    Account account() {
+    public Account account() {
         return new Account();
     }
 
     /** The bytes of one member or one response. */
-    final class Account {
+    public final class Account {
         private final AtomicLong bytes = new AtomicLong();
 
         long bytes() {
             return bytes.get();
         }
 
-        void set(long now) {
+        /** Holds this much from now on. */
+        public void set(long now) {
             usedBytes.addAndGet(now - bytes.getAndSet(now));
         }
 

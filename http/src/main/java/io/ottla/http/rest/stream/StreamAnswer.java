@@ -77,12 +77,28 @@ public final class StreamAnswer {
             Optional<EventIds> positions,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
+        return answer(call, positions, format, records, false);
+    }
+
+    /** An answer without event ids. If the records fail with an {@link HttpError}, that error is its last element. */
+    public static HttpResponse explained(
+            Call call, ChosenFormats format, Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
+        return answer(call, Optional.empty(), format, records, true);
+    }
+
+    private static HttpResponse answer(
+            Call call,
+            Optional<EventIds> positions,
+            ChosenFormats format,
+            Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records,
+            boolean explains) {
         var limited = limited(call, records);
         call.reserveStream();
         Optional<WebSocketUpgrade> upgrade = call.request().getAttribute(AttributeKeys.webSocketUpgrade);
         if (upgrade.isPresent()) {
-            Source<Message, NotUsed> messages = where(
-                    format, limited.mapConcat(some -> some).map(record -> TextMessage.create(text(format, record))));
+            Source<Message, NotUsed> texts =
+                    limited.mapConcat(some -> some).map(record -> TextMessage.create(text(format, record)));
+            Source<Message, NotUsed> messages = where(format, explains ? StreamGuard.explainedMessages(texts) : texts);
             return upgrade.get()
                     .handleMessagesWith(Flow.fromSinkAndSourceCoupled(
                             Sink.<Message>foreach(message -> message.asTextMessage()),
@@ -94,7 +110,9 @@ public final class StreamAnswer {
         Source<ByteString, NotUsed> bytes = asEvents ? events(format, positions, limited) : lines(format, limited);
         return HttpResponse.create()
                 .addHeader(CacheControl.create(CacheDirectives.NO_CACHE))
-                .withEntity(HttpEntities.createChunked(asEvents ? EVENTS : LINES, where(format, bytes)));
+                .withEntity(HttpEntities.createChunked(
+                        asEvents ? EVENTS : LINES,
+                        where(format, explains ? StreamGuard.explained(bytes, asEvents) : bytes)));
     }
 
     /** Where waiting for the schema registry holds nobody up. */

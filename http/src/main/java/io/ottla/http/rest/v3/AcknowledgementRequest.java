@@ -6,17 +6,17 @@ import io.ottla.http.rest.member.ShareMember.Place;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.common.TopicPartition;
 
 /** Parses a client's acknowledgements of delivered records. */
 final class AcknowledgementRequest {
-    private static final Map<String, AcknowledgeType> TYPES = Map.of(
-            "ACCEPT", AcknowledgeType.ACCEPT,
-            "RELEASE", AcknowledgeType.RELEASE,
-            "REJECT", AcknowledgeType.REJECT);
+    private static final List<AcknowledgeType> TYPES =
+            List.of(AcknowledgeType.ACCEPT, AcknowledgeType.RELEASE, AcknowledgeType.REJECT);
 
     private AcknowledgementRequest() {}
 
@@ -29,7 +29,7 @@ final class AcknowledgementRequest {
                         .orElseThrow(() -> HttpError.of(400, "The request body is not a JSON object"));
         Map<Place, AcknowledgeType> types = new LinkedHashMap<>();
         for (JsonNode entry : Fields.list(body, "acknowledgements")) {
-            types.put(place(entry), type(entry));
+            types.put(place(entry), type(entry, TYPES));
         }
         return types;
     }
@@ -42,12 +42,14 @@ final class AcknowledgementRequest {
         return new Place(partition, Fields.offset(entry));
     }
 
-    private static AcknowledgeType type(JsonNode entry) {
+    /** The entry's type, which must be one of these. The default is ACCEPT. */
+    static AcknowledgeType type(JsonNode entry, List<AcknowledgeType> allowed) {
         String name = Fields.text(entry, "type").orElse("ACCEPT").toUpperCase(Locale.ROOT);
-        AcknowledgeType type = TYPES.get(name);
-        if (type == null) {
-            throw HttpError.of(400, "The field type must be one of ACCEPT, RELEASE, REJECT");
-        }
-        return type;
+        return allowed.stream()
+                .filter(type -> type.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> Fields.mustBe(
+                        "type",
+                        "one of " + allowed.stream().map(AcknowledgeType::name).collect(Collectors.joining(", "))));
     }
 }

@@ -148,7 +148,7 @@ final class GroupMembers {
                 (int) bounded(call, "max_records", DEFAULT_RECORDS, 1, MAX_RECORDS),
                 bounded(call, "max_bytes", MAX_BYTES, 1, MAX_BYTES));
         try {
-            return Json.response(200, RecordPage.of(recordsUrl(links, id(call)), format, records));
+            return RecordPage.response("KafkaRecord", recordsUrl(links, id(call)), format, records);
         } catch (RuntimeException failure) {
             consumer.takeBack(records);
             throw failure;

@@ -1,6 +1,9 @@
 package io.ottla.http.rest.v3;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import akka.http.javadsl.model.ContentTypes;
+import akka.http.javadsl.model.HttpEntities;
+import akka.http.javadsl.model.HttpResponse;
+import akka.util.ByteString;
 import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.RecordOutput;
 import io.ottla.web.Json;
@@ -9,12 +12,19 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Records that a member of a group was given, as one document. */
 final class RecordPage {
+    /** How a list's document ends. */
+    private static final ByteString END = ByteString.fromString("]}");
+
     private RecordPage() {}
 
-    /** The document. */
-    static ObjectNode of(String self, ChosenFormats format, List<ConsumerRecord<byte[], byte[]>> records) {
-        ObjectNode list = Resources.list("KafkaRecord", self, List.of());
-        records.forEach(record -> Json.parse(RecordOutput.one(format, record)).ifPresent(list.withArray("data")::add));
-        return list;
+    /** The answer. The records are not parsed again, which would fail for one that is nested to the limit. */
+    static HttpResponse response(
+            String kind, String self, ChosenFormats format, List<ConsumerRecord<byte[], byte[]>> records) {
+        byte[] empty = Json.bytes(Resources.list(kind, self, List.of()));
+        ByteString body = ByteString.fromArrayUnsafe(empty)
+                .dropRight(END.size())
+                .concat(RecordOutput.all(format, records, record -> "", ",").dropRight(1))
+                .concat(END);
+        return HttpResponse.create().withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, body));
     }
 }

@@ -129,7 +129,7 @@ final class ShareGroupMembers {
                     (member, receipt) -> StreamAnswer.isWanted(call)
                             ? StreamAnswer.of(
                                     call, Optional.empty(), format, records(call, id(call), StreamAnswer.limit(call)))
-                            : Json.response(200, RecordPage.of(self, format, member.read(wait, most))));
+                            : RecordPage.response("KafkaRecord", self, format, member.read(wait, most)));
         });
     }
 

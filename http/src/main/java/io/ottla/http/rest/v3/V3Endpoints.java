@@ -4,6 +4,8 @@ import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.kafka.KafkaClients;
 import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.http.rest.member.MemberService;
+import io.ottla.http.rest.queue.Acknowledgements;
+import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.stream.RecordStreams;
 import io.ottla.http.rest.stream.StreamEndpoints;
 import io.ottla.web.endpoint.Endpoint;
@@ -26,6 +28,8 @@ public final class V3Endpoints {
             ProduceThrottle throttle,
             RecordStreams streams,
             MemberService members,
+            Queues queues,
+            Acknowledgements acknowledgements,
             Optional<SchemaFormats> schemas) {
         ClusterAccess cluster = new ClusterAccess(kafka);
         TopicEndpoints topics = new TopicEndpoints(cluster);
@@ -44,7 +48,8 @@ public final class V3Endpoints {
                                 .endpoints()),
                         new ReadEndpoints(cluster, new StreamEndpoints(streams, schemas)).endpoints(),
                         new GroupMembers(cluster, members, schemas).endpoints(),
-                        new ShareGroupMembers(cluster, members, schemas).endpoints())
+                        new ShareGroupMembers(cluster, members, schemas).endpoints(),
+                        new QueueEndpoints(cluster, queues, acknowledgements, schemas).endpoints())
                 .flatMap(List::stream)
                 .toList();
     }

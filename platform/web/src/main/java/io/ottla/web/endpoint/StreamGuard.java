@@ -60,6 +60,36 @@ public final class StreamGuard {
                 call, login.get(), error -> Source.<Message>single(TextMessage.create(json(error))));
     }
 
+    /** Makes an {@link HttpError} that fails these events or lines their last element. */
+    public static Source<ByteString, NotUsed> explained(Source<ByteString, NotUsed> bytes, boolean events) {
+        return explained(
+                bytes,
+                error -> events
+                        ? Source.single(ByteString.fromString("event: error\ndata: " + json(error) + "\n\n"))
+                        : Source.single(ByteString.fromString(json(error) + "\n")));
+    }
+
+    /** The same for the messages of a WebSocket. */
+    public static Source<Message, NotUsed> explainedMessages(Source<Message, NotUsed> messages) {
+        return explained(messages, error -> Source.<Message>single(TextMessage.create(json(error))));
+    }
+
+    private static <T> Source<T, NotUsed> explained(
+            Source<T, NotUsed> source, Function<HttpError, Source<T, NotUsed>> last) {
+        return source.recoverWithRetries(
+                1,
+                new PFBuilder<Throwable, Graph<SourceShape<T>, NotUsed>>()
+                        .match(
+                                RuntimeException.class,
+                                failure -> unwrapped(failure) instanceof HttpError,
+                                failure -> last.apply((HttpError) unwrapped(failure)))
+                        .build());
+    }
+
+    private static Throwable unwrapped(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
     static HttpResponse response(Call call, HttpResponse response) {
         if (!response.entity().isChunked()) {
             return response;
@@ -123,7 +153,7 @@ public final class StreamGuard {
     }
 
     private static Optional<HttpError> denial(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = unwrapped(failure);
         if (cause instanceof AuthorizationException denied) {
             return Optional.of(HttpError.coded(Rights.FORBIDDEN, String.valueOf(denied.getMessage())));
         }

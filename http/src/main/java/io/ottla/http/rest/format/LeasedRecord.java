@@ -1,0 +1,38 @@
+package io.ottla.http.rest.format;
+
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** A record of a queue, which is told with the receipt and the duration of its lease. */
+public final class LeasedRecord extends ConsumerRecord<byte[], byte[]> {
+    private final String receipt;
+    private final int leaseMs;
+
+    /** The record with its lease. */
+    public LeasedRecord(ConsumerRecord<byte[], byte[]> record, String receipt, int leaseMs) {
+        super(
+                record.topic(),
+                record.partition(),
+                record.offset(),
+                record.timestamp(),
+                record.timestampType(),
+                record.serializedKeySize(),
+                record.serializedValueSize(),
+                record.key(),
+                record.value(),
+                record.headers(),
+                record.leaderEpoch(),
+                record.deliveryCount());
+        this.receipt = receipt;
+        this.leaseMs = leaseMs;
+    }
+
+    /** What acknowledges the record. */
+    public String receipt() {
+        return receipt;
+    }
+
+    /** How long the lease lasts unless it is renewed. */
+    public int leaseMs() {
+        return leaseMs;
+    }
+}

@@ -1,0 +1,165 @@
+package io.ottla.http.rest.queue;
+
+import io.ottla.http.rest.format.LeasedRecord;
+import io.ottla.http.rest.format.RecordSize;
+import io.ottla.http.rest.queue.state.Leases.Lease;
+import io.ottla.http.rest.queue.state.Leases.Place;
+import io.ottla.http.rest.queue.state.Pace;
+import io.ottla.web.endpoint.HttpError;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * Fetches for a member's takes, and gives the records out.
+ *
+ * <p>Each take is served by one fetch at a time, and a fetch asks for no more than its takes want. So no record is acquired for nobody. A
+ * take cannot wait at several leaders at once. It waits at the leader if there is only one, and otherwise asks them in turn.
+ */
+final class Fetches {
+    private static final int ENOUGH_RECORDS = 500;
+
+    /** Short, because a client that leaves during the wait is not noticed. */
+    private static final int MAX_WAIT_MS = 250;
+
+    private final MemberContext member;
+    private final Takes takes;
+    private final Function<Lease, String> receipts;
+    private final Map<Node, LeaderSession> sessions = new HashMap<>();
+    private final Set<Take> served = new HashSet<>();
+    private Map<Node, Set<Integer>> leaders = Map.of();
+    private Uuid topicId = Uuid.ZERO_UUID;
+
+    Fetches(MemberContext member, Takes takes, Function<Lease, String> receipts) {
+        this.member = member;
+        this.takes = takes;
+        this.receipts = receipts;
+    }
+
+    /** The topic has this id and these leaders now. */
+    void follow(Uuid id, Map<Node, Set<Integer>> newLeaders) {
+        for (LeaderSession session : List.copyOf(sessions.values())) {
+            if (!id.equals(topicId) || !newLeaders.containsKey(session.leader)) {
+                sessions.remove(session.leader);
+                session.end("the topic was deleted, or its partitions have new leaders");
+            }
+        }
+        topicId = id;
+        leaders = newLeaders;
+        leaders.keySet()
+                .forEach(leader ->
+                        sessions.computeIfAbsent(leader, unused -> new LeaderSession(member, id, leader, new Pace())));
+    }
+
+    /** Sends acknowledgements, and replaces sessions that have ended. */
+    void drive(long nowMs) {
+        sessions.values().forEach(session -> session.drive(nowMs));
+        sessions.replaceAll((leader, session) -> session.hasEnded() && nowMs >= session.pace.dueMs()
+                ? new LeaderSession(member, topicId, leader, session.pace)
+                : session);
+    }
+
+    /** A leader that had records gets its share of the takes. Another gets one take, which finds out whether it has some now. */
+    void fetch(long nowMs) {
+        List<LeaderSession> due = sessions.values().stream()
+                .filter(session -> session.canFetch(nowMs))
+                .sorted(Comparator.comparingLong(session -> session.pace.dueMs()))
+                .toList();
+        for (int i = 0; i < due.size() && takes.size() > 0; i++) {
+            LeaderSession session = due.get(i);
+            boolean flowing = session.pace.isFlowing();
+            List<Take> chosen = takes.next(flowing ? Math.max(1, takes.size() / (due.size() - i)) : 1, ENOUGH_RECORDS);
+            if (!chosen.isEmpty()) {
+                long waitMs = flowing || sessions.size() > 1
+                        ? 0
+                        : Math.min(MAX_WAIT_MS, chosen.get(0).deadlineMs() - nowMs);
+                served.addAll(chosen);
+                session.fetch(
+                        Objects.requireNonNull(leaders.get(session.leader)),
+                        chosen.stream().mapToInt(Take::wanted).sum(),
+                        (int) Math.max(0, waitMs),
+                        fetched -> giveOut(session, chosen, fetched));
+            }
+        }
+    }
+
+    private void giveOut(LeaderSession session, List<Take> chosen, LeaderSession.Fetched fetched) {
+        chosen.forEach(served::remove);
+        takes.putBack(chosen);
+        Deque<ConsumerRecord<byte[], byte[]>> records = new ArrayDeque<>(fetched.records());
+        while (!records.isEmpty()) {
+            List<Take> next = takes.next(1, 1);
+            if (next.isEmpty()) {
+                records.forEach(record -> session.verdicts.add(Verdict.release(place(record))));
+                return;
+            }
+            give(next.get(0), records, session, fetched.lockMs());
+        }
+    }
+
+    private void give(Take take, Deque<ConsumerRecord<byte[], byte[]>> records, LeaderSession session, int lockMs) {
+        long untilMs = MemberContext.nowMs() + lockMs;
+        List<ConsumerRecord<byte[], byte[]>> given = new ArrayList<>();
+        for (int left = Math.min(take.wanted(), records.size()); left > 0; left--) {
+            ConsumerRecord<byte[], byte[]> record = records.remove();
+            take.worker.leases++;
+            Lease lease = member.leases().grant(place(record), new MemberContext.Holder(take.worker, session), untilMs);
+            given.add(new LeasedRecord(record, receipts.apply(lease), lockMs));
+        }
+        // The records and their text exist together.
+        take.worker.holds(2 * given.stream().mapToLong(RecordSize::total).sum());
+        take.result.complete(given);
+    }
+
+    private static Place place(ConsumerRecord<?, ?> record) {
+        return new Place(record.partition(), record.offset());
+    }
+
+    /** Whether a fetch runs for some take. */
+    boolean isServing() {
+        return !served.isEmpty();
+    }
+
+    boolean isAcknowledging() {
+        return sessions.values().stream().anyMatch(session -> !session.verdicts.isEmpty());
+    }
+
+    boolean wasEmptyAfter(long timeMs) {
+        return sessions.values().stream().allMatch(session -> session.pace.wasEmptyAfter(timeMs));
+    }
+
+    Optional<String> trouble() {
+        return sessions.values().stream()
+                .flatMap(session -> session.pace.trouble().stream())
+                .findFirst();
+    }
+
+    /** How long it is until a leader's pause ends, but at most this long. */
+    long untilDueMs(long mostMs, long nowMs) {
+        return sessions.values().stream()
+                .mapToLong(session -> session.pace.dueMs())
+                .filter(dueMs -> dueMs > nowMs)
+                .map(dueMs -> dueMs - nowMs)
+                .reduce(mostMs, Math::min);
+    }
+
+    /** Ends all sessions, and refuses the takes that they serve. */
+    void end(HttpError refusal) {
+        sessions.values().forEach(session -> session.end(refusal.reason()));
+        sessions.clear();
+        served.forEach(take -> take.result.completeExceptionally(refusal));
+        served.clear();
+    }
+}

@@ -1,0 +1,90 @@
+package io.ottla.http.rest.queue;
+
+import io.ottla.http.rest.kafka.KafkaFailures;
+import io.ottla.web.endpoint.HttpError;
+import java.util.Optional;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** The errors of calls to queues. */
+final class QueueErrors {
+    static final int BAD_RECEIPT = 40010;
+    static final int UNAVAILABLE = 50302;
+    static final int TOO_MANY = 42901;
+
+    private static final int BAD_REQUEST = 40002;
+    private static final int FORBIDDEN = 40301;
+    private static final int NO_TOPIC = 40403;
+    private static final int LEASE_OVER = 40903;
+
+    private QueueErrors() {}
+
+    static HttpError leaseOver(String why) {
+        return HttpError.coded(LEASE_OVER, "The lease has ended: " + why);
+    }
+
+    static HttpError noLease() {
+        return leaseOver("it has expired, its receipt was used, or its node or its partition's leader has changed");
+    }
+
+    static HttpError notRenewed(String why) {
+        return HttpError.coded(LEASE_OVER, "The lease was not renewed: " + why);
+    }
+
+    static HttpError unconfirmed(String why) {
+        return HttpError.coded(
+                UNAVAILABLE, "The acknowledgement was not confirmed, so the record may be delivered again: " + why);
+    }
+
+    static HttpError stopping() {
+        return HttpError.coded(UNAVAILABLE, "The node is stopping; use another node");
+    }
+
+    static HttpError noTopic(QueueId queue) {
+        return HttpError.coded(NO_TOPIC, "The topic " + queue.topic() + " does not exist");
+    }
+
+    /** The refusal for a broker's error; empty if trying again may help. */
+    static Optional<HttpError> lasting(QueueId queue, Errors error, @Nullable String message) {
+        return Optional.ofNullable(
+                switch (error) {
+                    case GROUP_AUTHORIZATION_FAILED -> forbidden(queue, "group " + queue.group());
+                    case TOPIC_AUTHORIZATION_FAILED -> forbidden(queue, "topic " + queue.topic());
+                    case UNSUPPORTED_VERSION -> noShareGroups();
+                    case GROUP_MAX_SIZE_REACHED, SHARE_SESSION_LIMIT_REACHED ->
+                        HttpError.coded(TOO_MANY, words(error, message));
+                    case GROUP_ID_NOT_FOUND, INCONSISTENT_GROUP_PROTOCOL ->
+                        HttpError.coded(BAD_REQUEST, "The group " + queue.group() + " exists and is not a share group");
+                    case INVALID_TOPIC_EXCEPTION ->
+                        HttpError.coded(BAD_REQUEST, queue.topic() + " is not a valid topic name");
+                    case INVALID_REQUEST, INVALID_GROUP_ID -> HttpError.coded(BAD_REQUEST, words(error, message));
+                    default -> null;
+                });
+    }
+
+    /** The same for a request that got no answer. */
+    static Optional<HttpError> lasting(KafkaException failure) {
+        if (failure instanceof UnsupportedVersionException) {
+            return Optional.of(noShareGroups());
+        }
+        return failure instanceof RetriableException ? Optional.empty() : Optional.of(KafkaFailures.refusal(failure));
+    }
+
+    static String words(Errors error, @Nullable String message) {
+        return message == null || message.isEmpty() ? error.name() : message;
+    }
+
+    private static HttpError noShareGroups() {
+        return HttpError.coded(
+                BAD_REQUEST,
+                "The cluster has no share groups: they need cluster level 3 and share.version 1 or higher");
+    }
+
+    private static HttpError forbidden(QueueId queue, String resource) {
+        return HttpError.coded(
+                FORBIDDEN, queue.principal() + " is not authorized: it needs an ACL that allows READ on " + resource);
+    }
+}

@@ -1,0 +1,118 @@
+package io.ottla.http.rest.queue;
+
+import io.ottla.http.rest.format.LeasedRecord;
+import io.ottla.http.rest.member.ReadMemory;
+import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.web.endpoint.HttpError;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** The queues that this node serves to HTTP workers. It connects with the first call. Thread-safe. */
+public final class Queues implements AutoCloseable {
+    private static final long CLOSE_TIMEOUT_MS = 2_000;
+
+    private final RestSettings settings;
+    private final ReadMemory memory;
+    private final SecureRandom random = new SecureRandom();
+    private final Map<QueueId, QueueMember> byQueue = new HashMap<>();
+    private final Map<Long, QueueMember> byId = new HashMap<>();
+    private boolean closed;
+
+    /** Queues whose unsent records count towards this memory. */
+    public Queues(RestSettings settings, ReadMemory memory) {
+        this.settings = settings;
+        this.memory = memory;
+    }
+
+    /**
+     * A worker, which its caller closes.
+     *
+     * @param maxLeases it gets no more records while it holds so many
+     * @param hasLeft whether its client has closed the connection; must not block
+     */
+    public Worker worker(QueueId queue, int maxLeases, BooleanSupplier hasLeft) {
+        return new Worker(queue, maxLeases, hasLeft, memory.account());
+    }
+
+    /** Completes when the node has joined the worker's group, and fails as {@link #take} does. */
+    public CompletionStage<?> join(Worker worker) {
+        return take(worker, 0, 0);
+    }
+
+    /**
+     * Leases records to a worker, which has one take at a time. The result comes on the member's thread, which must not be held.
+     *
+     * @return {@link LeasedRecord}s, or none after the wait; fails with an {@link HttpError}
+     */
+    public CompletionStage<List<ConsumerRecord<byte[], byte[]>>> take(Worker worker, int maxRecords, long waitMs) {
+        Take take = new Take(worker, maxRecords, waitMs);
+        worker.holds(0);
+        synchronized (this) {
+            QueueMember known = byQueue.get(worker.queue);
+            if (known == null || !known.take(take)) {
+                start(take);
+            }
+        }
+        return take.result;
+    }
+
+    private void start(Take first) {
+        if (closed) {
+            first.result.completeExceptionally(QueueErrors.stopping());
+        } else if (byId.size() >= settings.maxInstances()) {
+            first.result.completeExceptionally(
+                    HttpError.coded(
+                            QueueErrors.TOO_MANY,
+                            "This node serves " + byId.size()
+                                    + " combinations of user, share group and topic, which is ottla.rest.consumer.max.instances; retry, or use another node"));
+        } else {
+            QueueMember member =
+                    new QueueMember(first.worker.queue, random.nextLong() >>> 1, settings, memory, this::forget);
+            member.take(first);
+            Thread thread = new Thread(member, "ottla-rest-queue");
+            thread.setDaemon(true);
+            thread.start();
+            byQueue.put(member.queue, member);
+            byId.put(member.id, member);
+        }
+    }
+
+    private synchronized void forget(QueueMember member) {
+        byQueue.remove(member.queue, member);
+        byId.remove(member.id);
+        notifyAll();
+    }
+
+    /** Acknowledges a lease of this node; see {@link Verdict#result}. */
+    synchronized CompletionStage<Integer> acknowledge(LeaseReceipt receipt, AcknowledgeType type) {
+        Verdict verdict = Verdict.of(receipt.lease(), type);
+        QueueMember member = byId.get(receipt.member());
+        if (member == null || !member.acknowledge(receipt.lease(), verdict)) {
+            verdict.refuse(QueueErrors.noLease());
+        }
+        return verdict.result();
+    }
+
+    /** Gives all leased records back, and leaves the groups. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        byId.values().forEach(QueueMember::stop);
+        long untilMs = MemberContext.nowMs() + CLOSE_TIMEOUT_MS;
+        try {
+            for (long leftMs = CLOSE_TIMEOUT_MS;
+                    !byId.isEmpty() && leftMs > 0;
+                    leftMs = untilMs - MemberContext.nowMs()) {
+                wait(leftMs);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

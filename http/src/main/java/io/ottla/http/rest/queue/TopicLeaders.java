@@ -1,0 +1,100 @@
+package io.ottla.http.rest.queue;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
+
+/** Keeps a member's knowledge of its topic's id and leaders fresh. */
+final class TopicLeaders {
+    private static final long REFRESH_MS = 2_000;
+
+    /** A broker may hear of a new topic after the worker has. */
+    private static final int MISSES_UNTIL_UNKNOWN = 5;
+
+    private final MemberContext member;
+    private final BiConsumer<Uuid, Map<Node, Set<Integer>>> found;
+    private Optional<String> trouble = Optional.of("the cluster has not answered yet");
+    private boolean exists;
+    private boolean asking;
+    private long answeredMs;
+    private long dueMs = Long.MIN_VALUE;
+    private int misses;
+
+    /** {@code found} gets the topic's id and the partitions of each leader. */
+    TopicLeaders(MemberContext member, BiConsumer<Uuid, Map<Node, Set<Integer>>> found) {
+        this.member = member;
+        this.found = found;
+    }
+
+    boolean exists() {
+        return exists;
+    }
+
+    /** Why some partitions cannot be asked. */
+    Optional<String> trouble() {
+        return trouble;
+    }
+
+    /** Something suggests that a leader has changed. */
+    void doubt() {
+        dueMs = Math.min(dueMs, answeredMs + MemberContext.RETRY_MS);
+    }
+
+    void drive(long nowMs) {
+        if (!asking && nowMs >= dueMs) {
+            asking = true;
+            member.connections()
+                    .any()
+                    .send(
+                            new MetadataRequest.Builder(List.of(member.queue().topic()), false),
+                            MemberContext.SHORT_TIMEOUT_MS,
+                            MetadataResponse.class,
+                            response -> answered(read(response)),
+                            failure -> answered(Optional.of(member.failed(failure))));
+        }
+    }
+
+    private void answered(Optional<String> newTrouble) {
+        asking = false;
+        trouble = newTrouble;
+        answeredMs = MemberContext.nowMs();
+        dueMs = answeredMs + (trouble.isPresent() ? MemberContext.RETRY_MS : REFRESH_MS);
+    }
+
+    private Optional<String> read(MetadataResponse response) {
+        member.connections().learn(response.brokers());
+        MetadataResponse.TopicMetadata topic =
+                response.topicMetadata().iterator().next();
+        exists = topic.error() == Errors.NONE;
+        misses = topic.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION ? misses + 1 : 0;
+        if (misses >= MISSES_UNTIL_UNKNOWN) {
+            misses = 0;
+            found.accept(Uuid.ZERO_UUID, Map.of());
+            member.refuse().accept(QueueErrors.noTopic(member.queue()));
+        }
+        if (!exists) {
+            return Optional.of(member.failed(topic.error(), null));
+        }
+        Map<Node, Set<Integer>> leaders = new HashMap<>();
+        Optional<String> leaderless = Optional.empty();
+        for (MetadataResponse.PartitionMetadata partition : topic.partitionMetadata()) {
+            Optional<Node> leader = partition.leaderId.map(response.brokersById()::get);
+            if (leader.isPresent()) {
+                leaders.computeIfAbsent(leader.get(), unused -> new HashSet<>()).add(partition.partition());
+            } else {
+                leaderless = Optional.of("partition " + partition.partition() + " has no leader");
+            }
+        }
+        found.accept(topic.topicId(), leaders);
+        return leaderless;
+    }
+}

@@ -1,0 +1,58 @@
+package io.ottla.http.rest.queue;
+
+import io.ottla.http.rest.member.ReadMemory;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** One long poll or one stream. Its leases outlive it. */
+public final class Worker implements AutoCloseable {
+    final QueueId queue;
+
+    private final int maxLeases;
+    private final BooleanSupplier hasLeft;
+    private final ReadMemory.Account unsent;
+    private volatile boolean closed;
+
+    /** Only the thread of the worker's member uses these two. */
+    int leases;
+
+    @Nullable
+    Take parked;
+
+    Worker(QueueId queue, int maxLeases, BooleanSupplier hasLeft, ReadMemory.Account unsent) {
+        this.queue = queue;
+        this.maxLeases = maxLeases;
+        this.hasLeft = hasLeft;
+        this.unsent = unsent;
+    }
+
+    /** How many more leases it may hold. */
+    int room() {
+        return maxLeases - leases;
+    }
+
+    /** Whether its response has ended. */
+    public boolean isClosed() {
+        return closed;
+    }
+
+    /** Looks at the client's socket, which takes several system calls. */
+    boolean isGone() {
+        if (!closed && hasLeft.getAsBoolean()) {
+            close();
+        }
+        return closed;
+    }
+
+    /** Counts the heap that its records take until they are sent. */
+    synchronized void holds(long bytes) {
+        unsent.set(closed ? 0 : bytes);
+    }
+
+    /** Its response has ended. Thread-safe. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        unsent.set(0);
+    }
+}

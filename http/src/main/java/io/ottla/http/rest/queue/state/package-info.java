@@ -1,0 +1,5 @@
+/** Which records are leased, and when a leader is asked. No I/O and no clocks. */
+@NullMarked
+package io.ottla.http.rest.queue.state;
+
+import org.jspecify.annotations.NullMarked;

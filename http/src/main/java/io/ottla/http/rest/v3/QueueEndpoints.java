@@ -1,0 +1,175 @@
+package io.ottla.http.rest.v3;
+
+import akka.NotUsed;
+import akka.actor.typed.DispatcherSelector;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.headers.CacheControl;
+import akka.http.javadsl.model.headers.CacheDirectives;
+import akka.japi.Pair;
+import akka.stream.javadsl.Source;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.http.rest.format.ChosenFormats;
+import io.ottla.http.rest.format.SchemaFormats;
+import io.ottla.http.rest.queue.Acknowledgements;
+import io.ottla.http.rest.queue.Acknowledgements.Said;
+import io.ottla.http.rest.queue.QueueId;
+import io.ottla.http.rest.queue.Queues;
+import io.ottla.http.rest.queue.Worker;
+import io.ottla.http.rest.stream.StreamAnswer;
+import io.ottla.web.Delivery;
+import io.ottla.web.Json;
+import io.ottla.web.endpoint.AclResource;
+import io.ottla.web.endpoint.Call;
+import io.ottla.web.endpoint.Endpoint;
+import io.ottla.web.endpoint.HttpError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.acl.AclOperation;
+
+/** A topic as a work queue: workers lease its records on any node, and acknowledge them by their receipts on any node. */
+final class QueueEndpoints {
+    private static final String GROUP = "/v3/clusters/{cluster_id}/share-groups/{share_group_id}";
+    private static final long DEFAULT_WAIT_MS = 20_000;
+    private static final long MAX_WAIT_MS = 50_000;
+    private static final int MAX_RECORDS = 500;
+    private static final int MAX_ACKNOWLEDGEMENTS = 1_000;
+    private static final int MAX_NAME_CHARS = 8_000;
+    private static final List<AcknowledgeType> TYPES =
+            List.of(AcknowledgeType.ACCEPT, AcknowledgeType.RELEASE, AcknowledgeType.REJECT, AcknowledgeType.RENEW);
+
+    private final ClusterAccess cluster;
+    private final Queues queues;
+    private final Acknowledgements acknowledgements;
+    private final Optional<SchemaFormats> schemas;
+
+    QueueEndpoints(
+            ClusterAccess cluster, Queues queues, Acknowledgements acknowledgements, Optional<SchemaFormats> schemas) {
+        this.cluster = cluster;
+        this.queues = queues;
+        this.acknowledgements = acknowledgements;
+        this.schemas = schemas;
+    }
+
+    List<Endpoint> endpoints() {
+        List<Endpoint> all = new ArrayList<>();
+        all.add(Endpoint.get(
+                        GROUP + "/topics/{topic_name}/records",
+                        "Lease records of a queue, once or as a stream",
+                        cluster.in(this::lease))
+                .asking("timeout_ms", "max_records", "limit", "key_format", "value_format")
+                .answering("KafkaLeasedRecordList"));
+        all.add(Endpoint.post(
+                        GROUP + "/acknowledgements",
+                        "Accept, release, reject or renew leased records",
+                        cluster.writing(this::acknowledgeAll))
+                .taking("ReceiptsRequest")
+                .answering("KafkaReceiptOutcomeList"));
+        for (AcknowledgeType type : TYPES) {
+            String verb = type.name().toLowerCase(Locale.ROOT);
+            all.add(Endpoint.post(
+                            GROUP + "/receipts/{receipt}/" + verb,
+                            type.name().charAt(0) + verb.substring(1) + " one leased record",
+                            cluster.in((call, links) -> acknowledgeOne(call, links, type)))
+                    .answering("KafkaReceiptOutcome"));
+        }
+        return all;
+    }
+
+    private CompletionStage<HttpResponse> lease(Call call, Links links) {
+        QueueId queue = new QueueId(call.caller(), call.parameter("share_group_id"), call.parameter("topic_name"));
+        ChosenFormats format = ChosenFormats.of(call, schemas);
+        long waitMs = GroupMembers.bounded(call, "timeout_ms", DEFAULT_WAIT_MS, 0, MAX_WAIT_MS);
+        int maxRecords = (int) GroupMembers.bounded(call, "max_records", 1, 1, MAX_RECORDS);
+        long limit = StreamAnswer.limit(call);
+        check(call, queue);
+        if (call.exchange().isHead()) {
+            return CompletableFuture.completedFuture(Json.empty(200));
+        }
+        // A long poll takes a stream's place, so that waiting workers cannot lock out acknowledgements and producers.
+        call.reserveStream();
+        Delivery delivery = call.exchange().delivery();
+        Worker worker = queues.worker(queue, maxRecords, delivery::isClientGone);
+        delivery.finished().whenComplete((state, failure) -> worker.close());
+        Executor rendering = call.system()
+                .dispatchers()
+                .lookup(
+                        format.waits()
+                                ? DispatcherSelector.fromConfig("ottla.http.decode-dispatcher")
+                                : DispatcherSelector.defaultDispatcher());
+        if (StreamAnswer.isWanted(call)) {
+            return queues.join(worker)
+                    .thenApplyAsync(joined -> StreamAnswer.explained(call, format, records(worker, limit)), rendering);
+        }
+        String self = links.url("share-groups", queue.group(), "topics", queue.topic(), "records");
+        return queues.take(worker, (int) Math.min(maxRecords, limit), waitMs)
+                .thenApplyAsync(
+                        records -> RecordPage.response("KafkaLeasedRecord", self, format, records)
+                                .addHeader(CacheControl.create(CacheDirectives.NO_STORE)),
+                        rendering);
+    }
+
+    private static void check(Call call, QueueId queue) {
+        if (call.exchange().isCrossSite()) {
+            throw HttpError.of(
+                    403, "Pages of other sites may not lease records; add the site to ottla.http.cors.origins");
+        }
+        if (Math.max(queue.group().length(), queue.topic().length()) > MAX_NAME_CHARS) {
+            throw HttpError.of(400, "The name of the group or of the topic is too long");
+        }
+        call.rights().require(AclOperation.READ, AclResource.group(queue.group()));
+        call.rights().require(AclOperation.READ, AclResource.topic(queue.topic()));
+    }
+
+    private Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records(Worker worker, long limit) {
+        return Source.<Long, List<ConsumerRecord<byte[], byte[]>>>unfoldAsync(
+                        limit,
+                        left -> left == 0 || worker.isClosed()
+                                ? CompletableFuture.completedFuture(Optional.empty())
+                                : queues.take(worker, (int) Math.min(left, MAX_RECORDS), DEFAULT_WAIT_MS)
+                                        .thenApply(records -> Optional.of(Pair.create(left - records.size(), records))))
+                .filter(records -> !records.isEmpty());
+    }
+
+    private CompletionStage<HttpResponse> acknowledgeOne(Call call, Links links, AcknowledgeType type) {
+        return send(call, links, List.of(new Said(call.parameter("receipt"), type)))
+                .thenApply(outcomes -> {
+                    ObjectNode outcome = outcomes.get(0);
+                    if (outcome.has("message")) {
+                        throw HttpError.coded(
+                                outcome.path("error_code").asInt(),
+                                outcome.path("message").asText());
+                    }
+                    return Json.response(200, outcome);
+                });
+    }
+
+    private CompletionStage<HttpResponse> acknowledgeAll(Call call, Links links, JsonNode body) {
+        List<Said> all = new ArrayList<>();
+        for (JsonNode entry : Fields.requiredList(body, "acknowledgements")) {
+            all.add(new Said(Fields.requiredText(entry, "receipt"), AcknowledgementRequest.type(entry, TYPES)));
+        }
+        if (all.size() > MAX_ACKNOWLEDGEMENTS) {
+            throw Fields.mustBe("acknowledgements", "a list of at most " + MAX_ACKNOWLEDGEMENTS);
+        }
+        return send(call, links, all)
+                .thenApply(outcomes ->
+                        Json.response(200, Resources.list("KafkaReceiptOutcome", listUrl(call, links), outcomes)));
+    }
+
+    private CompletionStage<List<ObjectNode>> send(Call call, Links links, List<Said> all) {
+        return acknowledgements.send(
+                call, call.parameter("share_group_id"), listUrl(call, new Links("", links.clusterId())), all);
+    }
+
+    private static String listUrl(Call call, Links links) {
+        return links.url("share-groups", call.parameter("share_group_id"), "acknowledgements");
+    }
+}
