@@ -4,6 +4,7 @@ const { chromium } = require('playwright-core');
 
 const LIMIT_MS = 90_000;
 const faults = [];
+const failedRequests = [];
 
 const launch = () =>
   chromium.launch({
@@ -32,6 +33,7 @@ async function openTab(browser, url) {
   page.on('console', (line) => {
     if (line.type() === 'error' && !line.text().startsWith('Failed to load resource')) faults.push(line.text());
   });
+  page.on('requestfailed', (request) => failedRequests.push(`${request.url()}: ${request.failure().errorText}`));
   await page.goto(url);
   const dialog = page.getByRole('dialog').last();
   const scope = async () => ((await dialog.count()) ? dialog : page);
@@ -104,7 +106,7 @@ async function runTour(url, steps, name) {
     }
     console.log('The tour is complete');
   } catch (error) {
-    console.error(error, faults, await tab?.page.locator('body').innerText());
+    console.error(error, faults, failedRequests.slice(-5), await tab?.page.locator('body').innerText());
     process.exitCode = 1;
   } finally {
     await browser.close();
