@@ -67,7 +67,7 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
                 : Compression.of(source.compressionType()).build();
         try (MemoryRecordsBuilder letters =
                         MemoryRecords.builder(ByteBuffer.allocate(1024), compression, TimestampType.CREATE_TIME, 0L);
-                CloseableIterator<Record> records = source == null
+                CloseableIterator<Record> records = source == null || source.isControlBatch()
                         ? CloseableIterator.wrap(Collections.emptyIterator())
                         : source.streamingIterator(BufferSupplier.NO_CACHING)) {
             Writer writer = new Writer(origin, letters, records, Math.min(MAX_BYTES, maxBatchBytes / 2), wallMs);

@@ -75,7 +75,7 @@ final class RecordPicker {
                     rules.committedOnly() && !read.slice().isEmpty()
                             ? log.abortedTransactions(selection.nextOffset(), read.slice(), end)
                             : Optional.of(List.of());
-            if (aborted.isEmpty() || !pick.scan(aborted.get())) {
+            if (aborted.isEmpty() || !pick.scan(aborted.get(), rules.committedOnly())) {
                 return Result.AGAIN;
             }
             return deliver(fetch, budget, pick);
@@ -113,10 +113,12 @@ final class RecordPicker {
         }
 
         /** Offers the batches to the selection. Returns false if the log was cut meanwhile. */
-        boolean scan(List<AbortedTransaction> aborted) {
+        boolean scan(List<AbortedTransaction> aborted, boolean skipsMarkers) {
             slice.visitBatches(batch -> {
                 if (selection.offer(
-                        batch.baseOffset(), batch.lastOffset(), !batch.control() && !isAborted(batch, aborted))) {
+                        batch.baseOffset(),
+                        batch.lastOffset(),
+                        !(skipsMarkers && batch.control()) && !isAborted(batch, aborted))) {
                     from = from < 0 ? batch.position() : from;
                     to = batch.position() + batch.size();
                 }

@@ -50,7 +50,6 @@ record SeparateSurroundings(ConsumerSurroundings shared, Reply<StateJob> stateJo
                 broker.getInt("message.max.bytes") / 2,
                 GroupSettings.getInt("share.session.timeout.ms", overrides, broker),
                 GroupSettings.getIntIfSet("share.heartbeat.interval.ms", overrides, broker),
-                GroupSettings.getIntIfSet("share.assignment.interval.ms", overrides, broker)
-                        .orElse(0));
+                GroupSettings.getInt("share.assignment.interval.ms", overrides, broker));
     }
 }

@@ -54,7 +54,7 @@ public final class Selection {
     /**
      * Offers the next batch, and returns whether any of its records is chosen.
      *
-     * @param deliverable false for a marker, or for an aborted batch that the group must not see
+     * @param deliverable false for a marker or an aborted batch under read_committed
      */
     public boolean offer(long baseOffset, long lastOffset, boolean deliverable) {
         long before = taken;

@@ -25,6 +25,7 @@ final class ShareDraft {
     private final Outcome.Builder out;
     private StatePartitions states;
     private int targetEpoch;
+    private boolean updated;
     private Map<String, PartitionSet> targets;
 
     ShareDraft(ShareGroup group, Moment now, Outcome.Builder out) {
@@ -44,6 +45,7 @@ final class ShareDraft {
         if (!wishesChanged && group.metadata.hasSeen(topics) && group.epoch() == targetEpoch) {
             return;
         }
+        updated = true;
         group.metadata.saw(topics);
         Map<String, SortedSet<String>> wishes = topicNames(group);
         wishes.put(memberId, names);
@@ -57,7 +59,9 @@ final class ShareDraft {
                 || (group.epoch() == targetEpoch && !assignable.equals(allTargets()));
         int epoch = bumps ? group.bump(hash, out) : group.epoch();
         group.write(states, out);
-        if (epoch > targetEpoch && mayAssign()) {
+        // A group without any partitions does not wait for the interval, so a new queue begins at once.
+        if (epoch > targetEpoch
+                && (isIntervalOver() || (allTargets().isEmpty() && !assignable.isEmpty() && !isInitializing()))) {
             retarget(epoch, SimpleAssignor.assign(topicIds(wishes), assignable, targets));
         }
     }
@@ -68,7 +72,7 @@ final class ShareDraft {
         return all.build();
     }
 
-    private boolean mayAssign() {
+    private boolean isIntervalOver() {
         long sinceMs = now.wallMs() - group.targetEpoch.mark();
         return sinceMs < 0 || sinceMs >= group.context.settings().get().assignmentIntervalMs();
     }
@@ -97,19 +101,19 @@ final class ShareDraft {
         targetEpoch = epoch;
     }
 
-    /** Gives the member its target. A target that is not up to date yet loses the topics that the member has left. */
+    /** Gives the member its target. A target that is not up to date yet loses the topics that are deleted or that the member has left. */
     ShareAssignment assign(String memberId, ShareAssignment told, Set<String> names) {
-        ShareSubscription before = group.subscriptions.get(memberId);
-        if (told.memberEpoch() == targetEpoch
-                && before != null
-                && before.topicNames().equals(names)) {
+        if (told.memberEpoch() == targetEpoch && !updated) {
             return told;
         }
         Set<Uuid> subscribed = idsOf(names);
         PartitionSet target = targets.getOrDefault(memberId, PartitionSet.EMPTY)
                 .filter((topic, number) -> subscribed.contains(topic));
-        ShareAssignment next = new ShareAssignment(targetEpoch, told.memberEpoch(), target);
-        out.write(new ShareRecord.Assigned(group.id, memberId, Optional.of(next)));
+        ShareAssignment next = new ShareAssignment(
+                targetEpoch, told.memberEpoch() == targetEpoch ? told.previousEpoch() : told.memberEpoch(), target);
+        if (!next.equals(told)) {
+            out.write(new ShareRecord.Assigned(group.id, memberId, Optional.of(next)));
+        }
         return next;
     }
 
