@@ -12,6 +12,7 @@ import io.ottla.coordinators.group.state.assignor.PartitionSet;
 import io.ottla.coordinators.group.state.consumer.ConsumerRecord;
 import io.ottla.coordinators.group.state.consumer.OwnedPartitions;
 import io.ottla.coordinators.runtime.format.MalformedRecordException;
+import io.ottla.coordinators.share.StateRecordCodec;
 import io.ottla.coordinators.transaction.format.TransactionRecordCodec;
 import io.ottla.coordinators.transaction.state.TransactionRecord;
 import io.ottla.records.TopicFormat;
@@ -21,13 +22,14 @@ import io.ottla.records.codec.UnfitData;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the records of the group and transaction coordinators as JSON, through the code that reads them for the broker. */
+/** Shows the records of the coordinators as JSON, through the code that reads them for the broker. */
 public final class CoordinatorTopics implements TopicFormat {
     /** The kinds of keys, by the record that a tombstone stands for. */
     private static final Map<Class<?>, String> KINDS = Map.of(
@@ -46,18 +48,21 @@ public final class CoordinatorTopics implements TopicFormat {
 
     @Override
     public boolean covers(String topic) {
-        return topic.equals(Topic.GROUP_METADATA_TOPIC_NAME) || topic.equals(Topic.TRANSACTION_STATE_TOPIC_NAME);
+        return topic.equals(Topic.GROUP_METADATA_TOPIC_NAME)
+                || topic.equals(Topic.TRANSACTION_STATE_TOPIC_NAME)
+                || topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME);
     }
 
     @Override
     public Read read(String topic, byte[] key, byte @Nullable [] value) {
         Object tombstone = parse(topic, key, null);
         ObjectNode names = fields(tombstone);
-        ObjectNode shownKey =
-                JsonData.NODES.objectNode().put("type", KINDS.getOrDefault(tombstone.getClass(), "other"));
+        ObjectNode shownKey = JsonData.NODES.objectNode().put("type", kind(tombstone));
+        names.properties().removeIf(name -> name.getValue().isNull());
+        String entity = topic.equals(Topic.TRANSACTION_STATE_TOPIC_NAME) ? "transactionalId" : "groupId";
         names.properties()
-                .forEach(name -> shownKey.set(
-                        name.getKey().equals("entityId") ? "transactionalId" : name.getKey(), name.getValue()));
+                .forEach(name ->
+                        shownKey.set(name.getKey().equals("entityId") ? entity : name.getKey(), name.getValue()));
         if (shownKey.get("partition") instanceof ObjectNode partition) {
             shownKey.remove("partition");
             shownKey.setAll(partition);
@@ -70,11 +75,22 @@ public final class CoordinatorTopics implements TopicFormat {
         return new Read(shownKey, content.size() == 1 ? content.elements().next() : content);
     }
 
+    /** Records without an entry in {@link #KINDS} are named after their classes, as in "share group epoch". */
+    private static String kind(Object tombstone) {
+        String name = tombstone.getClass().getName().replaceAll(".*\\.|Record|\\$", "");
+        return KINDS.getOrDefault(
+                tombstone.getClass(), name.replaceAll("(?<=.)(?=\\p{Lu})", " ").toLowerCase(Locale.ROOT));
+    }
+
     private static Object parse(String topic, byte[] key, @Nullable ByteBuffer value) {
         try {
-            Optional<?> record = topic.equals(Topic.GROUP_METADATA_TOPIC_NAME)
-                    ? GroupRecordCodec.read(ByteBuffer.wrap(key), value)
-                    : TransactionRecordCodec.read(ByteBuffer.wrap(key), value);
+            Optional<?> record =
+                    switch (topic) {
+                        case Topic.GROUP_METADATA_TOPIC_NAME -> GroupRecordCodec.read(ByteBuffer.wrap(key), value);
+                        case Topic.TRANSACTION_STATE_TOPIC_NAME ->
+                            TransactionRecordCodec.read(ByteBuffer.wrap(key), value);
+                        default -> StateRecordCodec.read(ByteBuffer.wrap(key), value);
+                    };
             return record.orElseThrow(() -> new UnfitData("this version does not know the kind of its key"));
         } catch (MalformedRecordException e) {
             throw new UnfitData(String.valueOf(e.getMessage()));
@@ -106,6 +122,10 @@ public final class CoordinatorTopics implements TopicFormat {
             return JsonData.NODES
                     .arrayNode()
                     .addAll(items.stream().map(CoordinatorTopics::json).toList());
+        } else if (value instanceof Map<?, ?> entries) {
+            ObjectNode object = JsonData.NODES.objectNode();
+            entries.forEach((name, entry) -> object.set(String.valueOf(name), json(entry)));
+            return object;
         } else if (value instanceof TopicPartition partition) {
             return JsonData.NODES.objectNode().put("topic", partition.topic()).put("partition", partition.partition());
         } else if (value instanceof OwnedPartitions owned) {

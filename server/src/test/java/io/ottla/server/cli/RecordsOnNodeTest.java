@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -166,6 +167,23 @@ class RecordsOnNodeTest {
         assertThat(run(0, "tail __transaction_state --decode --where key.transactionalId=writer")
                         .out())
                 .contains("\"partitions\":[{\"topic\":\"ledger\",\"partition\":0}]");
+    }
+
+    @Test
+    void decodesTheRecordsOfShareGroups() throws Exception {
+        try (KafkaProducer<String, String> producer = producer(Map.of());
+                Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", node.kafka().toString()))) {
+            producer.send(new ProducerRecord<>("jobs", "first")).get();
+            admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("jobs", 0), 1L))
+                    .all()
+                    .get();
+        }
+
+        assertThat(run(0, "tail __share_group_state --decode --keys").out())
+                .contains("\"group\":\"workers\"", "\"startOffset\":1,");
+        assertThat(run(0, "tail __consumer_offsets --decode --keys --where key.groupId=workers")
+                        .out())
+                .startsWith("{\"type\":\"share group epoch\",\"groupId\":\"workers\"}\t{\"epoch\":2,");
     }
 
     @ParameterizedTest
