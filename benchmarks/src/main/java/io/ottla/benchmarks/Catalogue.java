@@ -7,6 +7,7 @@ import io.ottla.benchmarks.broker.Idle;
 import io.ottla.benchmarks.broker.KeyedLoad;
 import io.ottla.benchmarks.broker.NewPartitions;
 import io.ottla.benchmarks.broker.OpenLoop;
+import io.ottla.benchmarks.broker.Queues;
 import io.ottla.benchmarks.broker.Rebalances;
 import io.ottla.benchmarks.broker.SecuredBenchmarks;
 import io.ottla.benchmarks.broker.StartUp;
@@ -47,6 +48,7 @@ final class Catalogue implements Iterable<String> {
         ALL.put("balance", FourthNode::measure);
         ALL.put("new-partitions", NewPartitions::measure);
         ALL.put("transactions", Transactions::measure);
+        ALL.put("queues", Queues::measure);
         ALL.put("rebalances", Rebalances::measure);
         ALL.put("idle-groups", GroupLoad::compare);
         ALL.put("compaction", Compaction::measure);

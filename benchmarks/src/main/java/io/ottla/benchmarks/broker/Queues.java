@@ -1,0 +1,126 @@
+package io.ottla.benchmarks.broker;
+
+import io.ottla.benchmarks.results.Samples;
+import io.ottla.benchmarks.rig.Broker;
+import io.ottla.benchmarks.rig.Clients;
+import io.ottla.benchmarks.rig.Cluster;
+import io.ottla.benchmarks.rig.CpuTimes;
+import io.ottla.benchmarks.rig.Run;
+import io.ottla.benchmarks.rig.TimeLimit;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/** Ten workers of a share group drain a backlog of 1 KiB records on one node, or follow a writer while their leader is killed. */
+public final class Queues {
+    private static final byte[] VALUE = new byte[1024];
+    private static final int SAMPLES = 5;
+
+    private final Run run;
+    private final Cluster cluster;
+    private final Samples.Recorder recorder;
+
+    private Queues(Run run, Cluster cluster, Samples.Recorder recorder) {
+        this.run = run;
+        this.cluster = cluster;
+        this.recorder = recorder;
+    }
+
+    public static void measure(Run run) throws Exception {
+        for (String workload : run.workloads("one-partition", "twelve-partitions", "kill")) {
+            boolean kills = workload.equals("kill");
+            for (int round = 1; round <= run.rounds(kills ? 3 : 1); round++) {
+                for (String product : run.brokers(round)) {
+                    try (Cluster cluster = run.cluster(product, kills ? 3 : 1, Cluster.SAMPLING)
+                            .start()) {
+                        Queues queues = new Queues(run, cluster, run.recorder(product, workload));
+                        if (kills) {
+                            queues.killLeader();
+                        } else {
+                            queues.drain(workload.equals("one-partition") ? 1 : 12);
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    private void drain(int partitions) throws Exception {
+        String topic = cluster.clients().create(Clients.topic("jobs", partitions, 1));
+        int backlog = run.size(600_000, 6_000);
+        try (QueueWorkers workers = new QueueWorkers(cluster.clients(), topic);
+                Admin admin = cluster.clients().admin();
+                KafkaProducer<byte[], byte[]> producer =
+                        cluster.clients().producer("linger.ms=5", "batch.size=65536")) {
+            long warmAt = System.nanoTime() + run.warmUp(60).toNanos();
+            for (int samples = 0; samples < run.size(SAMPLES, 1); ) {
+                workers.pause();
+                long target = workers.delivered() + backlog;
+                for (int record = 0; record < backlog; record++) {
+                    producer.send(new ProducerRecord<>(topic, record % partitions, null, VALUE));
+                }
+                producer.flush();
+                boolean counts = System.nanoTime() >= warmAt;
+                drainUntil(workers, target, counts);
+                samples += counts ? 1 : 0;
+                admin.deleteRecords(IntStream.range(0, partitions)
+                                .boxed()
+                                .collect(Collectors.toMap(
+                                        partition -> new TopicPartition(topic, partition),
+                                        partition -> RecordsToDelete.beforeOffset(-1))))
+                        .all()
+                        .get();
+            }
+        }
+    }
+
+    private void drainUntil(QueueWorkers workers, long target, boolean counts) throws Exception {
+        Broker broker = cluster.broker();
+        long records = target - workers.delivered();
+        CpuTimes before = CpuTimes.read(broker, List.of(broker));
+        long start = System.nanoTime();
+        workers.resume();
+        TimeLimit.await("the backlog's end", () -> workers.delivered() >= target);
+        double ms = TimeLimit.msSince(start);
+        CpuTimes used = CpuTimes.read(broker, List.of(broker)).since(before);
+        if (counts) {
+            recorder.add("records_per_s", 1000 * records / ms);
+            recorder.add("broker_cpu_us_per_record", 1e6 * used.broker() / records);
+            recorder.noise(used.othersPercent());
+            if (!used.isWarm()) {
+                recorder.notWarm();
+            }
+        }
+    }
+
+    /** The leader is not the controller, as in the workload "kill" of the benchmark "failover". */
+    private void killLeader() throws Exception {
+        int controller;
+        try (Admin admin = cluster.clients().admin()) {
+            controller = admin.describeMetadataQuorum().quorumInfo().get().leaderId();
+        }
+        int victim = controller % 3 + 1;
+        String topic = cluster.clients()
+                .create(new NewTopic("jobs", Map.of(0, List.of(victim, victim % 3 + 1, controller)))
+                        .configs(Map.of("min.insync.replicas", "2")));
+        try (QueueWorkers workers = new QueueWorkers(cluster.clients(), topic);
+                NumberedWriter writer = new NumberedWriter(cluster.clients(), topic)) {
+            Thread.sleep(run.warmUp(10).toMillis());
+            TimeLimit.await("deliveries", () -> workers.delivered() > 0);
+            workers.takeLongestGapMs();
+            cluster.kill(victim);
+            Thread.sleep(run.sample(1).toMillis());
+            long delivered = workers.delivered();
+            TimeLimit.await("deliveries after the kill", () -> workers.delivered() > delivered);
+            writer.finishAfter(2);
+            recorder.add("longest_delivery_gap_ms", workers.takeLongestGapMs());
+        }
+    }
+}
