@@ -12,6 +12,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateDelegationTokenOptions;
 import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListStreamsGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -74,10 +75,6 @@ final class AdminRefusals {
             "addRaftVoter",
             "removeRaftVoter",
             "unregisterController",
-            "describeShareGroups",
-            "alterShareGroupOffsets",
-            "listShareGroupOffsets",
-            "deleteShareGroupOffsets",
             "describeStreamsGroups");
 
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
@@ -204,6 +201,25 @@ final class AdminRefusals {
                         "deleteStreamsGroups",
                         type,
                         admin -> admin.deleteStreamsGroups(groups).all()),
+                new Refusal(
+                        "describeShareGroups",
+                        type,
+                        admin -> admin.describeShareGroups(groups).all()),
+                new Refusal(
+                        "alterShareGroupOffsets",
+                        type,
+                        admin -> admin.alterShareGroupOffsets(GROUP, Map.of(PARTITION, 0L))
+                                .all()),
+                new Refusal(
+                        "listShareGroupOffsets",
+                        type,
+                        admin -> admin.listShareGroupOffsets(Map.of(GROUP, new ListShareGroupOffsetsSpec()))
+                                .all()),
+                new Refusal(
+                        "deleteShareGroupOffsets",
+                        type,
+                        admin -> admin.deleteShareGroupOffsets(GROUP, Set.of("orders"))
+                                .all()),
                 new Refusal(
                         "deleteShareGroups",
                         type,

@@ -138,6 +138,32 @@ class KafkaToolsIT {
                 .contains("\"partition\":\"dirs-0\"", "\"error\":null");
     }
 
+    @Test
+    void resetsConsumesDescribesAndDeletesAShareGroup() {
+        JavaClients.createTopic(NODE.bootstrap(), "jobs", 1, Map.of());
+        JavaClients.produce(NODE.bootstrap(), "jobs", 0, 5);
+        String groups = "org.apache.kafka.tools.consumer.group.ShareGroupCommand";
+        tool(groups, "--reset-offsets", "--group", "workers", "--topic", "jobs", "--to-earliest", "--execute");
+
+        assertThat(tool(
+                        "org.apache.kafka.tools.consumer.ConsoleShareConsumer",
+                        "--topic",
+                        "jobs",
+                        "--group",
+                        "workers",
+                        "--max-messages",
+                        "5",
+                        "--timeout-ms",
+                        "60000",
+                        "--formatter-property",
+                        "print.offset=true",
+                        "--formatter-property",
+                        "print.delivery=true"))
+                .contains("Offset:0\tDelivery:1", "Offset:4\tDelivery:1");
+        assertThat(tool(groups, "--describe", "--group", "workers")).containsPattern("workers +jobs +0 +5 +0");
+        assertThat(tool(groups, "--delete", "--group", "workers")).contains("successful");
+    }
+
     /** The documented table is generated from the handlers; this is what a node answers. */
     @Test
     void findsTheDocumentedApisAndVersions() throws IOException {

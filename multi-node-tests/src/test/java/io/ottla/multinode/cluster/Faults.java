@@ -3,7 +3,9 @@ package io.ottla.multinode.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.OttlaProcess;
+import io.ottla.multinode.workload.QueueWorkload;
 import io.ottla.multinode.workload.Workload;
 import java.util.List;
 import java.util.function.Consumer;
@@ -118,6 +120,34 @@ abstract class Faults {
             cluster.awaitAllInSync("empty-disk");
             killAndRestart(workload, wiped % 3 + 1);
         });
+    }
+
+    /** The short form kills a leader of the queue. The long form kills or halts every node in turn, and then all. */
+    @Test
+    void aQueueKeepsItsAcknowledgementsAndDeadLetters() {
+        try (QueueWorkload queue = new QueueWorkload(cluster, "jobs")) {
+            queue.awaitProgress(1_000);
+            List<String> topics = List.of("jobs", queue.letters(), "__consumer_offsets", "__share_group_state");
+            for (int round = 0; round < Form.of(1, 9); round++) {
+                topics.forEach(cluster::awaitAllInSync);
+                int node = round == 0 ? cluster.leader("jobs", 0) : 1 + round % 3;
+                queue.beforeFault();
+                if (round == 8) {
+                    cluster.nodes().forEach(OttlaProcess::kill9);
+                } else if (round % 4 == 3) {
+                    cluster.node(node).sigstop();
+                    cluster.awaitAgreement(others(node));
+                    queue.awaitProgress(1_000);
+                    cluster.node(node).sigcont();
+                } else {
+                    cluster.node(node).kill9();
+                    queue.awaitProgress(1_000);
+                }
+                cluster.reviveAll();
+                queue.awaitProgress(1_000);
+            }
+            queue.finish();
+        }
     }
 
     private void killAndRestart(Workload workload, int node) {

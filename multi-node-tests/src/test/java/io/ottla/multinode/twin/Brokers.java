@@ -33,6 +33,11 @@ final class Brokers implements AutoCloseable {
             Map.entry("offsets.topic.num.partitions", "3"),
             Map.entry("offsets.retention.check.interval.ms", "86400000"),
             Map.entry("producer.id.expiration.ms", String.valueOf(Integer.MAX_VALUE)),
+            Map.entry("group.share.min.heartbeat.interval.ms", "500"),
+            Map.entry("group.share.heartbeat.interval.ms", "500"),
+            Map.entry("group.share.assignment.interval.ms", "0"),
+            Map.entry("group.share.max.record.lock.duration.ms", "3600000"),
+            Map.entry("group.share.record.lock.duration.ms", "3600000"),
             Map.entry("group.consumer.heartbeat.interval.ms", "5000"),
             Map.entry("group.consumer.assignment.interval.ms", "0"),
             Map.entry("group.consumer.max.session.timeout.ms", "900000"),
@@ -41,6 +46,7 @@ final class Brokers implements AutoCloseable {
     private static final Map<String, String> KAFKA_ALONE = Map.of(
             "controller.quorum.append.linger.ms", "0",
             "group.consumer.assignor.offload.enable", "false",
+            "group.share.assignor.offload.enable", "false",
             "broker.heartbeat.interval.ms", "250",
             "log.flush.start.offset.checkpoint.interval.ms", "250");
 

@@ -33,6 +33,7 @@ final class Generator {
     private final Random random;
     private final Scale scale;
     private final boolean killFirst;
+    private final QueueSteps queue;
     private final List<Writer> writers = new ArrayList<>(List.of(Writer.PLAIN, Writer.IDEMPOTENT));
     private final List<Supplier<List<Operation>>> choices = new ArrayList<>();
 
@@ -41,6 +42,7 @@ final class Generator {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L);
         this.scale = Scale.values()[Math.floorMod(seed, Scale.values().length)];
         this.killFirst = seed % 2 == 0;
+        this.queue = new QueueSteps(seed);
     }
 
     /** The same operations for the same seed. */
@@ -71,6 +73,7 @@ final class Generator {
             Batch half = new Batch(0, 1, scale.leastSegmentBytes() / 2, CompressionType.NONE, 150, 99);
             all.add(new Operation.Produce(new Operation.Place(0, 0), Writer.IDEMPOTENT, half, 220, 13, -1));
         }
+        all.addAll(queue.first());
         for (int part = 0; part < 3; part++) {
             if (part > 0) {
                 all.add(new Operation.Restart(killFirst == (part == 1)));
@@ -78,6 +81,7 @@ final class Generator {
             }
             for (int step = 0; step < STEPS_BETWEEN_RESTARTS; step++) {
                 all.addAll(pick(choices).get());
+                all.add(queue.next());
             }
         }
         all.add(new Operation.ReadBack());

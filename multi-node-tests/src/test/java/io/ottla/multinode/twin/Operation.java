@@ -1,5 +1,6 @@
 package io.ottla.multinode.twin;
 
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.IsolationLevel;
@@ -216,6 +217,29 @@ sealed interface Operation {
         @Override
         public void apply(Run run) {
             run.groups.delete(group);
+        }
+    }
+
+    /** A member of the share group acquires exactly so many records, or with 0 whole batches. */
+    record Take(int member, int exactly) implements Operation {
+        @Override
+        public void apply(Run run) {
+            run.queues.take(this);
+        }
+    }
+
+    /** Acknowledges records that a member holds, after skipping so many of them. */
+    record Settle(int holder, int speaker, int skipped, List<Integer> types) implements Operation {
+        @Override
+        public void apply(Run run) {
+            run.queues.settle(this);
+        }
+    }
+
+    record VisitQueue(int number) implements Operation {
+        @Override
+        public void apply(Run run) {
+            run.queues.visit(this);
         }
     }
 

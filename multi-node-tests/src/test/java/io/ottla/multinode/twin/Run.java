@@ -17,6 +17,7 @@ final class Run {
     final Cleanups cleanups;
     final Groups groups;
     final Offsets offsets;
+    final Queues queues;
 
     private final List<Operation> operations;
     private int next;
@@ -33,6 +34,7 @@ final class Run {
         this.cleanups = new Cleanups(twin, topics, producers, writes, lookups);
         this.groups = new Groups(twin, prefix);
         this.offsets = new Offsets(twin, topics, groups, producers);
+        this.queues = new Queues(twin, topics, prefix);
     }
 
     /** Applies operations up to the next restart, the end or a failure. After a restart it goes on. */
@@ -41,6 +43,9 @@ final class Run {
             try {
                 operations.get(next).apply(this);
                 offsets.expireVacantGroups();
+                if (next + 1 < operations.size() && operations.get(next + 1) instanceof Operation.Restart) {
+                    queues.beforeRestart();
+                }
                 next++;
             } catch (RuntimeException thrown) {
                 failure = thrown;
@@ -89,6 +94,7 @@ final class Run {
             }
         }
         producers.describe();
+        queues.readBack();
         for (int group = 0; group < Groups.COUNT; group++) {
             groups.describe(group);
             offsets.readBack(group);

@@ -9,6 +9,7 @@ import io.ottla.actors.metadata.security.AclPattern;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
+import io.ottla.protocol.metrics.TrafficMetrics;
 import io.ottla.protocol.net.KafkaPort;
 import io.ottla.protocol.net.KafkaPortSettings;
 import io.ottla.protocol.net.Listener;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -62,6 +64,7 @@ class AuthorizationTableTest {
         List<ApiHandler<?, ?>> all = new ArrayList<>(DataHandlers.create(broker));
         all.addAll(AdminHandlers.create(broker));
         all.addAll(GroupHandlers.create(broker));
+        all.addAll(ShareHandlers.create(broker, new TrafficMetrics()));
         all.addAll(TransactionHandlers.create(broker));
         port = KafkaPort.start(
                 KafkaPortSettings.defaults(List.of(new Listener("PLAINTEXT", "127.0.0.1", 0))),
@@ -159,6 +162,12 @@ class AuthorizationTableTest {
         check(
                 6,
                 new FindCoordinatorRequestData().setKeyType((byte) 2).setCoordinatorKeys(List.of("share")),
+                "CLUSTER:CLUSTER_ACTION");
+        var state = new DeleteShareGroupStateRequestData.DeleteStateData()
+                .setPartitions(List.of(new DeleteShareGroupStateRequestData.PartitionData()));
+        check(
+                0,
+                new DeleteShareGroupStateRequestData().setGroupId("workers").setTopics(List.of(state)),
                 "CLUSTER:CLUSTER_ACTION");
     }
 

@@ -3,6 +3,7 @@ package io.ottla.protocol.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.protocol.Broker;
+import io.ottla.protocol.metrics.TrafficMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ class CompatibilityTableTest {
         all.addAll(DataHandlers.create(broker));
         all.addAll(AdminHandlers.create(broker));
         all.addAll(GroupHandlers.create(broker));
+        all.addAll(ShareHandlers.create(broker, new TrafficMetrics()));
         all.addAll(TransactionHandlers.create(broker));
         return ApiHandlers.advertised(broker, all);
     }

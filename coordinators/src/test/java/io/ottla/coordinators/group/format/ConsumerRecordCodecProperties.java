@@ -23,7 +23,6 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupCurrentMemberAssignmentKey;
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupCurrentMemberAssignmentValue;
@@ -151,7 +150,7 @@ class ConsumerRecordCodecProperties {
     @Test
     void takesPartitionsWithoutEpochsForOnesOfTheMembersEpoch() {
         Uuid topic = new Uuid(1, 2);
-        byte[] old = written(
+        byte[] old = KafkasBytes.of(
                 0,
                 new ConsumerGroupCurrentMemberAssignmentValue()
                         .setMemberEpoch(9)
@@ -174,20 +173,15 @@ class ConsumerRecordCodecProperties {
 
     private static void check(
             ConsumerRecord record, ConsumerRecord tombstone, int kind, ApiMessage key, ApiMessage value) {
-        assertThat(GroupRecordCodec.key(record)).isEqualTo(written(kind, key));
-        assertThat(GroupRecordCodec.key(tombstone)).isEqualTo(written(kind, key));
-        assertThat(GroupRecordCodec.value(record)).isEqualTo(written(0, value));
+        assertThat(GroupRecordCodec.key(record)).isEqualTo(KafkasBytes.of(kind, key));
+        assertThat(GroupRecordCodec.key(tombstone)).isEqualTo(KafkasBytes.of(kind, key));
+        assertThat(GroupRecordCodec.value(record)).isEqualTo(KafkasBytes.of(0, value));
         assertThat(GroupRecordCodec.value(tombstone)).isNull();
-        assertThat(GroupRecordCodec.read(ByteBuffer.wrap(written(kind, key)), ByteBuffer.wrap(written(0, value))))
+        assertThat(GroupRecordCodec.read(
+                        ByteBuffer.wrap(KafkasBytes.of(kind, key)), ByteBuffer.wrap(KafkasBytes.of(0, value))))
                 .contains(record);
-        assertThat(GroupRecordCodec.read(ByteBuffer.wrap(written(kind, key)), null))
+        assertThat(GroupRecordCodec.read(ByteBuffer.wrap(KafkasBytes.of(kind, key)), null))
                 .contains(tombstone);
-    }
-
-    private static byte[] written(int prefix, ApiMessage message) {
-        ByteBuffer body = MessageUtil.toByteBufferAccessor(message, (short) 0).buffer();
-        ByteBuffer out = ByteBuffer.allocate(2 + body.remaining());
-        return out.putShort((short) prefix).put(body).array();
     }
 
     private static ConsumerGroupMemberMetadataValue kafkas(Subscription subscription) {

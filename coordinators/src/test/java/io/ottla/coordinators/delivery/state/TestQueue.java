@@ -1,0 +1,101 @@
+package io.ottla.coordinators.delivery.state;
+
+import io.ottla.coordinators.share.state.StateRequest;
+import io.ottla.coordinators.share.state.TestState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import org.apache.kafka.common.protocol.Errors;
+
+/** A share partition on a log of equal batches, with a share coordinator that answers when the test says so. */
+final class TestQueue implements SharePartition.Host {
+    static final int LOCK_MS = 30_000;
+
+    final TestState coordinator = new TestState();
+    final List<Receipt> receipts = new ArrayList<>();
+    int batchRecords = 10;
+    long logEnd = 1_000;
+    int deliveryLimit = 5;
+    int maxInFlight = 2_000;
+    String deadLetterTopic = "";
+    LongPredicate deliverable = offset -> true;
+    long nowMs;
+    SharePartition partition;
+    private int leaderEpoch;
+
+    TestQueue(long startOffset) {
+        coordinator.call(new StateRequest.Initialize(TestState.ID, 1, startOffset));
+        partition = new SharePartition(TestState.ID, leaderEpoch, this, nowMs);
+    }
+
+    @Override
+    public DeliveryRules rules() {
+        return new DeliveryRules(LOCK_MS, deliveryLimit, maxInFlight, false, true, "latest", deadLetterTopic, false);
+    }
+
+    @Override
+    public long resetOffset() {
+        return logEnd;
+    }
+
+    /** Answers the calls that are due, until there is none. */
+    TestQueue sync() {
+        while (answerOneCall()) {
+            // An answer may make the next call due.
+        }
+        return this;
+    }
+
+    boolean answerOneCall() {
+        Optional<StateCall> due = partition.takeCall(nowMs);
+        due.ifPresent(call -> partition.answered(call, coordinator.call(call.request()), nowMs));
+        return due.isPresent();
+    }
+
+    void failOver() {
+        partition = new SharePartition(TestState.ID, ++leaderEpoch, this, nowMs);
+        sync();
+    }
+
+    void pass(long ms) {
+        nowMs += ms;
+        if (partition.nextDeadlineMs() <= nowMs) {
+            partition.onTime(nowMs);
+        }
+    }
+
+    /** Each range as "first-last/count". */
+    List<String> fetch(String member, int maxRecords, boolean exact) {
+        Optional<Selection> found = partition.select(new Demand(member, maxRecords, exact), logEnd);
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        Selection selection = found.get();
+        for (long base = selection.nextOffset() / batchRecords * batchRecords;
+                base < logEnd && !selection.isFull();
+                base += batchRecords) {
+            selection.offer(base, base + batchRecords - 1, deliverable.test(base));
+        }
+        List<Acquired> acquired = partition.acquire(selection, nowMs);
+        partition.skip(selection, nowMs);
+        return acquired.stream()
+                .map(range -> range.first() + "-" + range.last() + "/" + range.deliveryCount())
+                .toList();
+    }
+
+    /** Sends verdicts, lets them be stored, and returns the answer. */
+    Errors say(String member, Acknowledgement... verdicts) {
+        partition.acknowledge(member, List.of(verdicts), receipts::add, nowMs);
+        sync();
+        return receipts.remove(0).error();
+    }
+
+    Errors say(String member, long first, long last, Verdict verdict) {
+        return say(member, new Acknowledgement(first, last, verdict));
+    }
+
+    DeliveryTally tally() {
+        return partition.tally().orElseThrow();
+    }
+}

@@ -1,0 +1,185 @@
+package io.ottla.coordinators.simulation.queues;
+
+import io.ottla.actors.reply.Reply;
+import io.ottla.actors.simulation.cluster.SimulatedLeadership;
+import io.ottla.coordinators.delivery.state.Acknowledgement;
+import io.ottla.coordinators.delivery.state.Acquired;
+import io.ottla.coordinators.delivery.state.DeliveryRules;
+import io.ottla.coordinators.delivery.state.Demand;
+import io.ottla.coordinators.delivery.state.Run;
+import io.ottla.coordinators.delivery.state.Selection;
+import io.ottla.coordinators.delivery.state.SharePartition;
+import io.ottla.coordinators.delivery.state.StateCall;
+import io.ottla.coordinators.delivery.state.Verdict;
+import io.ottla.coordinators.share.state.StateAnswer;
+import io.ottla.coordinators.share.state.StateRequest;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.protocol.Errors;
+
+/** A share partition during one leadership of its records: the glue that its actor is in a real node. It checks Q1. */
+final class LeaderTerm implements SharePartition.Host {
+    static final int LOCK_MS = 300;
+    private static final int BATCH_RECORDS = 3;
+    private static final long LETTER_PATIENCE_MS = 200;
+
+    final SimulatedLeadership leadership;
+    private final QueueWorld world;
+    private final SharePartition partition;
+    private final Map<Long, Lock> locks = new HashMap<>();
+    private long nextLettersMs;
+
+    private record Lock(String member, long untilMs) {}
+
+    LeaderTerm(QueueWorld world, SimulatedLeadership leadership) {
+        this.world = world;
+        this.leadership = leadership;
+        this.partition = new SharePartition(
+                QueueWorld.ID, world.keeps(QueueRule.FENCE_LEADERS) ? leadership.epoch() : 0, this, world.nowMs());
+    }
+
+    @Override
+    public DeliveryRules rules() {
+        return new DeliveryRules(
+                world.keeps(QueueRule.LOCKS_END) ? LOCK_MS : 1_000_000,
+                4,
+                60,
+                false,
+                true,
+                "earliest",
+                "dlq.jobs",
+                false);
+    }
+
+    @Override
+    public long resetOffset() {
+        return 0;
+    }
+
+    void tick() {
+        if (partition.nextDeadlineMs() <= world.nowMs()) {
+            partition.onTime(world.nowMs());
+        }
+        sendLetters();
+        partition.takeCall(world.nowMs()).ifPresent(this::send);
+    }
+
+    private void send(StateCall call) {
+        if (!world.keeps(QueueRule.ANSWER_WHEN_STORED) && call.request() instanceof StateRequest.Write) {
+            partition.answered(call, StateAnswer.of(Errors.NONE), world.nowMs());
+        }
+        world.send(leadership.node(), QueueWorld.STATES, node -> {
+            Reply<StateAnswer> reply = answer -> reply(node, () -> partition.answered(call, answer, world.nowMs()));
+            world.coordinator(node)
+                    .ifPresentOrElse(
+                            term -> term.call(call.request(), reply),
+                            () -> reply.complete(StateAnswer.of(Errors.NOT_COORDINATOR)));
+        });
+    }
+
+    private void reply(int from, Runnable arrival) {
+        world.cluster().send(from, leadership.node(), () -> {
+            if (leadership.lasts()) {
+                arrival.run();
+                tick();
+            }
+        });
+    }
+
+    private void sendLetters() {
+        if (world.nowMs() < nextLettersMs || partition.failed().isEmpty()) {
+            return;
+        }
+        nextLettersMs = world.nowMs() + LETTER_PATIENCE_MS;
+        int load = partition.loads();
+        for (Run run : partition.failed()) {
+            if (!world.keeps(QueueRule.LETTER_FIRST)) {
+                partition.buried(List.of(run), load, world.nowMs());
+            }
+            world.send(
+                    leadership.node(),
+                    QueueWorld.LETTERS,
+                    node -> world.cluster()
+                            .leadership(node, QueueWorld.LETTERS)
+                            .filter(SimulatedLeadership::takesRecords)
+                            .ifPresent(log ->
+                                    log.append(world.cluster().random().nextLong(), () -> {
+                                        LongStream.rangeClosed(run.first(), run.last())
+                                                .forEach(world.promises::letterCommitted);
+                                        reply(node, () -> partition.buried(List.of(run), load, world.nowMs()));
+                                    })));
+        }
+    }
+
+    List<Acquired> fetch(Demand demand) {
+        Optional<Selection> found = select(demand);
+        if (!world.keeps(QueueRule.ONE_HOLDER)) {
+            select(new Demand("another", 1, true)).ifPresent(other -> acquire("another", other));
+        }
+        return found.map(selection -> acquire(demand.member(), selection)).orElse(List.of());
+    }
+
+    private Optional<Selection> select(Demand demand) {
+        long end = leadership.highWatermark();
+        Optional<Selection> found = partition.select(demand, end);
+        found.ifPresent(selection -> {
+            for (long base = selection.nextOffset(); base < end && !selection.isFull(); base += BATCH_RECORDS) {
+                selection.offer(base, Math.min(end, base + BATCH_RECORDS) - 1, true);
+            }
+        });
+        return found;
+    }
+
+    private List<Acquired> acquire(String member, Selection selection) {
+        List<Acquired> acquired = partition.acquire(selection, world.nowMs());
+        acquired.forEach(range -> LongStream.rangeClosed(range.first(), range.last())
+                .forEach(offset -> {
+                    Lock before = locks.put(offset, new Lock(member, world.nowMs() + rules().lockMs()));
+                    world.promises.check(
+                            before == null || before.untilMs() <= world.nowMs(),
+                            "Q1: " + member + " gets offset " + offset + " from " + before);
+                    world.promises.delivered(offset, leadership.epoch());
+                }));
+        return acquired;
+    }
+
+    void acknowledge(String member, List<Acknowledgement> verdicts) {
+        List<Acknowledgement> held =
+                verdicts.stream().filter(one -> holds(member, one.first())).toList();
+        AtomicBoolean refused = new AtomicBoolean();
+        partition.acknowledge(
+                member,
+                verdicts,
+                receipt -> {
+                    refused.set(receipt.error() != Errors.NONE);
+                    held.stream()
+                            .filter(one -> !refused.get()
+                                    && (one.verdict() == Verdict.ACCEPT || one.verdict() == Verdict.REJECT))
+                            .forEach(one -> world.promises.answered(one.first(), leadership.epoch()));
+                },
+                world.nowMs());
+        if (!refused.get()) {
+            held.forEach(one -> locks.put(
+                    one.first(),
+                    new Lock(member, one.verdict() == Verdict.RENEW ? world.nowMs() + rules().lockMs() : 0)));
+            held.stream()
+                    .filter(one -> one.verdict() == Verdict.ACCEPT)
+                    .forEach(one -> world.promises.accepted(one.first()));
+        }
+        tick();
+    }
+
+    private boolean holds(String member, long offset) {
+        Lock lock = locks.get(offset);
+        return lock != null && lock.member().equals(member) && lock.untilMs() > world.nowMs();
+    }
+
+    void closeSession(String member) {
+        locks.values().removeIf(lock -> lock.member().equals(member));
+        partition.release(member, world.nowMs());
+    }
+}

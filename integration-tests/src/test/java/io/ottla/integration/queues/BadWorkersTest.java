@@ -1,0 +1,252 @@
+package io.ottla.integration.queues;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.integration.SmallClusters;
+import io.ottla.integration.rest.RestClient;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Poison records, workers that die, fall silent, send nonsense or come in crowds, and topics that vanish under them. The other workers go on. */
+class BadWorkersTest extends QueueNode {
+    private static final String LONG_LOCK = "share.record.lock.duration.ms=60000";
+
+    @BeforeAll
+    static void startNode() {
+        start(SmallClusters.builder());
+    }
+
+    @Test
+    void failedRecordsStallUntilTheirDeadLetterQueueTakesThem() throws Exception {
+        TestQueue queue = queue(
+                        "poisoned",
+                        "share.auto.offset.reset=earliest",
+                        "errors.deadletterqueue.topic.name=dlq.poisoned",
+                        "errors.deadletterqueue.copy.record.enable=true")
+                .fill(100);
+        Map<String, AcknowledgeType> failing = Map.of("7", AcknowledgeType.RELEASE, "40", AcknowledgeType.REJECT);
+        var seen = queue.work(
+                record -> failing.getOrDefault(record.key(), AcknowledgeType.ACCEPT), all -> all.size() == 104);
+        assertThat(seen)
+                .filteredOn(record -> record.offset() == 7)
+                .extracting(record -> (int) record.deliveryCount().orElseThrow())
+                .containsExactly(1, 2, 3, 4, 5);
+        assertThat(queue.progress()).containsExactly(7L, 2L);
+        awaitInReadiness("its dead letters cannot be written to dlq.poisoned: it does not exist");
+
+        admin.createTopics(List.of(new NewTopic("dlq.poisoned", 1, (short) 1)
+                        .configs(Map.of("errors.deadletterqueue.group.enable", "true"))))
+                .all()
+                .get();
+
+        var letters = cluster.awaitRecords("dlq.poisoned", 2);
+        assertThat(letters)
+                .extracting(ConsumerRecord::key, ConsumerRecord::value)
+                .containsExactly(tuple("7", "x".repeat(1_000)), tuple("40", "x".repeat(1_000)));
+        assertThat(letters.get(0).headers())
+                .extracting(header -> header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8))
+                .containsExactly(
+                        "__dlq.errors.topic=poisoned",
+                        "__dlq.errors.partition=0",
+                        "__dlq.errors.offset=7",
+                        "__dlq.errors.group=poisoned",
+                        "__dlq.errors.delivery.count=5",
+                        "__dlq.errors.message=The record reached the delivery count limit.");
+        await().atMost(TestQueue.PATIENCE).until(queue::progress, List.of(100L, 0L)::equals);
+    }
+
+    private static void awaitInReadiness(String reason) {
+        await().atMost(TestQueue.PATIENCE)
+                .untilAsserted(() -> assertThat(new RestClient(cluster.httpUrl())
+                                .get("/health/ready")
+                                .raw()
+                                .body())
+                        .contains("stalled_queue", reason));
+    }
+
+    @Test
+    void aDeadWorkersRecordsGoToTheOthersBeforeTheirLockEnds() throws Exception {
+        TestQueue queue = queue("dying", LONG_LOCK).fill(5).startingAt(0);
+        try (RawWorker dying = queue.rawWorker();
+                RawWorker other = queue.rawWorker()) {
+            assertThat(dying.fetch(5)).containsExactly("0-4/1");
+            dying.die();
+
+            assertThat(other.fetch(5)).containsExactly("0-4/2");
+        }
+    }
+
+    @Test
+    void aSilentWorkerLosesItsLockAndItsLateAcknowledgementIsRefused() throws Exception {
+        TestQueue queue =
+                queue("silent", "share.record.lock.duration.ms=1000").fill(5).startingAt(0);
+        try (RawWorker silent = queue.rawWorker();
+                RawWorker other = queue.rawWorker()) {
+            assertThat(silent.fetch(5)).containsExactly("0-4/1");
+            assertThat(other.fetch(5)).containsExactly("0-4/2");
+
+            assertThat(silent.acknowledge(0, 4, RawWorker.ACCEPT)).isEqualTo(Errors.INVALID_RECORD_STATE);
+        }
+    }
+
+    @Test
+    void malformedAcknowledgementsAndEpochsChangeNothing() throws Exception {
+        TestQueue queue = queue("nonsense", LONG_LOCK).fill(5).startingAt(0);
+        try (RawWorker worker = queue.rawWorker()) {
+            assertThat(worker.acknowledge(0, 0, RawWorker.ACCEPT)).isEqualTo(Errors.INVALID_SHARE_SESSION_EPOCH);
+            assertThat(worker.acknowledge(0, 0, RawWorker.ACCEPT)).isEqualTo(Errors.SHARE_SESSION_NOT_FOUND);
+        }
+        try (RawWorker worker = queue.rawWorker()) {
+            worker.fetch(5);
+            assertThat(List.of(
+                            worker.acknowledge(3, 2, RawWorker.ACCEPT),
+                            worker.acknowledge(0, 4),
+                            worker.acknowledge(0, 4, RawWorker.ACCEPT, RawWorker.ACCEPT),
+                            worker.acknowledge(0, 4, (byte) 9),
+                            worker.acknowledge(0, 4, (byte) 4),
+                            worker.acknowledge(0, Long.MAX_VALUE, RawWorker.ACCEPT),
+                            worker.acknowledge(0, 5, RawWorker.ACCEPT)))
+                    .containsOnly(Errors.INVALID_REQUEST);
+            assertThat(queue.progress()).containsExactly(0L, 5L);
+            assertThat(worker.acknowledge(0, 4, RawWorker.ACCEPT)).isEqualTo(Errors.NONE);
+        }
+    }
+
+    @Test
+    void aWaitingFetchEndsWithEnoughBytesOrWithTheNextRequest() throws Exception {
+        TestQueue queue = queue("waiting", LONG_LOCK).fill(1).startingAt(0);
+        try (RawWorker worker = queue.rawWorker()) {
+            worker.send(worker.request(100, 600_000).setMinBytes(1_500));
+            queue.fill(1);
+            assertThat(RawWorker.ranges((ShareFetchResponseData) worker.receive(ApiKeys.SHARE_FETCH)))
+                    .containsExactly("0-1/1");
+
+            worker.send(worker.request(100, 600_000));
+            worker.send(worker.acknowledgement(0, 1, RawWorker.ACCEPT));
+
+            assertThat(RawWorker.ranges((ShareFetchResponseData) worker.receive(ApiKeys.SHARE_FETCH)))
+                    .isEmpty();
+            worker.receive(ApiKeys.SHARE_ACKNOWLEDGE);
+            assertThat(queue.progress()).containsExactly(2L, 0L);
+        }
+    }
+
+    @Test
+    void recordsThatAreDeletedInFlightAreSkipped() throws Exception {
+        TestQueue queue = queue("trimmed", LONG_LOCK).fill(50).startingAt(0);
+        try (RawWorker worker = queue.rawWorker()) {
+            worker.fetch(10);
+            admin.deleteRecords(Map.of(queue.partition(), RecordsToDelete.beforeOffset(33)))
+                    .all()
+                    .get();
+
+            assertThat(worker.fetch(2)).containsExactly("33-34/1");
+            assertThat(worker.acknowledge(0, 9, RawWorker.ACCEPT)).isEqualTo(Errors.NONE);
+            assertThat(queue.progress()).containsExactly(33L, 17L);
+        }
+    }
+
+    @Test
+    void aDeletedTopicEndsItsFetchesAndItsSuccessorBeginsAnew() throws Exception {
+        TestQueue queue = queue("deleted", LONG_LOCK, "share.auto.offset.reset=earliest")
+                .fill(5)
+                .startingAt(3);
+        try (RawWorker worker = queue.rawWorker()) {
+            worker.fetch(5);
+            worker.send(worker.request(5, 600_000));
+            admin.deleteTopics(List.of("deleted")).all().get();
+
+            assertThat(RawWorker.ranges((ShareFetchResponseData) worker.receive(ApiKeys.SHARE_FETCH)))
+                    .containsAnyOf("NOT_LEADER_OR_FOLLOWER", "UNKNOWN_TOPIC_ID");
+            assertThat(worker.acknowledge(3, 4, RawWorker.ACCEPT)).isEqualTo(Errors.UNKNOWN_TOPIC_ID);
+        }
+
+        assertThat(queue("deleted").fill(2).work(record -> AcknowledgeType.ACCEPT, seen -> seen.size() == 2))
+                .extracting(ConsumerRecord::offset)
+                .containsExactly(0L, 1L);
+    }
+
+    @Test
+    void tenThousandWorkersMeetTheLimitsOfGroupAndNode() throws Exception {
+        TestQueue queue = queue("crowded", LONG_LOCK).fill(3).startingAt(0);
+        Map<Errors, Integer> answers = new EnumMap<>(Errors.class);
+        try (RawWorker early = queue.rawWorker();
+                RawWorker crowd = queue.rawWorker()) {
+            early.fetch(1);
+            for (int hundred = 0; hundred < 100; hundred++) {
+                for (int i = 0; i < 100; i++) {
+                    String member = "worker-" + hundred + "-" + i;
+                    crowd.send(new ShareGroupHeartbeatRequestData()
+                            .setGroupId("crowded")
+                            .setMemberId(member)
+                            .setSubscribedTopicNames(List.of("crowded")));
+                    crowd.send(crowd.request(0, 0).setMemberId(member).setShareSessionEpoch(0));
+                }
+                for (int i = 0; i < 100; i++) {
+                    answers.merge(
+                            Errors.forCode(
+                                    ((ShareGroupHeartbeatResponseData) crowd.receive(ApiKeys.SHARE_GROUP_HEARTBEAT))
+                                            .errorCode()),
+                            1,
+                            Integer::sum);
+                    answers.merge(
+                            Errors.forCode(((ShareFetchResponseData) crowd.receive(ApiKeys.SHARE_FETCH)).errorCode()),
+                            1,
+                            Integer::sum);
+                }
+            }
+            assertThat(answers)
+                    .containsOnlyKeys(Errors.NONE, Errors.GROUP_MAX_SIZE_REACHED, Errors.SHARE_SESSION_LIMIT_REACHED);
+            assertThat(answers.get(Errors.SHARE_SESSION_LIMIT_REACHED)).isBetween(8_001, 8_010);
+            assertThat(admin.describeShareGroups(List.of("crowded"))
+                            .all()
+                            .get()
+                            .get("crowded")
+                            .members())
+                    .hasSizeBetween(1, 200);
+            assertThat(early.fetch(1)).containsExactly("1-1/1");
+        }
+        await().atMost(TestQueue.PATIENCE).untilAsserted(() -> {
+            try (RawWorker late = queue.rawWorker()) {
+                assertThat(RawWorker.ranges((ShareFetchResponseData) late.call(late.request(1, 100))))
+                        .isNotEmpty();
+            }
+        });
+    }
+
+    @Test
+    void aWorkerOverItsQuotaGetsItsRecordsAndIsThrottled() throws Exception {
+        TestQueue queue = queue("greedy", LONG_LOCK).fill(100).startingAt(0);
+        ClientQuotaEntity client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "greedy"));
+        admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
+                        client, List.of(new ClientQuotaAlteration.Op("consumer_byte_rate", 100.0)))))
+                .all()
+                .get();
+        try (RawWorker worker = queue.rawWorker()) {
+            var response = (ShareFetchResponseData) worker.call(worker.request(100, 40_000));
+            assertThat(RawWorker.ranges(response))
+                    .singleElement()
+                    .asString()
+                    .startsWith("0-")
+                    .isNotEqualTo("0-99/1");
+            assertThat(response.throttleTimeMs()).isPositive();
+        }
+    }
+}

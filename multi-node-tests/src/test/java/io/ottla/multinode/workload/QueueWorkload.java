@@ -1,0 +1,223 @@
+package io.ottla.multinode.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.JavaClients;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.ShareConsumer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/**
+ * A writer and three workers of a share group with a dead-letter queue, on a topic of three partitions. It checks Q1 to Q4 of
+ * {@code docs/invariants.md} by what the workers see.
+ */
+public final class QueueWorkload implements AutoCloseable {
+    private static final int POISON_EVERY = 97;
+    private static final int RETRY_EVERY = 13;
+    private static final int BACKLOG = 3_000;
+
+    private final ClusterOfProcesses cluster;
+    private final String topic;
+    private final Admin admin;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<Future<?>> running = new ArrayList<>();
+    private final Set<Long> written = ConcurrentHashMap.newKeySet();
+    private final Set<Long> accepted = ConcurrentHashMap.newKeySet();
+    private final Set<Long> answered = ConcurrentHashMap.newKeySet();
+    private final Set<String> deliveries = ConcurrentHashMap.newKeySet();
+    private final Queue<String> violations = new ConcurrentLinkedQueue<>();
+    private volatile Set<Long> answeredBeforeFault = Set.of();
+    private volatile boolean undisturbed = true;
+    private volatile boolean writing = true;
+    private volatile boolean working = true;
+
+    /** Creates the topics, and starts. */
+    public QueueWorkload(ClusterOfProcesses cluster, String topic) {
+        this.cluster = cluster;
+        this.topic = topic;
+        this.admin = JavaClients.admin(cluster.bootstrap());
+        JavaClients.createTopic(
+                cluster.bootstrap(), new NewTopic(topic, 3, (short) 3).configs(Map.of("min.insync.replicas", "2")));
+        JavaClients.createTopic(
+                cluster.bootstrap(),
+                new NewTopic(letters(), 1, (short) 3)
+                        .configs(Map.of("min.insync.replicas", "2", "errors.deadletterqueue.group.enable", "true")));
+        List<AlterConfigOp> settings = Map.of(
+                        "share.auto.offset.reset",
+                        "earliest",
+                        "errors.deadletterqueue.topic.name",
+                        letters(),
+                        "errors.deadletterqueue.copy.record.enable",
+                        "true")
+                .entrySet()
+                .stream()
+                .map(setting -> new AlterConfigOp(
+                        new ConfigEntry(setting.getKey(), setting.getValue()), AlterConfigOp.OpType.SET))
+                .toList();
+        JavaClients.get(
+                admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, topic), settings))
+                        .all());
+        // A topic that every node knows proves that every node has the earlier settings.
+        JavaClients.createTopic(cluster.bootstrap(), new NewTopic(topic + "-witness", 3, (short) 3));
+        cluster.awaitAllInSync(topic + "-witness");
+        running.add(threads.submit(this::write));
+        IntStream.range(0, 3).forEach(worker -> running.add(threads.submit(this::work)));
+    }
+
+    /** The topic of the dead letters. */
+    public String letters() {
+        return "dlq." + topic;
+    }
+
+    private void write() {
+        try (Producer<String, String> producer = JavaClients.producer(cluster.bootstrap(), Map.of())) {
+            for (long next = 0; writing; ) {
+                if (next - accepted.size() - next / POISON_EVERY < BACKLOG) {
+                    for (long end = next + 50; next < end; next++) {
+                        long number = next;
+                        producer.send(
+                                new ProducerRecord<>(topic, String.valueOf(number), "x".repeat(200)),
+                                (done, failure) -> {
+                                    if (failure == null) {
+                                        written.add(number);
+                                    }
+                                });
+                    }
+                }
+                LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+            }
+        }
+    }
+
+    private void work() {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                cluster.bootstrap(),
+                "group.id",
+                topic,
+                "share.acknowledgement.mode",
+                "explicit",
+                "request.timeout.ms",
+                5_000);
+        try (ShareConsumer<String, String> consumer =
+                new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of(topic));
+            while (working) {
+                Set<Long> settled = answeredBeforeFault;
+                Map<Integer, List<Long>> finished = new HashMap<>();
+                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
+                    AcknowledgeType verdict = judge(record, settled);
+                    consumer.acknowledge(record, verdict);
+                    if (verdict != AcknowledgeType.RELEASE) {
+                        finished.computeIfAbsent(record.partition(), unused -> new ArrayList<>())
+                                .add(Long.valueOf(record.key()));
+                    }
+                }
+                consumer.commitSync(Duration.ofSeconds(10)).forEach((partition, error) -> {
+                    if (error.isEmpty()) {
+                        answered.addAll(finished.getOrDefault(partition.partition(), List.of()));
+                    }
+                });
+            }
+        }
+    }
+
+    private AcknowledgeType judge(ConsumerRecord<String, String> record, Set<Long> settled) {
+        long number = Long.parseLong(record.key());
+        int count = record.deliveryCount().orElseThrow();
+        if (undisturbed && !deliveries.add(number + "/" + count)) {
+            violations.add("Q1: two members got delivery " + count + " of record " + number);
+        }
+        if (settled.contains(number)) {
+            violations.add("Q2: record " + number + " came again after its acknowledgement was answered");
+        }
+        if (number % POISON_EVERY == 0) {
+            return AcknowledgeType.REJECT;
+        }
+        if (number % RETRY_EVERY == 0 && count == 1) {
+            return AcknowledgeType.RELEASE;
+        }
+        accepted.add(number);
+        return AcknowledgeType.ACCEPT;
+    }
+
+    /** Notes what is answered so far. None of it may come again. */
+    public void beforeFault() {
+        undisturbed = false;
+        answeredBeforeFault = Set.copyOf(answered);
+    }
+
+    /** Waits until so many more acknowledgements are answered. */
+    public void awaitProgress(int records) {
+        int target = answered.size() + records;
+        await("answered acknowledgements").atMost(ClusterOfProcesses.WITHIN).until(() -> {
+            running.stream().filter(Future::isDone).forEach(JavaClients::get);
+            return answered.size() >= target;
+        });
+    }
+
+    /** Stops writing, waits until the queue is empty, and checks the invariants. */
+    public void finish() {
+        writing = false;
+        JavaClients.get(running.get(0));
+        Map<TopicPartition, Long> ends = JavaClients.ends(cluster.bootstrap(), topic);
+        await("Q3: the start offsets reach the ends")
+                .atMost(ClusterOfProcesses.WITHIN)
+                .ignoreExceptions()
+                .until(this::startOffsets, ends::equals);
+        Set<Long> dead = JavaClients.readAll(cluster.bootstrap(), letters()).stream()
+                .map(letter -> Long.valueOf(letter.key()))
+                .collect(Collectors.toSet());
+        assertThat(violations).isEmpty();
+        assertThat(dead).isNotEmpty();
+        assertThat(written.stream().filter(number -> !accepted.contains(number) && !dead.contains(number)))
+                .as("Q4: neither accepted nor a dead letter")
+                .isEmpty();
+    }
+
+    private Map<TopicPartition, Long> startOffsets() {
+        return JavaClients.get(admin.listShareGroupOffsets(Map.of(topic, new ListShareGroupOffsetsSpec()))
+                        .partitionsToOffsetInfo(topic))
+                .entrySet()
+                .stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().startOffset()));
+    }
+
+    @Override
+    public void close() {
+        writing = false;
+        working = false;
+        threads.shutdown();
+        admin.close();
+        await("the workers end").atMost(ClusterOfProcesses.WITHIN).until(threads::isTerminated);
+    }
+}
