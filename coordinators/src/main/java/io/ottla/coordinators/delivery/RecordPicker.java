@@ -75,7 +75,7 @@ final class RecordPicker {
                     rules.committedOnly() && !read.slice().isEmpty()
                             ? log.abortedTransactions(selection.nextOffset(), read.slice(), end)
                             : Optional.of(List.of());
-            if (aborted.isEmpty() || !pick.scan(aborted.get(), rules.committedOnly())) {
+            if (aborted.isEmpty() || !pick.scan(aborted.get())) {
                 return Result.AGAIN;
             }
             return deliver(fetch, budget, pick);
@@ -113,12 +113,9 @@ final class RecordPicker {
         }
 
         /** Offers the batches to the selection. Returns false if the log was cut meanwhile. */
-        boolean scan(List<AbortedTransaction> aborted, boolean skipsMarkers) {
+        boolean scan(List<AbortedTransaction> aborted) {
             slice.visitBatches(batch -> {
-                if (selection.offer(
-                        batch.baseOffset(),
-                        batch.lastOffset(),
-                        !(skipsMarkers && batch.control()) && !isAborted(batch, aborted))) {
+                if (selection.offer(batch.baseOffset(), batch.lastOffset(), !isAborted(batch, aborted))) {
                     from = from < 0 ? batch.position() : from;
                     to = batch.position() + batch.size();
                 }
@@ -127,8 +124,10 @@ final class RecordPicker {
             return !slice.isOutdated();
         }
 
+        /** A marker is acquired like a record, and the member acknowledges it as a gap. */
         private static boolean isAborted(SlicedBatch batch, List<AbortedTransaction> aborted) {
             return batch.transactional()
+                    && !batch.control()
                     && aborted.stream()
                             .anyMatch(transaction -> transaction.producerId() == batch.producerId()
                                     && transaction.firstOffset() <= batch.lastOffset()

@@ -17,7 +17,7 @@ public final class Selection {
     final Demand demand;
     final List<Run> chosen = new ArrayList<>();
 
-    /** Offsets that have no record for this group: compacted, aborted, or markers. */
+    /** Offsets that have no record for this group: compacted or aborted. */
     final List<Run> skipped = new ArrayList<>();
 
     private final InFlight records;
@@ -54,7 +54,7 @@ public final class Selection {
     /**
      * Offers the next batch, and returns whether any of its records is chosen.
      *
-     * @param deliverable false for a marker or an aborted batch under read_committed
+     * @param deliverable false for an aborted batch under read_committed
      */
     public boolean offer(long baseOffset, long lastOffset, boolean deliverable) {
         long before = taken;
