@@ -74,8 +74,7 @@ final class AdminRefusals {
             // These are not served.
             "addRaftVoter",
             "removeRaftVoter",
-            "unregisterController",
-            "describeStreamsGroups");
+            "unregisterController");
 
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     private static final String GROUP = "billing";
@@ -201,6 +200,10 @@ final class AdminRefusals {
                         "deleteStreamsGroups",
                         type,
                         admin -> admin.deleteStreamsGroups(groups).all()),
+                new Refusal(
+                        "describeStreamsGroups",
+                        type,
+                        admin -> admin.describeStreamsGroups(groups).all()),
                 new Refusal(
                         "describeShareGroups",
                         type,

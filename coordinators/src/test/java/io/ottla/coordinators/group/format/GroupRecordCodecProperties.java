@@ -135,9 +135,9 @@ class GroupRecordCodecProperties {
 
     @Test
     void leavesKindsOfRecordsItDoesNotKnowToOthers() {
-        ByteBuffer shareGroupKey = ByteBuffer.wrap(new byte[] {0, 11, 0, 1, 'g'});
+        ByteBuffer unknownKey = ByteBuffer.wrap(new byte[] {0, 99, 0, 1, 'g'});
 
-        assertThat(GroupRecordCodec.read(shareGroupKey, null)).isEmpty();
+        assertThat(GroupRecordCodec.read(unknownKey, null)).isEmpty();
     }
 
     @Test

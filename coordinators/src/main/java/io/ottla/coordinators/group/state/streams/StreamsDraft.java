@@ -187,12 +187,9 @@ final class StreamsDraft {
 
     private StreamsAnswer answer(TaskAssignment told, TaskAssignment next) {
         addStatuses();
-        // A member that reports other tasks may have missed an answer.
-        boolean tells = ask.memberEpoch() != told.memberEpoch()
-                || ask.joins()
-                || !next.assigned().equals(told.assigned())
-                || ask.owned().filter(owned -> !owned.equals(next.assigned())).isPresent();
-        Optional<List<StreamsAnswer.Served>> endpoints = endpoints(next);
+        boolean tells = group.reminders.mustTell(ask, told, next, now.steadyMs());
+        Optional<List<StreamsAnswer.Served>> endpoints = endpoints(next)
+                .filter(all -> !all.isEmpty() || !ask.joins() || ask.endpointsEpoch() != group.endpoints.epoch());
         boolean patient = statuses.stream().anyMatch(status -> status.kind() == Kind.MISSING_SOURCE_TOPICS);
         return new StreamsAnswer.Accepted(
                 next.memberEpoch(),

@@ -31,6 +31,7 @@ public final class StreamsGroup {
 
     final Deadlines deadlines = new Deadlines();
     final Endpoints endpoints = new Endpoints();
+    final Reminders reminders = new Reminders();
     final Map<String, Progress> progress = new HashMap<>();
 
     /** The member that asked the application to stop. The request lasts until the group is empty. */
@@ -136,6 +137,7 @@ public final class StreamsGroup {
     void forgetVolatile(String memberId) {
         deadlines.forget(memberId);
         endpoints.forget(memberId);
+        reminders.forget(memberId);
         progress.remove(memberId);
     }
 
