@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.awaitility.Awaitility;
 
-/** Two instances on Ottla's engine count words exactly once, while a test kills processes. */
+/** Two instances count words exactly once, while a test kills processes. */
 final class ExactWordCount {
     private static final int UNCOUNTED_MAX = 300;
     /** More than can be in flight, so that reaching it proves new progress. */
@@ -25,14 +25,23 @@ final class ExactWordCount {
     private final LineWriter lines;
     private final CommittedReader counts;
 
+    /** On Ottla's engine. */
     ExactWordCount(Peers peers, String bootstrap, String... settings) {
+        this(peers, true, bootstrap, settings);
+    }
+
+    ExactWordCount(Peers peers, boolean ottla, String bootstrap, String... settings) {
         this.bootstrap = bootstrap;
         for (String name : List.of("one", "two")) {
             Path dir = peers.folder(name);
             List<String> arguments = new ArrayList<>(
                     List.of(bootstrap, dir.resolve("state").toString(), "lines", "counts", "num.stream.threads=1"));
             arguments.addAll(List.of(settings));
-            instances.add(peers.startOnOttlaStreams(dir, "WordCount.java", arguments.toArray(String[]::new)));
+            String[] words = arguments.toArray(String[]::new);
+            instances.add(
+                    ottla
+                            ? peers.startOnOttlaStreams(dir, "WordCount.java", words)
+                            : peers.startSource(dir, "kafka-streams", "WordCount.java", words));
         }
         Awaitility.await()
                 .atMost(Duration.ofSeconds(90))
@@ -52,6 +61,10 @@ final class ExactWordCount {
         instances.get(0).kill9();
         awaitProgress();
         instances.get(0).restart();
+    }
+
+    String logOfRestarted() {
+        return instances.get(0).log();
     }
 
     void assertExact() {

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the coordinator of an application's group how many instances there are, including those that no node reaches. */
@@ -50,21 +50,42 @@ final class GroupMembers {
     CompletionStage<Count> count(String application) {
         return CompletableFuture.supplyAsync(
                         this::admin, node.system().dispatchers().lookup(DispatcherSelector.blocking()))
-                .thenCompose(client -> client.describeConsumerGroups(List.of(application))
-                        .all()
-                        .toCompletionStage())
-                .thenApply(groups -> OptionalInt.of(instancesOf(groups.values().stream()
-                        .flatMap(group -> group.members().stream())
-                        .toList())))
+                .thenCompose(client -> consumers(client, application)
+                        .exceptionallyCompose(failure -> isAbsentGroup(failure)
+                                ? streamsMembers(client, application)
+                                : CompletableFuture.failedStage(failure)))
+                .thenApply(members -> OptionalInt.of(instancesOf(members)))
                 .exceptionally(failure -> isAbsentGroup(failure) ? OptionalInt.of(0) : OptionalInt.empty())
                 .completeOnTimeout(OptionalInt.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(instances -> new Count(application, instances));
     }
 
+    private record Member(String host, String clientId) {}
+
+    private static CompletionStage<List<Member>> consumers(Admin client, String application) {
+        return client.describeConsumerGroups(List.of(application))
+                .all()
+                .toCompletionStage()
+                .thenApply(groups -> groups.values().stream()
+                        .flatMap(group -> group.members().stream())
+                        .map(member -> new Member(member.host(), member.clientId()))
+                        .toList());
+    }
+
+    private static CompletionStage<List<Member>> streamsMembers(Admin client, String application) {
+        return client.describeStreamsGroups(List.of(application))
+                .all()
+                .toCompletionStage()
+                .thenApply(groups -> groups.values().stream()
+                        .flatMap(group -> group.members().stream())
+                        .map(member -> new Member(member.clientHost(), member.clientId()))
+                        .toList());
+    }
+
     /** Instances on one host with the same {@code client.id} count as one. Other consumers do not count. */
-    private static int instancesOf(List<MemberDescription> members) {
+    private static int instancesOf(List<Member> members) {
         Set<String> instances = new HashSet<>();
-        for (MemberDescription member : members) {
+        for (Member member : members) {
             int end = member.clientId().lastIndexOf(THREAD);
             if (end >= 0) {
                 instances.add(member.host() + " " + member.clientId().substring(0, end));
@@ -78,7 +99,8 @@ final class GroupMembers {
         while (cause instanceof CompletionException) {
             cause = cause.getCause();
         }
-        return cause instanceof GroupIdNotFoundException;
+        // A cluster without streams groups does not know the second request.
+        return cause instanceof GroupIdNotFoundException || cause instanceof UnsupportedVersionException;
     }
 
     /** The node closes it. */

@@ -156,6 +156,13 @@ public final class Membership {
 
     /** Joins afresh. Unsubscribing forgets all positions, so reading resumes at the committed offsets. */
     public void subscribe() {
+        if (app.streamsGroup() != protocol instanceof StreamsProtocol) {
+            throw new ProtocolChoice.Outdated();
+        }
+        rejoin();
+    }
+
+    private void rejoin() {
         consumer.unsubscribe();
         answer = null;
         failure = null;
@@ -171,11 +178,17 @@ public final class Membership {
         } catch (InvalidOffsetException e) {
             guarded(() -> resetOffsets(e));
         } catch (GroupIdNotFoundException e) {
+            if (protocol instanceof StreamsProtocol) {
+                throw changeProtocol(false, e);
+            }
             throw new StreamsException(
                     "Group " + app.settings().applicationId()
                             + " uses another group.protocol; stop all its members before you change that setting",
                     e);
         } catch (InconsistentGroupProtocolException e) {
+            if (ProtocolChoice.mustFollow(app)) {
+                throw changeProtocol(true, e);
+            }
             throw new TimeoutException(
                     "Group " + app.settings().applicationId()
                             + " still has members of another library or application; stop them or use another application.id",
@@ -189,10 +202,19 @@ public final class Membership {
         return records;
     }
 
+    /** The group has become another kind since the choice. The thread drops its tasks, and {@link #subscribe} has it replaced. */
+    private TaskMigratedException changeProtocol(boolean streamsGroup, RuntimeException refusal) {
+        app.setStreamsGroup(streamsGroup);
+        return new TaskMigratedException(
+                "Group " + app.settings().applicationId() + " is " + (streamsGroup ? "a" : "no")
+                        + " streams group now, so this instance changes its protocol",
+                refusal);
+    }
+
     /** Rejoins with the request to stop, and waits up to 30 s until the group has it. */
     public void announceShutdown() {
         protocol.requestShutdown();
-        subscribe();
+        rejoin();
         long deadlineMs = app.time().milliseconds() + ANNOUNCE_TIMEOUT_MS;
         while (failure == null && app.time().milliseconds() < deadlineMs) {
             try {

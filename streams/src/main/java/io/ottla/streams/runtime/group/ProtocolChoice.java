@@ -1,19 +1,28 @@
 package io.ottla.streams.runtime.group;
 
 import io.ottla.streams.runtime.Brokers;
+import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.topology.TopologyPlan;
 import java.lang.reflect.Constructor;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
+import org.apache.kafka.clients.admin.DescribeStreamsGroupsOptions;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.streams.GroupProtocol;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.StreamsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides whether {@code group.protocol=streams} can be used, and warns with the reason if not. */
+/**
+ * Decides whether {@code group.protocol=streams} can be used, and warns with the reason if not. An instance follows the members that its
+ * group has, so an application that began in a classic group stays there until all its instances have stopped.
+ */
 public final class ProtocolChoice {
     private static final Logger LOG = LoggerFactory.getLogger(ProtocolChoice.class);
     private static final int LOOKUP_TIMEOUT_MS = 10_000;
@@ -29,25 +38,16 @@ public final class ProtocolChoice {
 
     /** Whether the threads begin with a streams group. Waits up to 10 s for the brokers. */
     public static boolean streamsGroup(StreamsConfig config, TopologyPlan plan, Admin admin) {
-        if (GroupProtocol.of(config.getString(StreamsConfig.GROUP_PROTOCOL_CONFIG)) != GroupProtocol.STREAMS) {
+        if (!possible(config, plan)) {
             return false;
         }
-        if (plan.subtopologies().stream()
-                .anyMatch(part -> !part.sourcePatterns().isEmpty())) {
-            return fallBack("streams groups do not support source patterns");
-        }
-        if (memberDataConstructor().isEmpty()) {
-            return fallBack("streams groups need kafka-clients 4.3 or 4.4");
-        }
         try {
-            if (!offered(admin)) {
+            if (!offered(admin, config.getString(StreamsConfig.APPLICATION_ID_CONFIG))) {
                 return false;
             }
         } catch (KafkaException e) {
             // Falling back here could split the application between two protocols.
-            LOG.warn(
-                    "Cannot read the cluster's features, so each thread checks them before it joins: {}",
-                    e.getMessage());
+            LOG.warn("Cannot ask the cluster about the group, so each thread asks before it joins: {}", e.getMessage());
         }
         if (config.getInt(StreamsConfig.NUM_STANDBY_REPLICAS_CONFIG) > 0) {
             LOG.warn(
@@ -56,14 +56,55 @@ public final class ProtocolChoice {
         return true;
     }
 
-    /** Whether the cluster has streams groups. Warns if not. */
-    static boolean offered(Admin admin) {
+    private static boolean possible(StreamsConfig config, TopologyPlan plan) {
+        if (GroupProtocol.of(config.getString(StreamsConfig.GROUP_PROTOCOL_CONFIG)) != GroupProtocol.STREAMS) {
+            return false;
+        }
+        if (plan.subtopologies().stream()
+                .anyMatch(part -> !part.sourcePatterns().isEmpty())) {
+            return fallBack("streams groups do not support source patterns");
+        }
+        return memberDataConstructor().isPresent() || fallBack("streams groups need kafka-clients 4.3 or 4.4");
+    }
+
+    /** Whether the cluster has streams groups, and would make one of this group. Warns if not. */
+    static boolean offered(Admin admin, String group) {
         var feature = Brokers.await(admin.describeFeatures(new DescribeFeaturesOptions().timeoutMs(LOOKUP_TIMEOUT_MS))
                         .featureMetadata())
                 .finalizedFeatures()
                 .get("streams.version");
-        return (feature != null && feature.maxVersionLevel() >= 1)
-                || fallBack("the cluster does not have the feature streams.version");
+        if (feature == null || feature.maxVersionLevel() < 1) {
+            return fallBack("the cluster does not have the feature streams.version");
+        }
+        try {
+            var options = new DescribeConsumerGroupsOptions().timeoutMs(LOOKUP_TIMEOUT_MS);
+            return Brokers.await(admin.describeConsumerGroups(List.of(group), options)
+                                    .all())
+                            .values()
+                            .stream()
+                            .allMatch(found -> found.members().isEmpty())
+                    || fallBack("the group has classic members; it changes when all instances have stopped");
+        } catch (GroupIdNotFoundException newOrStreamsGroup) {
+            return true;
+        }
+    }
+
+    /** Whether an instance that fell back must leave the classic protocol, because others have made a streams group meanwhile. */
+    static boolean mustFollow(Instance app) {
+        if (!possible(app.config(), app.plan())) {
+            return false;
+        }
+        try {
+            var options = new DescribeStreamsGroupsOptions().timeoutMs(LOOKUP_TIMEOUT_MS);
+            var group = List.of(app.settings().applicationId());
+            return !Brokers.await(app.brokers()
+                            .admin()
+                            .describeStreamsGroups(group, options)
+                            .all())
+                    .isEmpty();
+        } catch (GroupIdNotFoundException | UnsupportedVersionException noStreamsGroup) {
+            return false;
+        }
     }
 
     private static boolean fallBack(String reason) {

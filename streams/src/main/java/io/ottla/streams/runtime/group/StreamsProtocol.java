@@ -64,7 +64,8 @@ final class StreamsProtocol implements MemberProtocol, StreamsRebalanceListener 
     /** Checks the topics first, because the coordinator would give a renamed store an empty changelog. */
     @Override
     public void subscribe() {
-        if (!data.shutdownRequested() && !ProtocolChoice.offered(app.brokers().admin())) {
+        if (!data.shutdownRequested()
+                && !ProtocolChoice.offered(app.brokers().admin(), app.settings().applicationId())) {
             app.setStreamsGroup(false);
             throw new ProtocolChoice.Outdated();
         }

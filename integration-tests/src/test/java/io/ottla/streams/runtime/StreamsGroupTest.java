@@ -1,0 +1,217 @@
+package io.ottla.streams.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.StreamsGroupDescription;
+import org.apache.kafka.clients.admin.StreamsGroupMemberAssignment;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.StreamsMetadata;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.Repartitioned;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The library with {@code group.protocol=streams}, against the broker's streams groups. */
+class StreamsGroupTest extends OnCluster {
+    private static final String[] WORDS = {"a", "b", "c", "d", "e", "f", "g", "h"};
+
+    @BeforeEach
+    void askForAStreamsGroup() {
+        settings.put("group.protocol", "streams");
+        settings.put("heartbeat.interval.ms", 200);
+        setOnGroup("streams.initial.rebalance.delay.ms", "0");
+        setOnGroup("streams.assignment.interval.ms", "0");
+    }
+
+    @Test
+    void twoInstancesShareTheTasksWithStandbysAndCountExactlyOnce() {
+        settings.put("processing.guarantee", "exactly_once_v2");
+        setOnGroup("streams.num.standby.replicas", "1");
+        write(WORDS);
+        KafkaStreams one = startAs("one", repartitioned());
+        awaitValue(one, "a", 1L);
+
+        KafkaStreams two = startAs("two", repartitioned());
+        await(() -> describe().groupState() == GroupState.STABLE
+                && describe().members().size() == 2
+                && describe().members().stream()
+                        .allMatch(member -> member.assignment().warmupTasks().isEmpty()));
+        assertThat(describe().members())
+                .allSatisfy(member ->
+                        assertThat(count(member.assignment().activeTasks())).isBetween(2, 3));
+        assertThat(describe().members().stream()
+                        .mapToInt(member -> count(member.assignment().standbyTasks()))
+                        .sum())
+                .isEqualTo(4);
+        await(() -> one.queryMetadataForKey("store", "a", new StringSerializer())
+                        .standbyHosts()
+                        .size()
+                == 1);
+        assertThat(one.streamsMetadataForStore("store"))
+                .map(StreamsMetadata::host)
+                .containsExactlyInAnyOrder("one", "two");
+
+        write(WORDS);
+        one.close();
+        write(WORDS);
+        for (String word : WORDS) {
+            awaitValue(two, word, 3L);
+        }
+        assertThat(failure).isNotDone();
+    }
+
+    /** A client sees the raise of the cluster's level to 3 as this change of the feature. */
+    @Test
+    void anApplicationStaysClassicUntilAllItsInstancesHaveStopped() {
+        setFeature(0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
+        KafkaStreams old;
+        try {
+            write("a");
+            old = startAs("old", counter());
+            awaitValue(old, "a", 1L);
+        } finally {
+            setFeature(1, FeatureUpdate.UpgradeType.UPGRADE);
+        }
+
+        KafkaStreams late = startAs("late", counter());
+        await(() -> late.state() == KafkaStreams.State.RUNNING);
+        assertThat(classicMembers()).isEqualTo(2);
+        old.close();
+        KafkaStreams restarted = startAs("old", counter());
+        await(() -> restarted.state() == KafkaStreams.State.RUNNING && classicMembers() == 2);
+        late.close();
+        write("a");
+        awaitValue(restarted, "a", 2L);
+        restarted.close();
+
+        KafkaStreams changed = startAs("old", counter());
+        write("a");
+        awaitValue(changed, "a", 3L);
+        assertThat(describe().members()).hasSize(1);
+        changed.close();
+
+        settings.put("group.protocol", "classic");
+        write("a");
+        awaitValue(startAs("old", counter()), "a", 4L);
+        assertThat(failure).isNotDone();
+    }
+
+    @Test
+    void anInstanceThatChoseTheClassicProtocolFollowsAStreamsGroup() {
+        setFeature(0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
+        KafkaStreams early;
+        try {
+            settings.put("state.dir", folder.resolve("early").toString());
+            early = create(counter());
+        } finally {
+            setFeature(1, FeatureUpdate.UpgradeType.UPGRADE);
+        }
+        write("a");
+        KafkaStreams first = startAs("first", counter());
+        awaitValue(first, "a", 1L);
+
+        early.start();
+        await(() -> describe().members().size() == 2);
+        first.close();
+
+        write("a");
+        awaitValue(early, "a", 2L);
+        assertThat(failure).isNotDone();
+    }
+
+    @Test
+    void anInstanceThatChoseAStreamsGroupFollowsClassicMembersThatCameFirst() {
+        settings.put("group.protocol", "classic");
+        write("a");
+        awaitValue(startAs("classic", counter()), "a", 1L);
+        settings.put("group.protocol", "streams");
+        intercept("describeConsumerGroups", (client, arguments) -> {
+            throw new GroupIdNotFoundException("planned");
+        });
+
+        KafkaStreams late = startAs("late", counter());
+
+        await(() -> late.state() == KafkaStreams.State.RUNNING && classicMembers() == 2);
+        assertThat(failure).isNotDone();
+    }
+
+    @Test
+    void anotherTopologyIsRefusedUntilAllInstancesHaveStopped() throws Exception {
+        write("a");
+        KafkaStreams first = startAs("first", counter());
+        awaitValue(first, "a", 1L);
+        createTopic(id + "-more");
+        Supplier<StreamsBuilder> larger = () -> {
+            StreamsBuilder builder = counter();
+            builder.stream(id + "-more").foreach((key, value) -> {});
+            return builder;
+        };
+
+        startAs("second", larger.get());
+        assertThat(failure.get()).hasStackTraceContaining("run another topology");
+
+        first.close();
+        write("a");
+        awaitValue(startAs("first", larger.get()), "a", 2L);
+    }
+
+    private StreamsBuilder repartitioned() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream(id)
+                .repartition(Repartitioned.numberOfPartitions(4))
+                .groupByKey()
+                .count(Materialized.as("store"));
+        return builder;
+    }
+
+    private KafkaStreams startAs(String name, StreamsBuilder builder) {
+        settings.put("state.dir", folder.resolve(name).toString());
+        settings.put("application.server", name + ":80");
+        return start(builder);
+    }
+
+    private static int count(List<StreamsGroupMemberAssignment.TaskIds> tasks) {
+        return tasks.stream().mapToInt(ids -> ids.partitions().size()).sum();
+    }
+
+    private StreamsGroupDescription describe() {
+        return Brokers.await(admin.describeStreamsGroups(List.of(id)).all()).get(id);
+    }
+
+    private int classicMembers() {
+        return Brokers.await(admin.describeConsumerGroups(List.of(id)).all())
+                .get(id)
+                .members()
+                .size();
+    }
+
+    private void setOnGroup(String name, String value) {
+        var change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
+        Brokers.await(admin.incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.GROUP, id), List.of(change)))
+                .all());
+    }
+
+    private static void setFeature(int level, FeatureUpdate.UpgradeType move) {
+        var update = Map.of("streams.version", new FeatureUpdate((short) level, move));
+        Brokers.await(admin.updateFeatures(update, new UpdateFeaturesOptions()).all());
+        await(() -> {
+            var feature = Brokers.await(admin.describeFeatures().featureMetadata())
+                    .finalizedFeatures()
+                    .get("streams.version");
+            return (feature == null ? 0 : feature.maxVersionLevel()) == level;
+        });
+    }
+}
