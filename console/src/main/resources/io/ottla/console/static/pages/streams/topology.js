@@ -25,7 +25,7 @@ function layOut(nodes) {
 }
 
 const shorten = (text) => (text.length > MAX_LABEL ? `${text.slice(0, MAX_LABEL - 1)}…` : text);
-const detail = (node) => node.pattern ?? ((node.topics ?? node.stores).join(', ') || node.type);
+const detail = (node) => node.detail ?? node.pattern ?? ((node.topics ?? node.stores).join(', ') || node.type);
 const describe = (node) => [`${node.name} (${detail(node)})`, ...node.successors].join(' to ');
 
 function arrow(from, to) {
@@ -42,12 +42,13 @@ function box(node) {
     { class: node.type, transform: `translate(${node.x} ${node.y})` },
     h('title', null, describe(node)),
     h('rect', { ...BOX, rx: 6 }),
-    h('text', { x: 12, y: 21 }, shorten(node.name.replace(/-0+(?=\d)/, '-'))),
+    h('text', { x: 12, y: 21 }, shorten((node.label ?? node.name).replace(/-0+(?=\d)/, '-'))),
     h('text.muted', { x: 12, y: 38 }, shorten(detail(node))),
   );
 }
 
-export function topologyCard({ id, global, nodes }) {
+/** A node's `label` and `detail` replace its two lines of text. */
+export function topologyCard({ id, global, nodes, below }) {
   const placed = layOut(nodes);
   const width = Math.max(...placed.map((node) => node.x)) + BOX.width + 1;
   const height = Math.max(...placed.map((node) => node.y)) + BOX.height + 1;
@@ -72,5 +73,6 @@ export function topologyCard({ id, global, nodes }) {
         placed.map(box),
       ),
     ),
+    below,
   );
 }
