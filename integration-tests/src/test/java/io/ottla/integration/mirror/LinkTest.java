@@ -7,16 +7,23 @@ import static io.ottla.integration.mirror.Side.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -150,6 +157,69 @@ class LinkTest {
         assertThat(result(WEST.admin.listConsumerGroupOffsets("split").partitionsToOffsetAndMetadata()))
                 .as("a commit at the source after the failover")
                 .isEmpty();
+    }
+
+    @Test
+    void aShareGroupsStartOffsetFollowsUntilTheFailoverAndIsCutOnTheWayBack() {
+        TopicPartition jobs = new TopicPartition("jobs", 0);
+        mirror("jobs");
+        EAST.write("jobs", "b", "c");
+        result(EAST.admin.alterShareGroupOffsets("jobs", Map.of(jobs, 2L)).all());
+        awaitStartOffset(WEST, jobs, 2);
+        result(EAST.admin.alterShareGroupOffsets("jobs", Map.of(jobs, 1L)).all());
+        awaitStartOffset(WEST, jobs, 1);
+
+        WEST.awaitRecords("jobs", "0:a", "1:b", "2:c");
+        WEST.act("jobs", "failover");
+        Map<String, Object> worker = Map.of("bootstrap.servers", WEST.cluster.bootstrapServers(), "group.id", "jobs");
+        try (var consumer = new KafkaShareConsumer<>(worker, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("jobs"));
+            List<String> taken = new ArrayList<>();
+            soon(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> taken.add(record.value()));
+                assertThat(taken).containsExactly("b", "c");
+            });
+        }
+
+        EAST.write("jobs", "e1", "e2");
+        result(EAST.admin.alterShareGroupOffsets("jobs", Map.of(jobs, 5L)).all());
+        EAST.link("jobs", WEST);
+        // The source's offsets must not hide a missing rewind.
+        soon(() -> result(WEST.admin.deleteShareGroups(List.of("jobs")).all()));
+        EAST.act("jobs", "truncate-and-restore?confirm=true");
+        awaitStartOffset(EAST, jobs, 3);
+    }
+
+    private static void awaitStartOffset(Side side, TopicPartition partition, long offset) {
+        String group = partition.topic();
+        soon(() -> assertThat(result(side.admin
+                                .listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
+                                .partitionsToOffsetInfo(group))
+                        .get(partition)
+                        .startOffset())
+                .isEqualTo(offset));
+    }
+
+    @Test
+    void aLinkGoesOnAndWarnsWhereThisClusterHasNoShareGroups() {
+        var off = Map.of("share.version", new FeatureUpdate((short) 0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE));
+        result(WEST.admin.updateFeatures(off, new UpdateFeaturesOptions()).all());
+        try {
+            mirror("noshare");
+            result(EAST.admin
+                    .alterShareGroupOffsets("noshare-workers", Map.of(new TopicPartition("noshare", 0), 1L))
+                    .all());
+            EAST.commit("noshare", 1);
+            WEST.awaitCommitted("noshare", 1);
+            soon(() -> assertThat(WEST.send("GET", "/kafka/v3/clusters/-/links/noshare", "")
+                            .body())
+                    .contains("this cluster has no share groups"));
+            WEST.act("noshare", "promote");
+            WEST.awaitStatus("noshare", "/state", "WRITABLE");
+        } finally {
+            var on = Map.of("share.version", new FeatureUpdate((short) 2, FeatureUpdate.UpgradeType.UPGRADE));
+            result(WEST.admin.updateFeatures(on, new UpdateFeaturesOptions()).all());
+        }
     }
 
     @Test

@@ -101,13 +101,12 @@ final class AclSync {
     private static Set<String> groups(Link link, LinkAdmin source, LinkAdmin target, AclChoice choice) {
         var listed = target.admin().listGroups();
         Optional<Set<String>> here = result(listed.errors()).isEmpty()
-                ? Optional.of(GroupSync.consumerGroups(result(listed.valid())).collect(Collectors.toSet()))
+                ? Optional.of(GroupKinds.names(result(listed.valid())).collect(Collectors.toSet()))
                 : Optional.empty();
-        List<String> atSource = GroupSync.consumerGroups(
-                        result(source.admin().listGroups().valid()))
-                .filter(link.settings()::selectsGroup)
-                .toList();
-        return choice.groups(here, GroupSync.committed(source, atSource));
+        var all = result(source.admin().listGroups().valid());
+        List<String> atSource =
+                GroupKinds.names(all).filter(link.settings()::selectsGroup).toList();
+        return choice.groups(here, GroupKinds.of(all).committed(source, atSource));
     }
 
     /** Forgets that the link created the ACLs that cover these topics, so that it never deletes them. */

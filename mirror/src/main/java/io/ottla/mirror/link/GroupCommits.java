@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /** Decides what a link commits in one round, and what the answers mean. All maps are by group. */
 final class GroupCommits {
@@ -44,7 +43,7 @@ final class GroupCommits {
 
     /** The commit of a group's changes has failed. */
     void failed(String group, KafkaException failure) {
-        if (failure instanceof UnknownMemberIdException) {
+        if (GroupKinds.hasMembers(failure)) {
             refused.put(group, new HashSet<>(requireNonNull(changes.get(group)).keySet()));
         } else {
             failures.put(group, failure);

@@ -14,20 +14,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
 
-/** Copies the committed offsets of groups to the mirrors of one link. */
+/** Copies the committed offsets of groups, and the start offsets of share groups, to the mirrors of one link. */
 final class GroupSync {
     /** Brokers refuse this client's commits once a failover has begun, so that a late one cannot skip records. */
     static final String CLIENT_ID = "ottla-link-offsets-keeper";
@@ -100,11 +94,13 @@ final class GroupSync {
             return;
         }
         var listed = source.admin().listGroups();
-        List<String> groups = consumerGroups(result(listed.valid()))
+        GroupKinds kinds = GroupKinds.of(result(listed.valid()));
+        List<String> groups = GroupKinds.names(result(listed.valid()))
                 .filter(settings::selectsGroup)
                 .toList();
         warnings.groupsHidden(groups.isEmpty() && source.deniesDescribeOnCluster());
-        var originals = occasion == Occasion.LAST ? stable(source, groups, partitions) : committed(source, groups);
+        var originals =
+                occasion == Occasion.LAST ? kinds.stable(source, groups, partitions) : kinds.committed(source, groups);
         var read = only(originals.values(), Set.copyOf(partitions));
         var due = read;
         if (occasion == Occasion.ROUND && settings.holdsOffsetsBack() && !read.isEmpty()) {
@@ -115,7 +111,12 @@ final class GroupSync {
         var ends = committer.ends(partitions, IsolationLevel.READ_UNCOMMITTED);
         var wanted = only(due, ends.values().keySet());
         new EpochEnds(source, clients).lower(wanted.values(), ends.values());
-        Map<String, KafkaException> failures = new TreeMap<>(commit(wanted, ends.values(), problems));
+        var current = kinds.committed(target, wanted.keySet());
+        // There is no answer about share groups that this cluster does not serve. They hold no promote up.
+        warnings.sharesUnserved(wanted.keySet()
+                .removeIf(group -> !current.values().containsKey(group)
+                        && !current.failures().containsKey(group)));
+        Map<String, KafkaException> failures = new TreeMap<>(commit(kinds, wanted, current, ends.values(), problems));
         failures.putAll(originals.failures());
         if (occasion == Occasion.ROUND) {
             noteLacking(active, problems.containsKey(HELD) ? heldTopics(read, due) : Set.of(), problems);
@@ -210,25 +211,17 @@ final class GroupSync {
     }
 
     private Map<String, KafkaException> commit(
+            GroupKinds kinds,
             Map<String, Map<TopicPartition, OffsetAndMetadata>> wanted,
+            Answers<String, Map<TopicPartition, OffsetAndMetadata>> current,
             Map<TopicPartition, Long> ends,
             Map<String, String> problems) {
-        GroupCommits commits = new GroupCommits(wanted, previous, committed(target, wanted.keySet()), ends);
+        GroupCommits commits = new GroupCommits(wanted, previous, current, ends);
         Map<String, KafkaFuture<Void>> sent = new HashMap<>();
-        commits.changes()
-                .forEach((group, changes) -> sent.put(
-                        group,
-                        committer
-                                .admin()
-                                .alterConsumerGroupOffsets(group, changes)
-                                .all()));
+        commits.changes().forEach((group, changes) -> sent.put(group, kinds.commit(committer.admin(), group, changes)));
         Answers.of(sent).failures().forEach(commits::failed);
         if (!commits.withMembers().isEmpty()) {
-            Answers.of(target.admin()
-                            .describeConsumerGroups(commits.withMembers())
-                            .describedGroups())
-                    .values()
-                    .forEach((group, description) -> commits.membersRead(group, topicsOf(description)));
+            kinds.topicsRead(target.admin(), commits.withMembers()).forEach(commits::membersRead);
         }
         commits.refusedByTopic()
                 .forEach((topic, groups) -> problems.put(
@@ -239,53 +232,8 @@ final class GroupSync {
         return commits.failures();
     }
 
-    private static Set<String> topicsOf(ConsumerGroupDescription group) {
-        return group.members().stream()
-                .flatMap(member -> member.assignment().topicPartitions().stream())
-                .map(TopicPartition::topic)
-                .collect(Collectors.toSet());
-    }
-
     private static String named(Collection<?> things) {
         return things.stream().limit(NAMED).map(Object::toString).collect(Collectors.joining(", "))
                 + (things.size() > NAMED ? " and others" : "");
-    }
-
-    /** The names of the groups that can have committed offsets. */
-    static Stream<String> consumerGroups(Collection<GroupListing> groups) {
-        return groups.stream()
-                .filter(group -> !group.type().equals(Optional.of(GroupType.SHARE)))
-                .map(GroupListing::groupId);
-    }
-
-    static Answers<String, Map<TopicPartition, OffsetAndMetadata>> committed(
-            LinkAdmin cluster, Collection<String> groups) {
-        return fetch(cluster, groups, new ListConsumerGroupOffsetsSpec(), false);
-    }
-
-    /** The admin client leaves out a partition whose commit waits for a transaction marker. */
-    private static Answers<String, Map<TopicPartition, OffsetAndMetadata>> stable(
-            LinkAdmin cluster, Collection<String> groups, List<TopicPartition> partitions) {
-        var found = fetch(cluster, groups, new ListConsumerGroupOffsetsSpec().topicPartitions(partitions), true);
-        found.values().forEach((group, offsets) -> {
-            if (!offsets.keySet().containsAll(partitions)) {
-                found.failures().put(group, new KafkaException("an open transaction is committing them"));
-            }
-        });
-        return found;
-    }
-
-    private static Answers<String, Map<TopicPartition, OffsetAndMetadata>> fetch(
-            LinkAdmin cluster, Collection<String> groups, ListConsumerGroupOffsetsSpec spec, boolean requireStable) {
-        Map<String, KafkaFuture<Map<TopicPartition, OffsetAndMetadata>>> futures = new HashMap<>();
-        if (!groups.isEmpty()) {
-            Map<String, ListConsumerGroupOffsetsSpec> request = new HashMap<>();
-            groups.forEach(group -> request.put(group, spec));
-            var listed = cluster.admin()
-                    .listConsumerGroupOffsets(
-                            request, new ListConsumerGroupOffsetsOptions().requireStable(requireStable));
-            groups.forEach(group -> futures.put(group, listed.partitionsToOffsetAndMetadata(group)));
-        }
-        return Answers.of(futures);
     }
 }

@@ -15,9 +15,14 @@ final class OffsetWarnings {
             "no offsets are copied, because the source shows no groups: allow DESCRIBE on"
                     + " the groups or the cluster there, or set consumer.offset.sync.enable=false";
 
+    private static final String NO_SHARE_GROUPS =
+            "the start offsets of share groups are not copied, because this cluster has no"
+                    + " share groups: they need level 3 of ottla.version and share.version=1";
+
     private final Map<String, String> reasonsByTopic = new HashMap<>();
     private final Set<String> examined = new HashSet<>();
     private boolean groupsHidden;
+    private boolean sharesUnserved;
 
     /** Continues the warnings that a keeper has published. */
     OffsetWarnings(Map<String, String> published) {
@@ -26,12 +31,18 @@ final class OffsetWarnings {
                 reasonsByTopic.put(subject.substring(GroupSync.REFUSED.length()), reason);
             }
         });
-        groupsHidden = published.containsKey(GroupSync.SUBJECT);
+        sharesUnserved = NO_SHARE_GROUPS.equals(published.get(GroupSync.SUBJECT));
+        groupsHidden = published.containsKey(GroupSync.SUBJECT) && !sharesUnserved;
     }
 
     /** Whether the source lists no group and may be hiding them. */
     void groupsHidden(boolean hidden) {
         groupsHidden = hidden;
+    }
+
+    /** Whether the source has share groups to copy, and this cluster serves none. */
+    void sharesUnserved(boolean unserved) {
+        sharesUnserved = unserved;
     }
 
     /** A round has compared the offsets in all partitions of these topics. */
@@ -54,8 +65,8 @@ final class OffsetWarnings {
             }
         });
         examined.clear();
-        if (groupsHidden && !linked.isEmpty()) {
-            warnings.put(GroupSync.SUBJECT, NO_GROUPS);
+        if ((groupsHidden || sharesUnserved) && !linked.isEmpty()) {
+            warnings.put(GroupSync.SUBJECT, groupsHidden ? NO_GROUPS : NO_SHARE_GROUPS);
         }
         return warnings;
     }

@@ -8,6 +8,7 @@ import io.ottla.parts.MirrorState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
@@ -17,7 +18,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
-import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /**
  * The way back: makes a topic of the old source follow the cluster that it failed over to. The order is count, confirm, freeze,
@@ -117,7 +117,7 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
                 throw new KafkaException("the source's topic is no longer writable");
             }
             long saved = tail.save(clients, links.target());
-            rewindGroups(cuts);
+            rewindGroups(name, cuts);
             Map<String, String> arguments = new HashMap<>(Map.of(
                     "link",
                     link.name(),
@@ -146,22 +146,28 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
                 tail.offsets());
     }
 
-    /** An offset past the cut would skip the other cluster's records. */
-    private void rewindGroups(Map<TopicPartition, CommonEnd> cuts) {
+    /** An offset past the cut would skip the other cluster's records. So would a share group's states of single records there. */
+    private void rewindGroups(String topic, Map<TopicPartition, CommonEnd> cuts) {
         Map<TopicPartition, Long> ends = new HashMap<>();
         cuts.forEach((partition, cut) -> ends.put(partition, cut.offset()));
+        Map<TopicPartition, Long> written = links.target().allEnds(List.of(topic));
         Admin admin = links.target().admin();
-        List<String> groups =
-                GroupSync.consumerGroups(result(admin.listGroups().all())).toList();
-        GroupSync.committed(links.target(), groups).all().forEach((group, offsets) -> {
+        var groups = result(admin.listGroups().all());
+        GroupKinds kinds = GroupKinds.of(groups);
+        kinds.committed(links.target(), GroupKinds.names(groups).toList()).all().forEach((group, offsets) -> {
             var changes = GroupOffsets.clamp(offsets, ends);
-            changes.entrySet().removeIf(entry -> entry.getValue().equals(offsets.get(entry.getKey())));
+            changes.entrySet()
+                    .removeIf(entry -> entry.getValue().equals(offsets.get(entry.getKey()))
+                            && (!kinds.shares().contains(group)
+                                    || Objects.equals(written.get(entry.getKey()), ends.get(entry.getKey()))));
             try {
                 if (!changes.isEmpty()) {
-                    result(admin.alterConsumerGroupOffsets(group, changes).all());
+                    result(kinds.commit(admin, group, changes));
                 }
-            } catch (UnknownMemberIdException e) {
-                throw new KafkaException("group " + group + " has read past the cut: stop its consumers", e);
+            } catch (KafkaException e) {
+                throw GroupKinds.hasMembers(e)
+                        ? new KafkaException("group " + group + " has read past the cut: stop its consumers", e)
+                        : e;
             }
         });
     }
