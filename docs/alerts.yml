@@ -55,6 +55,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: '{{ $value }} followers on {{ $labels.instance }} cannot fetch'}
+      - alert: OttlaStalledQueue
+        expr: ottla_warnings{kind="stalled_queue"} > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: '{{ $value }} partitions of share groups on {{ $labels.instance }} stand still; ottla cluster health says why'}
       - alert: OttlaRetentionFailing
         expr: ottla_warnings{kind="retention"} > 0
         for: 15m

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.coordinators.NodeCoordinators;
+import io.ottla.coordinators.delivery.ShareCounters;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.server.stats.NodeStats;
@@ -99,7 +100,9 @@ final class NodeBeans implements AutoCloseable {
         return List.of(
                 Broker.of(node).metadata().image().sequenceNr(),
                 metrics.traffic().topicCount(),
-                metrics.byRequestName().size());
+                metrics.byRequestName().size(),
+                Broker.of(node).shares().counters().count(ShareCounters.Event.LOAD),
+                Broker.of(node).shares().stats().size());
     }
 
     private BrokerBeans opened() {

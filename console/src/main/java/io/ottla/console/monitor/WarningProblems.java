@@ -90,6 +90,11 @@ public final class WarningProblems {
                         Diagnosis.WARNING,
                         "A follower cannot fetch",
                         "Check the leader, the network to it, and the follower's disk.");
+            case "stalled_queue" ->
+                new Wording(
+                        Diagnosis.CRITICAL,
+                        "A queue stands still",
+                        "Remove the cause; the queue then goes on by itself.");
             case "flush" -> new Wording(Diagnosis.CRITICAL, "Flushing fails", "Check the disk and its free space.");
             case "retention" ->
                 new Wording(

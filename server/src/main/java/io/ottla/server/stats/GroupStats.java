@@ -1,13 +1,11 @@
 package io.ottla.server.stats;
 
 import io.ottla.coordinators.group.GroupList;
-import io.ottla.coordinators.group.state.ConsumerGroupCommand;
-import io.ottla.coordinators.group.state.FetchedOffsets;
-import io.ottla.coordinators.group.state.GroupCommand;
 import io.ottla.coordinators.group.state.GroupListing;
 import io.ottla.coordinators.group.state.GroupPhase;
 import io.ottla.coordinators.group.state.consumer.ConsumerPhase;
 import io.ottla.protocol.Broker;
+import io.ottla.server.stats.GroupQuery.Position;
 import io.ottla.web.metrics.BrokerStats.GroupCounts;
 import io.ottla.web.metrics.BrokerStats.GroupOffset;
 import io.ottla.web.metrics.BrokerStats.Groups;
@@ -19,37 +17,36 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.Errors;
 
 /** States, members, offsets and lag of the groups that this node coordinates. Blocks while it queries them. */
 record GroupStats(Broker broker, HighWatermarks highWatermarks) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private record Query(
-            String group, CompletableFuture<FetchedOffsets> offsets, CompletableFuture<OptionalInt> members) {}
-
-    private record Commit(String group, TopicPartition partition, long offset) {}
+    private static final Map<String, List<String>> STATES = Map.of(
+            GroupListing.CONSUMER, List.of("Empty", "Assigning", "Reconciling", "Stable", "Dead"),
+            GroupListing.SHARE, List.of("Empty", "Stable", "Dead"),
+            GroupListing.STREAMS, List.of("Empty", "NotReady", "Assigning", "Reconciling", "Stable", "Dead"));
 
     Groups read() {
         Deadline deadline = Deadline.after(TIMEOUT);
         Optional<List<GroupListing>> listed = list(deadline);
-        List<Query> queries = listed.orElse(List.of()).stream().map(this::query).toList();
+        List<GroupQuery> queries = listed.orElse(List.of()).stream()
+                .map(listing -> GroupQuery.start(broker, listing))
+                .toList();
 
         Map<String, Integer> members = new HashMap<>();
-        List<Commit> commits = new ArrayList<>();
-        for (Query query : queries) {
+        List<Position> commits = new ArrayList<>();
+        for (GroupQuery query : queries) {
             deadline.await(query.members())
                     .orElse(OptionalInt.empty())
                     .ifPresent(count -> members.put(query.group(), count));
-            deadline.await(query.offsets())
-                    .ifPresent(fetched -> fetched.offsets()
-                            .forEach((partition, committed) ->
-                                    commits.add(new Commit(query.group(), partition, committed.offset()))));
+            deadline.await(query.positions()).ifPresent(commits::addAll);
         }
-        // Some clients commit -1 to say that they have no position.
+        // Some clients commit -1 to say that they have no position, and a share group has none before its first fetch.
         commits.removeIf(commit -> commit.offset() < 0);
         return new Groups(listed.map(GroupStats::countByState), members, withLag(commits));
     }
@@ -64,31 +61,16 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
         return deadline.await(list).map(GroupList::groups);
     }
 
-    private Query query(GroupListing listing) {
-        String group = listing.groupId();
-        CompletableFuture<FetchedOffsets> offsets = new CompletableFuture<>();
-        broker.groups().tell(new GroupCommand.FetchOffsets(group, Optional.empty(), false, offsets::complete));
-        CompletableFuture<OptionalInt> members = new CompletableFuture<>();
-        GroupCommand describe = listing.kind().equals(GroupListing.CONSUMER)
-                ? new ConsumerGroupCommand.Describe(
-                        group, found -> members.complete(size(found.error(), found.members())))
-                : new GroupCommand.Describe(group, found -> members.complete(size(found.error(), found.members())));
-        broker.groups().tell(describe);
-        return new Query(group, offsets, members);
-    }
-
-    private static OptionalInt size(Errors error, List<?> members) {
-        return error == Errors.NONE ? OptionalInt.of(members.size()) : OptionalInt.empty();
-    }
-
-    private List<GroupOffset> withLag(List<Commit> commits) {
+    private List<GroupOffset> withLag(List<Position> commits) {
         Map<TopicPartition, Long> ends =
-                highWatermarks.read(commits.stream().map(Commit::partition).toList());
+                highWatermarks.read(commits.stream().map(Position::partition).toList());
         List<GroupOffset> offsets = new ArrayList<>();
-        for (Commit commit : commits) {
+        for (Position commit : commits) {
             TopicPartition partition = commit.partition();
             Long end = ends.get(partition);
-            OptionalLong lag = end == null ? OptionalLong.empty() : OptionalLong.of(Math.max(0, end - commit.offset()));
+            OptionalLong lag = end == null
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(Math.max(0, end - commit.offset() - commit.finished()));
             offsets.add(
                     new GroupOffset(commit.group(), partition.topic(), partition.partition(), commit.offset(), lag));
         }
@@ -97,15 +79,30 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
 
     /** In the consumer protocol, Assigning counts as PreparingRebalance and Reconciling as CompletingRebalance. */
     private static GroupCounts countByState(List<GroupListing> groups) {
-        Map<String, Long> counts =
-                groups.stream().collect(Collectors.groupingBy(GroupListing::state, Collectors.counting()));
+        Map<String, Long> counts = countByState(groups, Set.of(GroupListing.CLASSIC, GroupListing.CONSUMER));
+        Map<String, Integer> byProtocol = new HashMap<>(Map.of(GroupListing.CLASSIC, 0));
+        Map<String, Map<String, Integer>> byState = new HashMap<>();
+        STATES.forEach((kind, states) -> {
+            Map<String, Long> ofKind = countByState(groups, Set.of(kind));
+            byProtocol.put(kind, 0);
+            byState.put(kind, states.stream().collect(Collectors.toMap(state -> state, state -> count(ofKind, state))));
+        });
+        groups.forEach(group -> byProtocol.merge(group.kind(), 1, Integer::sum));
         return new GroupCounts(
                 count(counts, GroupPhase.EMPTY.label()),
                 count(counts, GroupPhase.STABLE.label()),
                 count(counts, GroupPhase.PREPARING_REBALANCE.label()) + count(counts, ConsumerPhase.ASSIGNING.label()),
                 count(counts, GroupPhase.COMPLETING_REBALANCE.label())
                         + count(counts, ConsumerPhase.RECONCILING.label()),
-                count(counts, GroupPhase.DEAD.label()));
+                count(counts, GroupPhase.DEAD.label()),
+                byProtocol,
+                byState);
+    }
+
+    private static Map<String, Long> countByState(List<GroupListing> groups, Set<String> kinds) {
+        return groups.stream()
+                .filter(group -> kinds.contains(group.kind()))
+                .collect(Collectors.groupingBy(GroupListing::state, Collectors.counting()));
     }
 
     private static int count(Map<String, Long> counts, String state) {

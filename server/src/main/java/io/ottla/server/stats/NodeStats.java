@@ -6,15 +6,32 @@ import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.node.BrokerNode;
+import io.ottla.actors.node.Disks;
 import io.ottla.actors.node.OutboundContext;
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.NodeCoordinators;
+import io.ottla.parts.Trouble;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.ApiMetrics;
 import io.ottla.protocol.metrics.LatencyHistogram;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.outbound.RemoteHighWatermarks;
 import io.ottla.web.metrics.BrokerStats;
+import io.ottla.web.metrics.BrokerStats.Cluster;
+import io.ottla.web.metrics.BrokerStats.GroupCounts;
+import io.ottla.web.metrics.BrokerStats.Groups;
+import io.ottla.web.metrics.BrokerStats.Latency;
+import io.ottla.web.metrics.BrokerStats.Network;
+import io.ottla.web.metrics.BrokerStats.NodeState;
+import io.ottla.web.metrics.BrokerStats.PartitionState;
+import io.ottla.web.metrics.BrokerStats.Quorum;
+import io.ottla.web.metrics.BrokerStats.ReplicaLog;
+import io.ottla.web.metrics.BrokerStats.Replicas;
+import io.ottla.web.metrics.BrokerStats.Requests;
+import io.ottla.web.metrics.BrokerStats.Throttled;
+import io.ottla.web.metrics.BrokerStats.TopicTraffic;
+import io.ottla.web.metrics.BrokerStats.Traffic;
+import io.ottla.web.metrics.ShareStats;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -179,6 +196,11 @@ public final class NodeStats implements BrokerStats {
     @Override
     public Optional<GroupCounts> groupCounts() {
         return groups.counts();
+    }
+
+    @Override
+    public ShareStats shares() {
+        return DeliveryStats.of(broker.shares());
     }
 
     @Override

@@ -25,7 +25,7 @@ import javax.management.ObjectName;
 record KafkaBeans(BrokerStats stats, SeriesLimits limits, Sample sample) {
     static final String SERVER = "kafka.server:type=KafkaServer,name=";
 
-    private static final String TRAFFIC = "kafka.server:type=BrokerTopicMetrics,name=";
+    static final String TRAFFIC = "kafka.server:type=BrokerTopicMetrics,name=";
     private static final String FETCHERS = "kafka.server:type=ReplicaFetcherManager,name=";
     private static final String SOCKETS = "kafka.server:type=socket-server-metrics";
     private static final Map<Double, String> PERCENTILES =
@@ -55,6 +55,7 @@ record KafkaBeans(BrokerStats stats, SeriesLimits limits, Sample sample) {
         controller(stats.cluster());
         stats.quorum().ifPresent(this::quorum);
         stats.groupCounts().ifPresent(this::groups);
+        new ShareBeans(stats.shares(), limits, sample).gather();
     }
 
     /** A text as the value of a key; quoted only where it has to be. */
@@ -190,5 +191,15 @@ record KafkaBeans(BrokerStats stats, SeriesLimits limits, Sample sample) {
                 .gauge(name + "PreparingRebalance", counts.preparingRebalance())
                 .gauge(name + "CompletingRebalance", counts.completingRebalance())
                 .gauge(name + "Dead", counts.dead());
+        String type = "kafka.server:type=group-coordinator-metrics,";
+        counts.byProtocol()
+                .forEach((protocol, count) ->
+                        sample.bean(type + "protocol=" + protocol, Map.of("group-count", (long) count)));
+        Map<String, Map<String, Object>> states = new HashMap<>();
+        counts.byState()
+                .forEach((protocol, ofProtocol) ->
+                        ofProtocol.forEach((state, count) -> states.computeIfAbsent(state, unused -> new HashMap<>())
+                                .put(protocol + "-group-count", (long) count)));
+        states.forEach((state, attributes) -> sample.bean(type + "state=" + state, attributes));
     }
 }

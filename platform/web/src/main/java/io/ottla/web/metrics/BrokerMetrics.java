@@ -31,6 +31,7 @@ public final class BrokerMetrics implements MultiCollector {
         new QuotaFamilies(stats.throttled()).gather(families);
         new PartitionFamilies(stats, limits, omissions).gather(families);
         new GroupFamilies(stats.groups(), limits, omissions).gather(families);
+        new ShareFamilies(stats.shares(), limits, omissions).gather(families);
         new WarningFamilies(stats.trouble()).gather(families);
         omissions.gather(families);
         return families.all();

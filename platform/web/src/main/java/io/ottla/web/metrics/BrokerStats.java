@@ -60,6 +60,9 @@ public interface BrokerStats {
         return groups().counts();
     }
 
+    /** The share sessions and share partitions of this node. Does not block. */
+    ShareStats shares();
+
     /** What fails or stands still on this node. */
     Trouble trouble();
 
@@ -257,9 +260,21 @@ public interface BrokerStats {
      */
     record Groups(Optional<GroupCounts> counts, Map<String, Integer> members, List<GroupOffset> offsets) {}
 
-    /** Groups by state. */
-    record GroupCounts(int empty, int stable, int preparingRebalance, int completingRebalance, int dead) {
-        /** All of them. */
+    /**
+     * Groups by state. The five numbers count consumer groups and classic ones.
+     *
+     * @param byProtocol all groups, by {@code classic}, {@code consumer}, {@code share} and {@code streams}
+     * @param byState for each protocol but the classic one, its groups by its own states
+     */
+    record GroupCounts(
+            int empty,
+            int stable,
+            int preparingRebalance,
+            int completingRebalance,
+            int dead,
+            Map<String, Integer> byProtocol,
+            Map<String, Map<String, Integer>> byState) {
+        /** The sum of the five numbers. */
         public int total() {
             return empty + stable + preparingRebalance + completingRebalance + dead;
         }
@@ -268,7 +283,8 @@ public interface BrokerStats {
     /**
      * How far a group has come in one partition.
      *
-     * @param lag records up to the high watermark that are not committed yet; empty if the partition's leader did not answer
+     * @param committedOffset for a share group, its start offset
+     * @param lag records up to the high watermark that are not committed or acknowledged yet; empty if the partition's leader did not answer
      */
     record GroupOffset(String group, String topic, int partition, long committedOffset, OptionalLong lag) {}
 }

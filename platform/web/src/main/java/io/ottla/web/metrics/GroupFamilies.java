@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 /** {@code kafka.coordinator.group:type=GroupMetadataManager}, and kafka_exporter's view of each group's offsets. */
 record GroupFamilies(Groups groups, SeriesLimits limits, Omissions omissions) {
     private static final String COUNT = "kafka_coordinator_group_groupmetadatamanager_numgroups";
+    private static final String COORDINATOR = "kafka_server_group_coordinator_metrics_";
     private static final String GROUP = "kafka_consumergroup_";
     private static final Comparator<GroupOffset> ORDER = Comparator.comparing(GroupOffset::group)
             .thenComparing(GroupOffset::topic)
@@ -41,7 +42,23 @@ record GroupFamilies(Groups groups, SeriesLimits limits, Omissions omissions) {
                         COUNT + "completingrebalance",
                         "Groups that wait for an assignment",
                         counts.completingRebalance())
-                .gauge(COUNT + "dead", "Groups that are being removed", counts.dead());
+                .gauge(COUNT + "dead", "Groups that are being removed", counts.dead())
+                .gauge(
+                        COORDINATOR + "group_count",
+                        "Groups by protocol",
+                        labelled("protocol", counts.byProtocol()),
+                        Integer::doubleValue);
+        counts.byState()
+                .forEach((protocol, states) -> families.gauge(
+                        COORDINATOR + protocol + "_group_count",
+                        "Groups of this protocol by state",
+                        labelled("state", states),
+                        Integer::doubleValue));
+    }
+
+    private static Map<Labels, Integer> labelled(String label, Map<String, Integer> counts) {
+        return counts.entrySet().stream()
+                .collect(Collectors.toMap(count -> Labels.of(label, count.getKey()), Map.Entry::getValue));
     }
 
     private Map<Labels, GroupOffset> byPartition() {

@@ -7,7 +7,7 @@ package io.ottla.web.metrics;
  *
  * @param topics topics shown one by one
  * @param partitions partitions shown one by one
- * @param groupOffsets (group, partition) pairs shown one by one; also limits groups and (group, topic) pairs
+ * @param groupOffsets (group, partition) pairs shown one by one; also limits groups, (group, topic) pairs and share partitions
  */
 public record SeriesLimits(int topics, int partitions, int groupOffsets) {
     /** Refuses negative limits; zero shows none. */
@@ -18,7 +18,7 @@ public record SeriesLimits(int topics, int partitions, int groupOffsets) {
         }
     }
 
-    /** 1,000 topics, 5,000 partitions, 5,000 group offsets: at most some 115,000 lines. */
+    /** 1,000 topics, 5,000 partitions, 5,000 group offsets: at most some 135,000 lines. */
     public static SeriesLimits defaults() {
         return new SeriesLimits(1_000, 5_000, 5_000);
     }

@@ -47,7 +47,7 @@ class BrokerBeansTest {
                 .scrape()
                 .lines()
                 .filter(line -> line.matches("kafka_(server|network|controller|log|cluster|coordinator)_.*"))
-                .filter(line -> !line.matches("\\w+(_sum|current_state)\\{.*"))
+                .filter(line -> !line.matches("\\w+(_sum|current_state)[{ ].*"))
                 .collect(Collectors.toMap(
                         line -> line.split(" ", -1)[0].replace("raftmetrics", "raft_metrics"),
                         line -> Double.valueOf(line.split(" ", -1)[1])));

@@ -1,6 +1,23 @@
 package io.ottla.web.metrics;
 
 import io.ottla.web.health.NodeWarnings;
+import io.ottla.web.metrics.BrokerStats.Cluster;
+import io.ottla.web.metrics.BrokerStats.Disks;
+import io.ottla.web.metrics.BrokerStats.GroupCounts;
+import io.ottla.web.metrics.BrokerStats.GroupOffset;
+import io.ottla.web.metrics.BrokerStats.Groups;
+import io.ottla.web.metrics.BrokerStats.Latency;
+import io.ottla.web.metrics.BrokerStats.Network;
+import io.ottla.web.metrics.BrokerStats.NodeState;
+import io.ottla.web.metrics.BrokerStats.PartitionState;
+import io.ottla.web.metrics.BrokerStats.Quorum;
+import io.ottla.web.metrics.BrokerStats.ReplicaLog;
+import io.ottla.web.metrics.BrokerStats.Replicas;
+import io.ottla.web.metrics.BrokerStats.Requests;
+import io.ottla.web.metrics.BrokerStats.Throttled;
+import io.ottla.web.metrics.BrokerStats.TopicTraffic;
+import io.ottla.web.metrics.BrokerStats.Traffic;
+import io.ottla.web.metrics.BrokerStats.Trouble;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -105,13 +122,41 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
     @Override
     public Groups groups() {
         return new Groups(
-                Optional.of(new GroupCounts(1, 2, 3, 4, 5)),
+                Optional.of(new GroupCounts(
+                        1,
+                        2,
+                        3,
+                        4,
+                        5,
+                        Map.of("share", 7),
+                        Map.of(
+                                "consumer",
+                                Map.of("Stable", 8),
+                                "share",
+                                Map.of("Stable", 7),
+                                "streams",
+                                Map.of("NotReady", 9)))),
                 Map.of("readers", 6),
                 List.of(
                         new GroupOffset("readers", "t0", 7, 901, OptionalLong.of(902)),
                         new GroupOffset("readers", "t0", 8, 903, OptionalLong.empty()),
                         new GroupOffset("readers", "t1", 0, 1, OptionalLong.of(10)),
                         new GroupOffset("readers", "t1", 1, 2, OptionalLong.of(20))));
+    }
+
+    @Override
+    public ShareStats shares() {
+        return new ShareStats(
+                new ShareStats.Calls(1101, 1102),
+                new ShareStats.Calls(1103, 1104),
+                new ShareStats.Sessions(1105, 1106, 1107),
+                Map.of("Accept", 1108L),
+                1109,
+                1110,
+                1111,
+                1112,
+                new ShareStats.Calls(1113, 1114),
+                List.of(new ShareStats.Partition("work:ers", "t0", 3, 1115, 1116, 1117, 1118, 1119, null)));
     }
 
     @Override

@@ -1,0 +1,60 @@
+package io.ottla.server.stats;
+
+import io.ottla.coordinators.delivery.ShareCounters;
+import io.ottla.coordinators.delivery.ShareCounters.Event;
+import io.ottla.coordinators.delivery.ShareDelivery;
+import io.ottla.coordinators.delivery.SharePartitionStats;
+import io.ottla.coordinators.delivery.state.DeliveryTally;
+import io.ottla.coordinators.delivery.state.Stall;
+import io.ottla.coordinators.delivery.state.Verdict;
+import io.ottla.web.metrics.ShareStats;
+import java.util.Map;
+import java.util.Optional;
+
+/** The counters of this node's share sessions and share partitions. Does not block. */
+final class DeliveryStats {
+    private DeliveryStats() {}
+
+    static ShareStats of(ShareDelivery shares) {
+        ShareCounters counters = shares.counters();
+        return new ShareStats(
+                calls(counters, Event.FETCH, Event.FAILED_FETCH),
+                calls(counters, Event.ACKNOWLEDGE, Event.FAILED_ACKNOWLEDGE),
+                new ShareStats.Sessions(
+                        shares.sessionCount(), shares.sessionPartitionCount(), counters.count(Event.SESSION_EVICTION)),
+                Map.of(
+                        "Accept",
+                        counters.count(Verdict.ACCEPT),
+                        "Release",
+                        counters.count(Verdict.RELEASE),
+                        "Reject",
+                        counters.count(Verdict.REJECT),
+                        "Renew",
+                        counters.count(Verdict.RENEW)),
+                counters.count(Event.LOCK_TIMEOUT),
+                counters.count(Event.LOAD),
+                counters.count(Event.LOAD_TIME_MS),
+                counters.count(Event.DEAD_LETTER),
+                calls(counters, Event.DEAD_LETTER_WRITE, Event.FAILED_DEAD_LETTER_WRITE),
+                shares.stats().stream().map(DeliveryStats::partition).toList());
+    }
+
+    private static ShareStats.Calls calls(ShareCounters counters, Event all, Event failed) {
+        return new ShareStats.Calls(counters.count(all), counters.count(failed));
+    }
+
+    private static ShareStats.Partition partition(SharePartitionStats stats) {
+        Optional<DeliveryTally> tally = stats.tally();
+        return new ShareStats.Partition(
+                stats.group(),
+                stats.partition().topic(),
+                stats.partition().partition(),
+                tally.map(counted -> counted.endOffset() - counted.startOffset())
+                        .orElse(0L),
+                tally.map(DeliveryTally::runs).orElse(0),
+                tally.map(DeliveryTally::held).orElse(0L),
+                tally.map(DeliveryTally::awaitingDeadLetter).orElse(0L),
+                stats.deadLetters(),
+                stats.stall().map(Stall::reason).orElse(null));
+    }
+}

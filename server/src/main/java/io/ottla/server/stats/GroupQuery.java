@@ -1,0 +1,104 @@
+package io.ottla.server.stats;
+
+import io.ottla.coordinators.group.state.ConsumerGroupCommand;
+import io.ottla.coordinators.group.state.FetchedOffsets;
+import io.ottla.coordinators.group.state.GroupCommand;
+import io.ottla.coordinators.group.state.GroupListing;
+import io.ottla.coordinators.group.state.ShareGroupCommand;
+import io.ottla.coordinators.group.state.StreamsGroupCommand;
+import io.ottla.coordinators.group.state.assignor.PartitionSet;
+import io.ottla.coordinators.group.state.share.ShareGroupDescription;
+import io.ottla.coordinators.share.state.SharePartitionId;
+import io.ottla.coordinators.share.state.StateAnswer;
+import io.ottla.coordinators.share.state.StateRequest;
+import io.ottla.protocol.Broker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * The questions to one group that this node coordinates, whatever its kind.
+ *
+ * @param members empty if the group has gone
+ */
+record GroupQuery(String group, CompletionStage<OptionalInt> members, CompletionStage<List<Position>> positions) {
+    /** A committed offset or a share group's start offset, and how many records from there on are done with. */
+    record Position(String group, TopicPartition partition, long offset, long finished) {}
+
+    /** Asks, and does not wait. */
+    static GroupQuery start(Broker broker, GroupListing listing) {
+        String group = listing.groupId();
+        if (listing.kind().equals(GroupListing.SHARE)) {
+            CompletableFuture<ShareGroupDescription> described = new CompletableFuture<>();
+            broker.groups().tell(new ShareGroupCommand.Describe(group, described::complete));
+            return new GroupQuery(
+                    group,
+                    described.thenApply(found -> size(found.refusal().isEmpty(), found.members())),
+                    described.thenCompose(found -> startOffsets(broker, group, found.initialized())));
+        }
+        CompletableFuture<FetchedOffsets> offsets = new CompletableFuture<>();
+        broker.groups().tell(new GroupCommand.FetchOffsets(group, Optional.empty(), false, offsets::complete));
+        CompletableFuture<OptionalInt> members = new CompletableFuture<>();
+        broker.groups()
+                .tell(
+                        switch (listing.kind()) {
+                            case GroupListing.CONSUMER ->
+                                new ConsumerGroupCommand.Describe(
+                                        group,
+                                        found -> members.complete(size(found.error() == Errors.NONE, found.members())));
+                            case GroupListing.STREAMS ->
+                                new StreamsGroupCommand.Describe(
+                                        group,
+                                        found -> members.complete(
+                                                size(found.refusal().isEmpty(), found.members())));
+                            default ->
+                                new GroupCommand.Describe(
+                                        group,
+                                        found -> members.complete(size(found.error() == Errors.NONE, found.members())));
+                        });
+        return new GroupQuery(
+                group,
+                members,
+                offsets.thenApply(fetched -> fetched.offsets().entrySet().stream()
+                        .map(commit -> new Position(
+                                group, commit.getKey(), commit.getValue().offset(), 0))
+                        .toList()));
+    }
+
+    private static OptionalInt size(boolean found, List<?> members) {
+        return found ? OptionalInt.of(members.size()) : OptionalInt.empty();
+    }
+
+    /** None unless all share coordinators answer, because a partial sum of lags would look like progress. */
+    private static CompletionStage<List<Position>> startOffsets(Broker broker, String group, PartitionSet initialized) {
+        List<TopicPartition> partitions = new ArrayList<>();
+        List<StateRequest> requests = new ArrayList<>();
+        for (Uuid id : initialized.topics()) {
+            broker.metadata().image().topics().name(id).ifPresent(topic -> {
+                for (int number : initialized.partitions(id)) {
+                    partitions.add(new TopicPartition(topic, number));
+                    requests.add(new StateRequest.Summarize(new SharePartitionId(group, id, number)));
+                }
+            });
+        }
+        return broker.shares()
+                .states()
+                .callAll(requests)
+                .thenApply(answers -> answers.stream().anyMatch(StateAnswer::isTransient)
+                        ? List.of()
+                        : IntStream.range(0, answers.size())
+                                .mapToObj(i -> new Position(
+                                        group,
+                                        partitions.get(i),
+                                        answers.get(i).state().startOffset(),
+                                        answers.get(i).completeCount()))
+                                .toList());
+    }
+}
