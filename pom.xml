@@ -66,7 +66,7 @@
       storage/LargestSegmentTest, storage/RecoveryProperties, api/ManyGroupsTest, api/ForgottenTest, broker/HttpRightsTest,
       broker/MisroutedClientTest, mirror/SecuredMirrorTest, mirror/LinkOperationsTest, mirror/FlowFaultsTest, mirror/FlowProgressTest,
       mirror/FlowLostMarkerTest, balance/LargeClusterTest, broker/BalanceTest,
-      rest/GroupMemberTest, rest/MemberDeliveryTest, rest/QueueTest,
+      rest/GroupMemberTest, rest/MemberDeliveryTest, rest/QueueTest, cli/GroupKindsTest,
       streamsnode/HostedApplicationTest, runtime/DeploymentTest, runtime/InputsTest, runtime/RestoringTest
     </tests.large>
     <!-- These break nodes of a cluster inside the JVM. `make test-system` runs them one at a time. -->

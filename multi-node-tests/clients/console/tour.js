@@ -5,6 +5,7 @@ const clusterSteps = require('./cluster');
 const deletionSteps = require('./deletions');
 const checkModules = require('./modules');
 const callNode = require('./node');
+const watchQueue = require('./queues');
 const recordSteps = require('./records');
 const capture = require('./screenshots');
 const operateServices = require('./services');
@@ -175,6 +176,7 @@ runTour(
     loseNode,
     reconnect,
     ...deletionSteps,
+    watchQueue,
     operateServices,
     signOut,
   ],

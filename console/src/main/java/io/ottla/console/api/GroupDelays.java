@@ -36,7 +36,7 @@ record GroupDelays(Backend backend) {
         Map<TopicPartition, Long> committed = group.committed();
         committed.keySet().removeIf(one -> !call.rights().may(AclOperation.READ, AclResource.topic(one.topic())));
         Map<TopicPartition, Long> next = new HashMap<>();
-        group.places(committed.keySet(), committed).entrySet().stream()
+        group.places(committed.keySet()).entrySet().stream()
                 .filter(entry -> unread(entry.getValue()) > 0)
                 .sorted(Comparator.comparingLong(entry -> -unread(entry.getValue())))
                 .limit(MAX_PARTITIONS)

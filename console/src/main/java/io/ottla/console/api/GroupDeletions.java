@@ -55,10 +55,7 @@ record GroupDeletions(Backend backend) {
             throw HttpError.of(404, "Group " + group.name() + " has no offsets in " + topic);
         }
         try {
-            backend.ask(
-                    call,
-                    admin -> admin.deleteConsumerGroupOffsets(group.name(), partitions)
-                            .all());
+            group.change(Map.of(), partitions);
         } catch (GroupSubscribedToTopicException | GroupNotEmptyException e) {
             throw HttpError.of(409, "Members of the group read " + topic + ". Stop them, then try again.");
         }

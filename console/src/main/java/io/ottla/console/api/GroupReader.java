@@ -1,5 +1,7 @@
 package io.ottla.console.api;
 
+import io.ottla.clients.admin.DescribedGroup;
+import io.ottla.clients.admin.GroupPositions;
 import io.ottla.clients.admin.PartitionLag;
 import io.ottla.console.records.OffsetLookup;
 import io.ottla.parts.ClusterFacts;
@@ -12,48 +14,58 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
-/** Asks the cluster about the group that a call names, as the caller. */
-record GroupReader(Backend backend, Call call) {
+/** Asks the cluster about the group that a call names, as the caller. It knows the group as it was when the call began. */
+final class GroupReader {
     static final Comparator<TopicPartition> BY_NAME =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
+
+    private final Backend backend;
+    private final Call call;
+    private final Optional<DescribedGroup> described;
+    private final GroupPositions positions;
+
+    GroupReader(Backend backend, Call call) {
+        String name = Parameters.group(call);
+        this.backend = backend;
+        this.call = call;
+        this.described = backend.withAdmin(call, admin -> DescribedGroup.find(admin, name))
+                .filter(group -> !group.isDead());
+        boolean shared = described.filter(DescribedGroup::isShared).isPresent();
+        this.positions = backend.withAdmin(call, admin -> GroupPositions.read(admin, name, shared));
+    }
 
     String name() {
         return Parameters.group(call);
     }
 
     /** Empty if the group does not exist. */
-    Optional<ConsumerGroupDescription> describe() {
-        try {
-            Map<String, ConsumerGroupDescription> found = backend.ask(
-                    call, admin -> admin.describeConsumerGroups(List.of(name())).all());
-            return Optional.ofNullable(found.get(name())).filter(group -> group.groupState() != GroupState.DEAD);
-        } catch (GroupIdNotFoundException e) {
-            return Optional.empty();
-        }
+    Optional<DescribedGroup> describe() {
+        return described;
     }
 
+    boolean isShared() {
+        return positions.shared();
+    }
+
+    /** For a share group, its start offsets. */
     Map<TopicPartition, Long> committed() {
-        Map<TopicPartition, OffsetAndMetadata> found = backend.ask(
-                call, admin -> admin.listConsumerGroupOffsets(name()).partitionsToOffsetAndMetadata());
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        found.forEach((partition, commit) -> {
-            if (commit != null) {
-                offsets.put(partition, commit.offset());
-            }
+        return new HashMap<>(positions.numbers());
+    }
+
+    void change(Map<TopicPartition, OffsetAndMetadata> set, Set<TopicPartition> deleted) {
+        backend.withAdmin(call, admin -> {
+            positions.change(admin, set, deleted);
+            return ChangeRequest.DONE;
         });
-        return offsets;
     }
 
     /** The group's place in each partition. Its range is unknown if it does not exist or its leader does not answer. */
-    Map<TopicPartition, PartitionLag> places(Set<TopicPartition> partitions, Map<TopicPartition, Long> committed) {
+    Map<TopicPartition, PartitionLag> places(Set<TopicPartition> partitions) {
         List<TopicPartition> wanted = new ArrayList<>();
         for (String name :
                 partitions.stream().map(TopicPartition::topic).distinct().toList()) {
@@ -70,8 +82,7 @@ record GroupReader(Backend backend, Call call) {
             Map<TopicPartition, Long> starts = OffsetLookup.offsets(
                     lookup.available(ends.keySet(), OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED));
             Map<TopicPartition, PartitionLag> places = new TreeMap<>(BY_NAME);
-            partitions.forEach(
-                    one -> places.put(one, new PartitionLag(committed.get(one), starts.get(one), ends.get(one))));
+            partitions.forEach(one -> places.put(one, positions.place(one, starts.get(one), ends.get(one))));
             return places;
         });
     }

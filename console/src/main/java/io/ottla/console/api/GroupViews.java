@@ -1,6 +1,7 @@
 package io.ottla.console.api;
 
 import io.ottla.clients.KafkaResults;
+import io.ottla.clients.admin.DescribedGroup;
 import io.ottla.clients.admin.PartitionLag;
 import io.ottla.console.monitor.ClusterSample;
 import io.ottla.console.monitor.LagHistory;
@@ -11,6 +12,7 @@ import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Right;
+import io.ottla.web.metrics.ShareStats;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,12 +28,11 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListGroupsResult;
-import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,9 @@ record GroupViews(Backend backend) {
             @Nullable Integer members,
             long lag,
             @Nullable Long change,
-            boolean growing) {}
+            boolean growing,
+            String type,
+            boolean stalled) {}
 
     /** The sum over a topic. {@code notes} counts the partitions that have one. */
     record TopicRow(
@@ -60,15 +63,28 @@ record GroupViews(Backend backend) {
 
     private record Listing(Collection<GroupListing> groups, boolean incomplete) {
         static Listing of(Admin admin) {
-            ListGroupsResult answers =
-                    admin.listGroups(ListGroupsOptions.forConsumerGroups().timeoutMs(OffsetLookup.TIMEOUT_MS));
+            ListGroupsResult answers = admin.listGroups(new ListGroupsOptions().timeoutMs(OffsetLookup.TIMEOUT_MS));
             return new Listing(
-                    KafkaResults.result(answers.valid()),
+                    KafkaResults.result(answers.valid()).stream()
+                            .filter(Listing::readsTopics)
+                            .toList(),
                     !KafkaResults.result(answers.errors()).isEmpty());
+        }
+
+        /** A classic group may have other members, such as Connect's workers. */
+        private static boolean readsTopics(GroupListing group) {
+            return group.type().orElse(GroupType.CLASSIC) != GroupType.CLASSIC
+                    || group.protocol().isEmpty()
+                    || group.protocol().equals("consumer");
         }
     }
 
-    record MemberRow(String id, String client, String host, Map<String, List<Integer>> assignment) {}
+    record MemberRow(
+            String id,
+            String client,
+            String host,
+            Map<String, List<Integer>> assignment,
+            DescribedGroup.@Nullable Tasks tasks) {}
 
     record OffsetRow(
             String topic,
@@ -88,12 +104,13 @@ record GroupViews(Backend backend) {
             Page<OffsetRow> offsets,
             List<TopicRow> topics,
             @Nullable Long change,
-            boolean growing) {}
+            boolean growing,
+            String type) {}
 
     List<Endpoint> all() {
         Right describe = Parameters.onGroup(AclOperation.DESCRIBE);
         return List.of(
-                backend.get("/groups", "List consumer groups by page", this::list)
+                backend.get("/groups", "List groups by page", this::list)
                         .asking("search", "sort", "page", "page_size")
                         .answering("ConsoleGroups")
                         .needs(Right.NONE),
@@ -105,7 +122,8 @@ record GroupViews(Backend backend) {
                         .asking("group", "topic", "partition")
                         .answering("ConsolePoints")
                         .needs(describe),
-                new GroupDelays(backend).endpoint());
+                new GroupDelays(backend).endpoint(),
+                new GroupDeliveries(backend).endpoint());
     }
 
     private Groups list(Call call) {
@@ -118,6 +136,10 @@ record GroupViews(Backend backend) {
                 .filter(lag -> Backend.sees(call, lag.topic()))
                 .forEach(lag -> lags.merge(lag.group(), lag.records(), ClusterSample::addLags));
         Set<String> growing = sample.inTrouble(Trouble.LAG);
+        Set<String> stalled = sample.queues()
+                .filter(one -> one.stall() != null)
+                .map(ShareStats.Partition::group)
+                .collect(Collectors.toSet());
         Listing listed = backend.withAdmin(call, Listing::of);
         List<GroupRow> rows = listed.groups().stream()
                 .filter(group -> search.test(group.groupId())
@@ -128,7 +150,9 @@ record GroupViews(Backend backend) {
                         members.get(group.groupId()),
                         lags.getOrDefault(group.groupId(), -1L),
                         null,
-                        growing.contains(group.groupId())))
+                        growing.contains(group.groupId()),
+                        group.type().orElse(GroupType.CLASSIC).toString(),
+                        stalled.contains(group.groupId())))
                 .sorted(Comparator.comparing(GroupRow::name))
                 .toList();
         Page<GroupRow> shown = page(call, rows, GroupRow::lag)
@@ -138,25 +162,28 @@ record GroupViews(Backend backend) {
                         row.members(),
                         row.lag(),
                         change(call, row.name(), topic -> true),
-                        row.growing()));
+                        row.growing(),
+                        row.type(),
+                        row.stalled()));
         return new Groups(shown.data(), shown.total(), shown.page(), shown.pageSize(), listed.incomplete());
     }
 
     private Group one(Call call) {
         GroupReader reader = new GroupReader(backend, call);
-        ConsumerGroupDescription group =
+        DescribedGroup group =
                 reader.describe().orElseThrow(() -> HttpError.of(404, "Group " + reader.name() + " does not exist"));
         Map<TopicPartition, String> owners = new HashMap<>();
         group.members()
-                .forEach(member -> member.assignment()
-                        .topicPartitions()
-                        .forEach(partition -> owners.put(partition, member.clientId())));
+                .forEach(member -> member.partitions().forEach(partition -> owners.put(partition, member.clientId())));
         Map<TopicPartition, Long> committed = reader.committed();
+        // A task need not have a partition in each of its source topics.
+        owners.keySet().removeIf(one -> group.type() == GroupType.STREAMS && !exists(one));
         Set<TopicPartition> partitions = Stream.concat(committed.keySet().stream(), owners.keySet().stream())
                 .filter(partition -> Backend.sees(call, partition.topic()))
                 .collect(Collectors.toSet());
-        List<OffsetRow> rows = reader.places(partitions, committed).entrySet().stream()
-                .map(place -> offsetRow(place.getKey(), place.getValue(), owners.get(place.getKey())))
+        List<OffsetRow> rows = reader.places(partitions).entrySet().stream()
+                .map(place -> offsetRow(
+                        place.getKey(), place.getValue(), group.isShared() ? null : owners.get(place.getKey())))
                 .toList();
         List<TopicRow> topics = new ArrayList<>();
         rows.stream()
@@ -168,7 +195,7 @@ record GroupViews(Backend backend) {
                         change(call, reader.name(), topic::equals),
                         own.stream().filter(row -> row.note() != null).count())));
         return new Group(
-                group.groupState().toString(),
+                group.state(),
                 lag(rows),
                 call.rights().may(AclOperation.READ, AclResource.group(reader.name())),
                 group.members().stream()
@@ -178,7 +205,16 @@ record GroupViews(Backend backend) {
                 page(call, rows, OffsetRow::lag),
                 topics,
                 change(call, reader.name(), topic -> true),
-                backend.monitor().latest().inTrouble(Trouble.LAG).contains(reader.name()));
+                backend.monitor().latest().inTrouble(Trouble.LAG).contains(reader.name()),
+                group.type().toString());
+    }
+
+    private boolean exists(TopicPartition partition) {
+        return backend.node()
+                .facts()
+                .topic(partition.topic())
+                .filter(topic -> partition.partition() < topic.partitions().size())
+                .isPresent();
     }
 
     private static long lag(List<OffsetRow> rows) {
@@ -206,16 +242,16 @@ record GroupViews(Backend backend) {
                 id.topic(), id.partition(), place.committed(), place.end(), lag, client, place.start(), place.note());
     }
 
-    private static MemberRow memberRow(MemberDescription member, Set<TopicPartition> visible) {
+    private static MemberRow memberRow(DescribedGroup.Member member, Set<TopicPartition> visible) {
         Map<String, List<Integer>> assignment = new TreeMap<>();
-        member.assignment().topicPartitions().stream()
+        member.partitions().stream()
                 .filter(visible::contains)
                 .sorted(GroupReader.BY_NAME)
                 .forEach(one -> assignment
                         .computeIfAbsent(one.topic(), topic -> new ArrayList<>())
                         .add(one.partition()));
         return new MemberRow(
-                member.consumerId(), member.clientId(), member.host().replaceFirst("^/", ""), assignment);
+                member.id(), member.clientId(), member.host().replaceFirst("^/", ""), assignment, member.tasks());
     }
 
     private static <T> Page<T> page(Call call, List<T> byName, ToLongFunction<T> lag) {

@@ -68,7 +68,10 @@ record OffsetResets(Backend backend) {
         Map<TopicPartition, Long> targets = new HashMap<>();
         topics(call, committed).forEach(topic -> targets.putAll(targets(call, topic, warnings)));
         if (group.describe().isEmpty()) {
-            warnings.add("This group does not exist. The reset creates it; check the name.");
+            warnings.add("This group does not exist. The reset creates it as a consumer group; check the name.");
+        }
+        if (group.isShared()) {
+            warnings.add("Every record from the new offsets on is delivered anew, even if it was acknowledged.");
         }
         List<Change> changes = targets.keySet().stream()
                 .sorted(GroupReader.BY_NAME)
@@ -122,8 +125,8 @@ record OffsetResets(Backend backend) {
         Set<TopicPartition> removals = new HashSet<>();
         for (Change change : changes) {
             Long to = change.to();
-            if (Objects.equals(change.from(), to)) {
-                // Committing the same offset again would erase its metadata.
+            if (Objects.equals(change.from(), to) && (to == null || !group.isShared())) {
+                // Committing the same offset again would erase its metadata. For a share group it is a real reset.
                 continue;
             }
             if (to == null) {
@@ -134,17 +137,8 @@ record OffsetResets(Backend backend) {
         }
         if (!removals.isEmpty()) {
             call.rights().require(AclOperation.DELETE, AclResource.group(group.name()));
-            backend.ask(
-                    call,
-                    admin -> admin.deleteConsumerGroupOffsets(group.name(), removals)
-                            .all());
         }
-        if (!commits.isEmpty()) {
-            backend.ask(
-                    call,
-                    admin -> admin.alterConsumerGroupOffsets(group.name(), commits)
-                            .all());
-        }
+        group.change(commits, removals);
         return Map.of("undo", changes.stream().map(Change::inverse).toList());
     }
 

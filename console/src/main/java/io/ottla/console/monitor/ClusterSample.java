@@ -1,12 +1,14 @@
 package io.ottla.console.monitor;
 
 import io.ottla.parts.Trouble;
+import io.ottla.web.metrics.ShareStats;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The samples of the nodes that answered, by node id, and their previous ones for rates. */
@@ -71,6 +73,11 @@ public record ClusterSample(long timeMs, Map<Integer, NodeSample> nodes, Map<Int
     /** The lag of every group in every partition. */
     public List<NodeSample.Lag> lags() {
         return nodes.values().stream().flatMap(node -> node.lags().stream()).toList();
+    }
+
+    /** The share partitions of all nodes. */
+    public Stream<ShareStats.Partition> queues() {
+        return nodes.values().stream().flatMap(node -> node.queues().stream());
     }
 
     /** Adds two lags. The sum is unknown (-1) if either is. */

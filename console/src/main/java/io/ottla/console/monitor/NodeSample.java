@@ -6,6 +6,7 @@ import io.ottla.parts.PartContext;
 import io.ottla.parts.Trouble;
 import io.ottla.web.health.NodeWarnings;
 import io.ottla.web.metrics.BrokerStats;
+import io.ottla.web.metrics.ShareStats;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * One node's counters, log sizes and coordinated groups at one time of its own clock. Nodes exchange it as JSON.
  *
  * @param warnings null from a node of a release that has none
+ * @param queues the share partitions that it leads
  * @param errors the counts of error codes, by request and code with a space between them
  */
 public record NodeSample(
@@ -30,11 +32,14 @@ public record NodeSample(
         List<Lag> lags,
         @Nullable NodeWarnings warnings,
         List<Trouble> troubles,
-        Map<String, Long> errors) {
+        Map<String, Long> errors,
+        List<ShareStats.Partition> queues) {
     /** Codes that are answers or steps of the protocol. Connect asks all the time whether a group of Kafka's workers exists. */
     private static final Set<String> NO_FAILURES = Set.of(
             "DescribeGroups GROUP_ID_NOT_FOUND",
             "ConsumerGroupDescribe GROUP_ID_NOT_FOUND",
+            "ShareGroupDescribe GROUP_ID_NOT_FOUND",
+            "StreamsGroupDescribe GROUP_ID_NOT_FOUND",
             "JoinGroup MEMBER_ID_REQUIRED");
 
     /** These are also counted as Fetch. */
@@ -46,10 +51,11 @@ public record NodeSample(
     /** A group's lag in one partition; -1 if the partition's end is unknown. */
     public record Lag(String group, String topic, int partition, long records) {}
 
-    /** A node of an earlier release sends neither troubles nor errors. */
+    /** A node of an earlier release sends no troubles, errors or queues. */
     public NodeSample {
         troubles = Objects.requireNonNullElse(troubles, List.of());
         errors = Objects.requireNonNullElse(errors, Map.of());
+        queues = Objects.requireNonNullElse(queues, List.of());
     }
 
     /** Samples this node. Blocks. */
@@ -80,7 +86,8 @@ public record NodeSample(
                 lags,
                 stats.trouble().warnings(),
                 troubles.join(),
-                errors);
+                errors,
+                stats.shares().partitions());
     }
 
     private static Map<String, Long> errors(BrokerStats stats) {

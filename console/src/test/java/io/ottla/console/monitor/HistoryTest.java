@@ -85,6 +85,7 @@ class HistoryTest {
                 List.of(lag(0, 1)),
                 NodeWarnings.NONE,
                 List.of(),
-                Map.of("Produce NOT_ENOUGH_REPLICAS", records));
+                Map.of("Produce NOT_ENOUGH_REPLICAS", records),
+                List.of());
     }
 }

@@ -65,7 +65,8 @@ class WarningProblemsTest {
                 List.of(),
                 warnings,
                 List.of(),
-                Map.of());
+                Map.of(),
+                List.of());
         return ConsoleJson.MAPPER.readValue(ConsoleJson.MAPPER.writeValueAsBytes(sent), NodeSample.class);
     }
 }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -442,6 +443,31 @@ class ConsoleApiTest {
                 .allMatch(path -> document.path("paths").has(path));
         assertThat(document.findValuesAsText("$ref"))
                 .allMatch(reference -> document.at(reference.substring(1)).isObject());
+    }
+
+    @Test
+    void aShareGroupIsResetAndUndoneByThoseWhoMay() throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            admin.alterShareGroupOffsets(
+                            "packers", Map.of(new TopicPartition("orders", 0), 3L, new TopicPartition("orders", 1), 5L))
+                    .all()
+                    .get();
+        }
+        call(403, "bob", API + "group/deliveries?group=packers", "");
+        assertThat(get("group/deliveries?group=packers").path("data")).isEmpty();
+        assertThat(get("group?group=packers").path("lag").asInt()).isEqualTo(2);
+
+        JsonNode plan = get("group/reset-plan?group=packers&to=beginning");
+        assertThat(plan.path("warnings").toString()).contains("delivered anew");
+        JsonNode undo = call(200, "admin", API + "group/offsets?group=packers", plan.toString())
+                .path("undo");
+        assertThat(get("group?group=packers").path("lag").asInt()).isEqualTo(10);
+        call(200, "admin", API + "group/offsets?group=packers", "{'changes':" + undo + "}");
+        assertThat(get("group?group=packers").path("lag").asInt()).isEqualTo(2);
+
+        delete(200, "admin", "group/offsets?group=packers&topic=orders");
+        delete(200, "admin", "group?group=packers");
+        call(404, "admin", API + "group?group=packers", "");
     }
 
     private static JsonNode plan(String to) throws Exception {

@@ -45,6 +45,11 @@ final class ClusterOptions {
         return inFile.isBlank() ? DEFAULT_BOOTSTRAP : inFile.strip().replaceAll("[\\w.-]+://", "");
     }
 
+    /** Whether it addresses a node on this machine with the default ports. */
+    boolean isDefault() {
+        return bootstrap().equals(DEFAULT_BOOTSTRAP);
+    }
+
     /** A command to suggest to the user. It addresses the same cluster with the same credentials. */
     String command(String... words) {
         List<String> arguments = new ArrayList<>(List.of(words));

@@ -4,7 +4,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The parent of the {@code group} commands. */
-@Command(name = "group", description = "List, describe, delete and reset consumer groups.")
+@Command(
+        name = "group",
+        description = "List, describe, delete and reset consumer groups, share groups and streams groups.")
 final class GroupCommand extends CommandGroup {
     static CommandLine tree(Console console) {
         return new CommandLine(new GroupCommand())

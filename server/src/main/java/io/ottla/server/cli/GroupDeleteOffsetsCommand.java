@@ -1,7 +1,9 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.GroupPositions;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
@@ -43,16 +45,19 @@ final class GroupDeleteOffsetsCommand implements Callable<Integer> {
     public Integer call() {
         TopicSelection selection = TopicSelection.parse("--topic", topic);
         try (Admin admin = cluster.admin()) {
-            if (Groups.describe(admin, group).isEmpty()) {
-                throw Groups.unknown(cluster, group);
-            }
-            Map<TopicPartition, OffsetAndMetadata> lost = chosen(selection, Groups.committed(admin, group));
+            GroupPositions positions = GroupPositions.read(
+                    admin, group, Groups.existing(cluster, admin, group).isShared());
+            Map<TopicPartition, OffsetAndMetadata> lost = chosen(selection, positions.offsets());
+            positions.check(Set.of(), lost.keySet());
             Table table = new Table("TOPIC", "PARTITION", "COMMITTED");
             lost.forEach((partition, commit) -> table.row(partition.topic(), partition.partition(), commit.offset()));
             table.print(console.out());
             confirmation.require(
-                    console, "These offsets will be lost. The group then starts where auto.offset.reset says.", group);
-            Await.result(admin.deleteConsumerGroupOffsets(group, lost.keySet()).all());
+                    console,
+                    "These offsets will be lost. The group then starts where " + (positions.shared() ? "share." : "")
+                            + "auto.offset.reset says.",
+                    group);
+            positions.change(admin, Map.of(), lost.keySet());
             console.out().println("deleted " + Words.count(lost.size(), "offset") + " of group " + group);
         } catch (GroupSubscribedToTopicException | GroupNotEmptyException e) {
             throw new CommandFailure(

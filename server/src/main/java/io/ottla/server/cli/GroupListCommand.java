@@ -31,7 +31,7 @@ final class GroupListCommand implements Callable<Integer> {
             names = "--type",
             paramLabel = "TYPE",
             split = ",",
-            description = "Only groups of this type: Classic, Consumer. May be repeated.")
+            description = "Only groups of this type: Classic, Consumer, Share, Streams. May be repeated.")
     private List<String> types = List.of();
 
     @Option(

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.GroupPositions;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -43,6 +44,9 @@ final class GroupResetCommand implements Callable<Integer> {
     @Option(names = "--all-topics", description = "All topics in which the group has offsets.")
     private boolean allTopics;
 
+    @Option(names = "--share", description = "If the group does not exist, create a share group.")
+    private boolean shared;
+
     @ArgGroup(multiplicity = "1")
     private ResetTargetOptions targets;
 
@@ -77,29 +81,30 @@ final class GroupResetCommand implements Callable<Integer> {
                 .map(topic -> TopicSelection.parse("--topic", topic))
                 .toList();
         try (Admin admin = cluster.admin()) {
-            Groups.refuseActive(admin, group);
-            Map<TopicPartition, OffsetAndMetadata> committed = Groups.committed(admin, group);
+            GroupPositions positions = Groups.ofIdle(admin, group, shared);
+            Map<TopicPartition, OffsetAndMetadata> committed = positions.offsets();
             List<Move> moves =
-                    plan(admin, partitions(admin, allTopics ? topicsOf(committed) : selections), target, committed);
+                    plan(admin, partitions(admin, allTopics ? topicsOf(committed) : selections), target, positions);
             if (execute) {
-                keep(moves, committed);
-                Await.result(
-                        admin.alterConsumerGroupOffsets(group, offsets(moves)).all());
+                keep(moves, positions);
+                positions.change(admin, offsets(moves), Set.of());
             }
-            output.print(console.out(), moves, out -> print(out, moves));
+            output.print(console.out(), moves, out -> print(out, moves, positions.shared()));
         }
         return 0;
     }
 
     /** Saves the current offsets before they are changed. */
-    private void keep(List<Move> moves, Map<TopicPartition, OffsetAndMetadata> committed) {
+    private void keep(List<Move> moves, GroupPositions positions) {
         Path file = undoFile == null ? UndoFile.named(group, LocalDateTime.now(Clock.systemUTC())) : undoFile;
         new UndoFile(
                         group,
                         moves.stream()
-                                .map(move ->
-                                        UndoFile.Was.of(move.topicPartition(), committed.get(move.topicPartition())))
-                                .toList())
+                                .map(move -> UndoFile.Was.of(
+                                        move.topicPartition(),
+                                        positions.offsets().get(move.topicPartition())))
+                                .toList(),
+                        positions.shared() ? true : null)
                 .write(file);
         console.err()
                 .println("Saved the previous offsets. Restore them with: "
@@ -125,10 +130,7 @@ final class GroupResetCommand implements Callable<Integer> {
     }
 
     private static List<Move> plan(
-            Admin admin,
-            List<TopicPartition> partitions,
-            ResetTarget target,
-            Map<TopicPartition, OffsetAndMetadata> committed) {
+            Admin admin, List<TopicPartition> partitions, ResetTarget target, GroupPositions positions) {
         Map<TopicPartition, Long> earliest = Topics.offsets(admin, partitions, OffsetSpec.earliest());
         Map<TopicPartition, Long> latest = Topics.offsets(admin, partitions, OffsetSpec.latest());
         Map<TopicPartition, Long> atInstant = target instanceof ResetTarget.ToTime time
@@ -141,7 +143,7 @@ final class GroupResetCommand implements Callable<Integer> {
                 .map(partition -> {
                     PartitionOffsets offsets = new PartitionOffsets(
                             partition,
-                            Groups.offset(committed.get(partition)),
+                            positions.offset(partition),
                             Present.in(earliest, partition),
                             Present.in(latest, partition));
                     long moved = offsets.moved(target, atInstant.getOrDefault(partition, -1L));
@@ -155,11 +157,15 @@ final class GroupResetCommand implements Callable<Integer> {
                 .collect(Collectors.toMap(Move::topicPartition, move -> new OffsetAndMetadata(move.newOffset())));
     }
 
-    private void print(PrintStream out, List<Move> moves) {
-        Table table = new Table("TOPIC", "PARTITION", "COMMITTED", "NEW");
+    private void print(PrintStream out, List<Move> moves, boolean ofShareGroup) {
+        Table table = new Table("TOPIC", "PARTITION", ofShareGroup ? "START" : "COMMITTED", "NEW");
         moves.forEach(move ->
                 table.row(move.topic(), move.partition(), Words.orDash(move.committedOffset()), move.newOffset()));
         table.print(out);
+        if (ofShareGroup) {
+            console.err()
+                    .println("Every record from the new offsets on is delivered anew, even if it was acknowledged.");
+        }
         if (!execute) {
             console.err().println("Nothing was changed; add --execute to apply these offsets.");
         }

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.GroupPositions;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -51,16 +52,15 @@ final class GroupUndoCommand implements Callable<Integer> {
     public Integer call() {
         UndoFile undo = UndoFile.read(file);
         try (Admin admin = cluster.admin()) {
-            Groups.refuseActive(admin, undo.group());
-            Map<TopicPartition, OffsetAndMetadata> committed = Groups.committed(admin, undo.group());
+            GroupPositions positions = Groups.ofIdle(admin, undo.group(), Boolean.TRUE.equals(undo.shareGroup()));
             if (execute) {
-                putBack(admin, undo);
+                putBack(admin, undo, positions);
             }
             List<Move> moves = undo.offsets().stream()
                     .map(was -> new Move(
                             was.topic(),
                             was.partition(),
-                            Groups.offset(committed.get(was.topicPartition())),
+                            positions.offset(was.topicPartition()),
                             was.committedOffset()))
                     .toList();
             output.print(console.out(), moves, out -> print(out, moves));
@@ -68,7 +68,7 @@ final class GroupUndoCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static void putBack(Admin admin, UndoFile undo) {
+    private static void putBack(Admin admin, UndoFile undo, GroupPositions positions) {
         Map<TopicPartition, OffsetAndMetadata> had = new HashMap<>();
         Set<TopicPartition> hadNone = new HashSet<>();
         for (UndoFile.Was was : undo.offsets()) {
@@ -77,12 +77,7 @@ final class GroupUndoCommand implements Callable<Integer> {
                             committed -> had.put(was.topicPartition(), committed),
                             () -> hadNone.add(was.topicPartition()));
         }
-        if (!had.isEmpty()) {
-            Await.result(admin.alterConsumerGroupOffsets(undo.group(), had).all());
-        }
-        if (!hadNone.isEmpty()) {
-            Await.result(admin.deleteConsumerGroupOffsets(undo.group(), hadNone).all());
-        }
+        positions.change(admin, had, hadNone);
     }
 
     private void print(PrintStream out, List<Move> moves) {

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.ottla.text.TextFiles;
@@ -20,8 +21,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param group whose
  * @param offsets of each partition that was moved
+ * @param shareGroup true for a share group; otherwise absent, so that earlier releases can read the file
  */
-record UndoFile(String group, List<Was> offsets) {
+record UndoFile(
+        String group,
+        List<Was> offsets,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean shareGroup) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
 
     /** What was committed for a partition; absent if nothing was. Programs such as Kafka Streams keep what they need in the metadata. */

@@ -3,6 +3,7 @@ package io.ottla.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.clients.admin.GroupPositions;
 import io.ottla.server.Node;
 import io.ottla.server.NodeOptions;
 import java.nio.file.Path;
@@ -150,7 +151,7 @@ class DataCommandsTest {
     }
 
     private static Map<String, Long> committed(String group) {
-        return Groups.committed(admin, group).entrySet().stream()
+        return GroupPositions.read(admin, group, false).offsets().entrySet().stream()
                 .collect(Collectors.toMap(
                         entry -> entry.getKey().topic(),
                         entry -> entry.getValue().offset()));

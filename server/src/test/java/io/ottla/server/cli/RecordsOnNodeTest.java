@@ -172,7 +172,8 @@ class RecordsOnNodeTest {
     @Test
     void decodesTheRecordsOfShareGroups() throws Exception {
         try (KafkaProducer<String, String> producer = producer(Map.of());
-                Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", node.kafka().toString()))) {
+                Admin admin = Admin.create(
+                        Map.<String, Object>of("bootstrap.servers", node.kafka().toString()))) {
             producer.send(new ProducerRecord<>("jobs", "first")).get();
             admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("jobs", 0), 1L))
                     .all()

@@ -5,7 +5,7 @@ import { h } from '../core/view.js';
 const TONES = [
   ['good', /^(up|running|stable|active|mirroring|in sync|writable)$/],
   ['critical', /down|fail|error|offline|unavailable|diverged|gap|stale|stalled|lost/],
-  ['warning', /rebalanc|restarting|reconciling|assign|under|paused|stopping|changed|not answering/],
+  ['warning', /rebalanc|restarting|reconciling|assign|under|paused|stopping|changed|not answering|not ready/],
 ];
 
 export const brand = () => h('div.brand', null, h('img', { src: 'console/static/logo.svg', alt: '' }), 'Ottla');

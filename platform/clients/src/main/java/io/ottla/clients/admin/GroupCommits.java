@@ -1,29 +1,37 @@
 package io.ottla.clients.admin;
 
 import io.ottla.clients.KafkaResults;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListGroupsResult;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /**
- * The offsets that groups have committed in some partitions. It has only groups that the caller may describe.
+ * The groups that have offsets in some partitions, with all their offsets. It has only groups that the caller may describe.
  *
- * @param byGroup sorted by name; a group without such offsets is left out
+ * @param byGroup sorted by name
  * @param complete false if a coordinator did not answer
  */
-record GroupCommits(Map<String, Map<TopicPartition, Long>> byGroup, boolean complete) {
+record GroupCommits(Map<String, GroupPositions> byGroup, boolean complete) {
     private static final int TIMEOUT_MS = 3_000;
 
     /** Asks all coordinators. Blocks. */
@@ -31,25 +39,33 @@ record GroupCommits(Map<String, Map<TopicPartition, Long>> byGroup, boolean comp
         ListGroupsResult listed = admin.listGroups(new ListGroupsOptions().timeoutMs(TIMEOUT_MS));
         boolean complete = KafkaResults.result(listed.errors()).isEmpty();
         // Naming the partitions would multiply them by the groups in the request and in the response.
-        Map<String, ListConsumerGroupOffsetsSpec> wanted = new HashMap<>();
-        KafkaResults.result(listed.valid())
-                .forEach(group -> wanted.put(group.groupId(), new ListConsumerGroupOffsetsSpec()));
-        Map<String, Map<TopicPartition, Long>> byGroup = new TreeMap<>();
-        if (wanted.isEmpty()) {
-            return new GroupCommits(byGroup, complete);
+        Map<String, ListConsumerGroupOffsetsSpec> consumers = new HashMap<>();
+        Map<String, ListShareGroupOffsetsSpec> shared = new HashMap<>();
+        for (GroupListing group : KafkaResults.result(listed.valid())) {
+            if (group.type().equals(Optional.of(GroupType.SHARE))) {
+                shared.put(group.groupId(), new ListShareGroupOffsetsSpec());
+            } else {
+                consumers.put(group.groupId(), new ListConsumerGroupOffsetsSpec());
+            }
         }
-        ListConsumerGroupOffsetsResult answers =
-                admin.listConsumerGroupOffsets(wanted, new ListConsumerGroupOffsetsOptions().timeoutMs(TIMEOUT_MS));
+        List<Supplier<GroupPositions>> answers = new ArrayList<>();
+        if (!consumers.isEmpty()) {
+            var asked = admin.listConsumerGroupOffsets(
+                    consumers, new ListConsumerGroupOffsetsOptions().timeoutMs(TIMEOUT_MS));
+            consumers.keySet().forEach(group -> answers.add(() -> GroupPositions.ofConsumers(group, asked)));
+        }
+        if (!shared.isEmpty()) {
+            var asked = admin.listShareGroupOffsets(shared, new ListShareGroupOffsetsOptions().timeoutMs(TIMEOUT_MS));
+            shared.keySet().forEach(group -> answers.add(() -> GroupPositions.ofShareGroup(group, asked)));
+        }
+        Map<String, GroupPositions> byGroup = new TreeMap<>();
         Set<TopicPartition> chosen = Set.copyOf(partitions);
-        for (String group : wanted.keySet()) {
+        for (Supplier<GroupPositions> answer : answers) {
             try {
-                KafkaResults.result(answers.partitionsToOffsetAndMetadata(group))
-                        .forEach((partition, commit) -> {
-                            if (commit != null && chosen.contains(partition)) {
-                                byGroup.computeIfAbsent(group, unused -> new HashMap<>())
-                                        .put(partition, commit.offset());
-                            }
-                        });
+                GroupPositions positions = answer.get();
+                if (!Collections.disjoint(chosen, positions.offsets().keySet())) {
+                    byGroup.put(positions.group(), positions);
+                }
             } catch (ApiException failure) {
                 complete &=
                         failure instanceof GroupAuthorizationException || failure instanceof GroupIdNotFoundException;

@@ -8,13 +8,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param start the offset of the oldest record
  * @param end the high watermark
+ * @param unfinished the records that a share group is not done with
  */
 public record PartitionLag(
         @Nullable Long committed,
         @Nullable Long start,
-        @Nullable Long end) {
+        @Nullable Long end,
+        @Nullable Long unfinished) {
+    /** The place of a group that commits offsets. */
+    public PartitionLag(@Nullable Long committed, @Nullable Long start, @Nullable Long end) {
+        this(committed, start, end, null);
+    }
+
     /** The offsets after the commit, deleted ones included. */
     public @Nullable Long lag() {
+        if (unfinished != null) {
+            return unfinished;
+        }
         return committed == null || end == null ? null : Long.valueOf(Math.max(0, end - committed));
     }
 

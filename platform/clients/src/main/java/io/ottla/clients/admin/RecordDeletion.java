@@ -106,7 +106,7 @@ public record RecordDeletion(List<Cut> cuts, String loss) {
     private static String loss(Map<TopicPartition, Cut> cuts, GroupCommits commits) {
         List<String> behind = new ArrayList<>();
         commits.byGroup().forEach((group, committed) -> {
-            long unread = unread(cuts, committed);
+            long unread = unread(cuts, committed.numbers());
             if (unread > 0) {
                 behind.add(String.format(Locale.ROOT, "%s (%,d)", group, unread));
             }

@@ -40,7 +40,7 @@ public record TopicUse(
         GroupCommits commits = GroupCommits.of(admin, partitions);
         Map<TopicPartition, ListOffsetsResultInfo> starts = answer(startsAsked).orElse(Map.of());
         Map<TopicPartition, ListOffsetsResultInfo> ends = answer(endsAsked).orElse(Map.of());
-        Long records = starts.isEmpty() || ends.isEmpty() ? null : Long.valueOf(Math.max(0, sum(ends) - sum(starts)));
+        Long records = between(starts, ends);
         Long lastWriteMs = answer(newestAsked).orElse(Map.of()).values().stream()
                 .map(ListOffsetsResultInfo::timestamp)
                 .filter(time -> time >= 0 && !Objects.equals(records, 0L))
@@ -53,10 +53,22 @@ public record TopicUse(
         return new TopicUse(records, lastWriteMs, readers, commits.complete());
     }
 
-    private static long lag(Map<TopicPartition, Long> committed, Map<TopicPartition, ListOffsetsResultInfo> ends) {
+    /** Only the number of records. */
+    static @Nullable Long records(Admin admin, List<TopicPartition> partitions) {
+        var startsAsked = ask(admin, partitions, OffsetSpec.earliest());
+        var endsAsked = ask(admin, partitions, OffsetSpec.latest());
+        return between(answer(startsAsked).orElse(Map.of()), answer(endsAsked).orElse(Map.of()));
+    }
+
+    private static @Nullable Long between(
+            Map<TopicPartition, ListOffsetsResultInfo> starts, Map<TopicPartition, ListOffsetsResultInfo> ends) {
+        return starts.isEmpty() || ends.isEmpty() ? null : Long.valueOf(Math.max(0, sum(ends) - sum(starts)));
+    }
+
+    private static long lag(GroupPositions group, Map<TopicPartition, ListOffsetsResultInfo> ends) {
         return ends.entrySet().stream()
-                .mapToLong(end ->
-                        Math.max(0, end.getValue().offset() - committed.getOrDefault(end.getKey(), Long.MAX_VALUE)))
+                .mapToLong(end -> Objects.requireNonNullElse(
+                        group.place(end.getKey(), null, end.getValue().offset()).lag(), 0L))
                 .sum();
     }
 

@@ -7,7 +7,7 @@ import { confirmChange } from '../../widgets/dialog.js';
 import { numberColumn, proseColumn, table } from '../../widgets/table.js';
 
 const LOST = [proseColumn('Topic', (row) => row.topic), numberColumn('Partitions', 'partitions'), lagColumn()];
-const RESTART = 'Its consumers then start where auto.offset.reset says, so they repeat or skip records.';
+const RESTART = 'Its consumers then start where their reset policy says, so they repeat or skip records.';
 
 export function deleteGroup(group, topics) {
   confirmChange({

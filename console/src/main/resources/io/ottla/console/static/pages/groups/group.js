@@ -5,6 +5,7 @@ import { changeQuery, changedUrl, pageUrl } from '../../core/router.js';
 import { h } from '../../core/view.js';
 import { deleteGroup, deleteOffsets } from './deletions.js';
 import { lagColumn, lagView } from './lag.js';
+import { deliveryColumns, queueFigures, queueNotices, stalls } from './queue.js';
 import { resetOffsets, undoButton } from './reset.js';
 import {
   badge,
@@ -23,14 +24,17 @@ import { menu } from '../../widgets/menu.js';
 import { Plot } from '../../widgets/plot.js';
 import { column, numberColumn, offsetColumn, pageOf, pagedTable, proseColumn, table } from '../../widgets/table.js';
 
-const OFFSETS = [
+const KINDS = { Share: 'Share group', Streams: 'Streams group' };
+
+const offsetColumns = (shared, deliveries) => [
   proseColumn('Topic', (row) => linkTo('topics', row.topic), 'name'),
   numberColumn('Partition', 'partition'),
-  offsetColumn('Committed', 'committed'),
+  offsetColumn(shared ? 'Start' : 'Committed', 'committed'),
   offsetColumn('End', 'end'),
   lagColumn('lag'),
+  ...(shared ? deliveryColumns(deliveries) : []),
   column('Note', (row) => row.note && h('span.badge.warning', null, row.note)),
-  column('Client', (row) => h('span.preview', null, row.client ?? '–')),
+  ...(shared ? [] : [column('Client', (row) => h('span.preview', null, row.client ?? '–'))]),
   column('Show', ({ topic, partition, committed }) => [
     h('a', { href: changedUrl({ topic, partition }) }, 'History'),
     ' · ',
@@ -46,6 +50,14 @@ const MEMBERS = [
       h('p', null, linkTo('topics', topic), ` ${numbers.join(', ')}`),
     ),
   ),
+];
+
+const taskColumn = (label, kind) => proseColumn(label, (member) => member.tasks[kind].join(', ') || '–');
+const STREAMS_MEMBERS = [
+  ...MEMBERS,
+  taskColumn('Active tasks', 'active'),
+  taskColumn('Standby', 'standby'),
+  taskColumn('Warm-up', 'warmup'),
 ];
 
 function LagPlot({ group, topic, partition }) {
@@ -90,39 +102,51 @@ function topicsCard(group, topics, delays, mayDelete) {
   return topics.length > 0 && card('Topics', null, table('Topics', columns, topics));
 }
 
-function membersCard(members) {
+function membersCard(members, type) {
   const page = pageOf(members, (member) => member.client);
-  return card('Members', null, pagedTable('Members', MEMBERS, page, 'The group has no members.'));
+  return card(
+    'Members',
+    null,
+    pagedTable('Members', type === 'Streams' ? STREAMS_MEMBERS : MEMBERS, page, 'The group has no members.'),
+  );
 }
 
 export function GroupPage({ name, query }) {
   const result = usePaged('group', { group: name, page: query.page, sort: query.sort });
   const delays = usePolling(consoleApi('group/delay', { group: name }), 15_000).data?.delay_ms ?? {};
+  const type = result.data?.type;
+  const shared = type === 'Share';
+  const deliveries = usePolling(shared && consoleApi('group/deliveries', { group: name }), 3000).data;
   const mayDelete = useRight('DELETE', { group: name });
   const reset = () => resetOffsets({ group: name, to: 'beginning' });
   return [
     pageHeader(
       name,
-      'Consumer group',
+      type && (KINDS[type] ?? 'Consumer group'),
       result.data?.may_reset && [undoButton(name), primaryButton('Reset offsets', reset)],
       result.data && menu(mayDelete && dangerButton('Delete group', () => deleteGroup(name, result.data.topics))),
     ),
     loaded(result, ({ state, lag, change, growing, members, offsets, topics }) => [
       growing && notice('warning', 'The lag of this group only grows.'),
+      queueNotices(deliveries),
       figures({
-        State: badge(state),
+        State: badge(stalls(deliveries).length > 0 ? 'stalled' : state),
         Lag: lagView({ lag, change, growing, members: members.length }),
         'Lag in time': delayText(lag, Math.max(-1, ...Object.values(delays))),
         Members: members.length,
-        Partitions: formatCount(offsets.total),
+        ...(shared ? queueFigures(deliveries) : { Partitions: formatCount(offsets.total) }),
       }),
       h(LagPlot, { group: name, topic: query.topic, partition: query.partition }),
       tabs({
         Offsets: () => [
           topicsCard(name, topics, delays, mayDelete),
-          card('Partitions', null, pagedTable('Offsets', OFFSETS, offsets, 'The group has committed no offsets.')),
+          card(
+            'Partitions',
+            null,
+            pagedTable('Offsets', offsetColumns(shared, deliveries), offsets, 'The group has committed no offsets.'),
+          ),
         ],
-        Members: () => membersCard(members),
+        Members: () => membersCard(members, type),
       }),
     ]),
   ];

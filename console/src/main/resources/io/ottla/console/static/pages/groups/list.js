@@ -6,7 +6,8 @@ import { SearchBox, column, numberColumn, pagedTable, proseColumn } from '../../
 
 const COLUMNS = [
   proseColumn('Name', (group) => linkTo('groups', group.name), 'name'),
-  column('State', (group) => badge(group.state)),
+  column('Type', (group) => group.type),
+  column('State', (group) => badge(group.stalled ? 'stalled' : group.state)),
   numberColumn('Members', 'members'),
   lagColumn('lag'),
 ];
@@ -14,7 +15,7 @@ const COLUMNS = [
 export function GroupsPage({ query }) {
   const groups = usePaged('groups', query);
   return [
-    pageHeader('Groups', 'Lag counts the offsets after the last commit.'),
+    pageHeader('Groups', 'Lag counts the records that are not committed or acknowledged yet.'),
     groups.data?.incomplete && notice('warning', 'Groups may be missing.', 'A node does not answer; see the overview.'),
     card(
       'All groups',

@@ -1,0 +1,56 @@
+import { formatCount } from '../../core/format.js';
+import { h } from '../../core/view.js';
+import { linkTo, notice } from '../../widgets/blocks.js';
+import { column } from '../../widgets/table.js';
+
+const MAX_STALLS = 3;
+
+/** A leader lists only the partitions in use, so the others count as 0 unless a node did not answer. */
+function count(deliveries, field, rows) {
+  if (!deliveries || (deliveries.incomplete && rows.length === 0)) return '–';
+  return formatCount(rows.reduce((sum, row) => sum + row[field], 0));
+}
+
+/** The columns that a share group adds to its partitions. */
+export function deliveryColumns(deliveries) {
+  const own = ({ topic, partition }) =>
+    deliveries?.data.filter((row) => row.topic === topic && row.partition === partition) ?? [];
+  const counted = (label, field) => ({ ...column(label, (row) => count(deliveries, field, own(row))), kind: 'number' });
+  return [
+    counted('Held', 'held'),
+    counted('Dead letters waiting', 'dead_letters_waiting'),
+    counted('Written', 'dead_letters_written'),
+  ];
+}
+
+function deadLetters(deliveries) {
+  const found = deliveries?.dead_letters;
+  if (!found) return deliveries ? 'no topic' : '–';
+  const waiting = deliveries.data.reduce((sum, row) => sum + row.dead_letters_waiting, 0);
+  return [
+    found.records == null ? '–' : formatCount(found.records),
+    h('small', null, ' in ', linkTo('topics', found.topic), waiting > 0 && `, ${formatCount(waiting)} waiting`),
+  ];
+}
+
+export const queueFigures = (deliveries) => ({
+  Held: count(deliveries, 'held', deliveries?.data ?? []),
+  'Dead letters': deadLetters(deliveries),
+});
+
+export const stalls = (deliveries) => deliveries?.data.filter((row) => row.stall) ?? [];
+
+export function queueNotices(deliveries) {
+  const stalled = stalls(deliveries);
+  return [
+    stalled.length > 0 &&
+      notice(
+        'critical',
+        'The queue stands still.',
+        stalled.slice(0, MAX_STALLS).map((row) => h('p', null, `${row.topic} / ${row.partition}: ${row.stall}`)),
+        stalled.length > MAX_STALLS && `And ${stalled.length - MAX_STALLS} more partitions.`,
+      ),
+    deliveries?.incomplete &&
+      notice('warning', 'Held records may be missing.', 'A node does not answer; see the overview.'),
+  ];
+}
