@@ -65,6 +65,9 @@ final class RecordPicker {
             return budget.demand().maxRecords() > 0 ? Result.EXHAUSTED : Result.DONE;
         }
         Selection selection = found.get();
+        if (!budget.first()) {
+            selection.accompany();
+        }
         if (!(log.read(selection.nextOffset(), budget.maxBytes(), end, budget.first())
                 instanceof ReadResult.Read read)) {
             return Result.AGAIN;
@@ -93,6 +96,7 @@ final class RecordPicker {
         pick.trim();
         boolean taken = fetch.take(
                 budget,
+                selection.isSuspect(),
                 () -> new Delivered(id, Errors.NONE, pick.handOver(), partition.acquire(selection, Uptime.ms())));
         partition.skip(selection, Uptime.ms());
         counters.add(ShareCounters.Event.DELIVERED_RECORD, taken ? selection.size() : 0);

@@ -68,8 +68,8 @@ public final class ShareFetch {
         return budget;
     }
 
-    /** Takes records, unless another partition or the end of the fetch has changed the budget since it was seen. */
-    synchronized boolean take(FetchBudget seen, Supplier<Delivered> acquisition) {
+    /** Takes records, unless another partition or the end of the fetch has changed the budget since it was seen. With {@code alone}, it takes no more. */
+    synchronized boolean take(FetchBudget seen, boolean alone, Supplier<Delivered> acquisition) {
         if (!seen.equals(budget)) {
             return false;
         }
@@ -78,7 +78,7 @@ public final class ShareFetch {
         budget = seen.after(
                 delivered.acquired().stream().mapToInt(Acquired::size).sum(),
                 Objects.requireNonNull(delivered.records()).length());
-        if (waiting) {
+        if (waiting || alone) {
             finish();
         }
         return true;

@@ -7,13 +7,21 @@ import static org.awaitility.Awaitility.await;
 import io.ottla.integration.SmallClusters;
 import io.ottla.integration.rest.RestClient;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.ShareConsumer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
@@ -79,6 +87,34 @@ class BadWorkersTest extends QueueNode {
                                 .raw()
                                 .body())
                         .contains("stalled_queue", reason));
+    }
+
+    @Test
+    void recordsOfSeveralPartitionsDoNotShareTheirLastDelivery() throws Exception {
+        TestQueue queue =
+                queue("suspects", "share.auto.offset.reset=earliest", "share.delivery.count.limit=3", LONG_LOCK);
+        admin.createPartitions(Map.of("suspects", NewPartitions.increaseTo(3)))
+                .all()
+                .get();
+        try (Producer<String, String> producer = queue.producer(Map.of())) {
+            IntStream.range(0, 3)
+                    .forEach(partition -> producer.send(new ProducerRecord<>("suspects", partition, null, "job")));
+        }
+        List<Integer> sizesOfLastDeliveries = new ArrayList<>();
+        try (ShareConsumer<String, String> worker = queue.consumer(Map.of())) {
+            await().atMost(TestQueue.PATIENCE).pollInSameThread().until(() -> {
+                ConsumerRecords<String, String> records = worker.poll(Duration.ofMillis(100));
+                for (ConsumerRecord<String, String> record : records) {
+                    worker.acknowledge(record, AcknowledgeType.RELEASE);
+                    if (record.deliveryCount().orElseThrow() == 3) {
+                        sizesOfLastDeliveries.add(records.count());
+                    }
+                }
+                return sizesOfLastDeliveries.size() == 3;
+            });
+        }
+
+        assertThat(sizesOfLastDeliveries).containsOnly(1);
     }
 
     @Test

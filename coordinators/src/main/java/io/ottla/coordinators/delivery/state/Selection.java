@@ -27,6 +27,7 @@ public final class Selection {
     private long limit;
     private boolean throttled;
     private boolean full;
+    private boolean accompanied;
 
     Selection(InFlight records, DeliveryRules rules, Demand demand, long from) {
         this.records = records;
@@ -39,6 +40,16 @@ public final class Selection {
     /** The offset from which batches are to be offered. */
     public long nextOffset() {
         return cursor;
+    }
+
+    /** Notes that the fetch has records of other partitions already. */
+    public void accompany() {
+        accompanied = true;
+    }
+
+    /** Whether the chosen records have failed so often that the fetch must take no others. */
+    public boolean isSuspect() {
+        return throttled;
     }
 
     /** How many offsets are chosen. */
@@ -87,7 +98,7 @@ public final class Selection {
         int threshold = Math.max(FIRST_THROTTLED_COUNT, (rules.deliveryLimit() + 1) / 2);
         boolean suspect = count >= threshold;
         boolean lastChance = suspect && count >= rules.deliveryLimit() - 1;
-        if (taken > 0 && (suspect != throttled || lastChance)) {
+        if ((suspect && accompanied) || (taken > 0 && (suspect != throttled || lastChance))) {
             full = true;
             return;
         }

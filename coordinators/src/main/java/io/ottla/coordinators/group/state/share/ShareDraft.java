@@ -8,6 +8,7 @@ import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -92,7 +93,7 @@ final class ShareDraft {
 
     private void retarget(int epoch, Map<String, PartitionSet> next) {
         next.forEach((member, target) -> {
-            if (!target.equals(targets.get(member))) {
+            if (!Objects.equals(target, targets.get(member))) {
                 out.write(new ShareRecord.Targeted(group.id, member, Optional.of(target)));
             }
         });

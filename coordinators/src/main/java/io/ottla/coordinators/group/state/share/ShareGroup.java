@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The members and partitions of a share group, as its records tell them. {@link ShareProtocol} and {@link StateJobs} decide. */
@@ -20,7 +19,7 @@ public final class ShareGroup {
 
     final String id;
     final ShareContext context;
-    final SortedMap<String, ShareSubscription> subscriptions = new TreeMap<>();
+    final Map<String, ShareSubscription> subscriptions = new TreeMap<>();
     final Map<String, PartitionSet> targets = new HashMap<>();
     final Map<String, ShareAssignment> assignments = new HashMap<>();
     final Deadlines deadlines = new Deadlines();

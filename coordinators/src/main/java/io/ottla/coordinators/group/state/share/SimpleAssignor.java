@@ -100,7 +100,7 @@ final class SimpleAssignor {
             }
         }
 
-        private PartitionSet fill(BitSet has, int quota, TreeSet<Integer> leastHeld) {
+        private PartitionSet fill(BitSet has, int quota, Set<Integer> leastHeld) {
             for (int missing = quota - has.cardinality(); missing > 0; missing--) {
                 int index = leastHeld.stream()
                         .filter(other -> !has.get(other))
