@@ -11,12 +11,15 @@ const HOLDERS = [
 ];
 const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-/** An internal topic is labelled without the group's id and the ending that all of its kind have. */
+/** Drops the ending of an internal topic, and the filling of a name that the library has generated. */
+const shortName = (name) =>
+  name.replace(/-(repartition|changelog)$/, '').replace(/^K(?:STREAM|TABLE)-(.+?)(?:-STATE-STORE)?(-\d{10})/, '$1$2');
+
 function topicNode(group, type, kind, { name, partitions: count }, successors = []) {
   const own = kind !== 'source' && name.startsWith(`${group}-`);
   return {
     name: `${type} ${name}`,
-    label: own ? name.slice(group.length + 1).replace(/-(repartition|changelog)$/, '') : name,
+    label: own ? shortName(name.slice(group.length + 1)) : name,
     detail: count ? `${kind}, ${counted(count, 'partition')}` : `${kind} topic`,
     type,
     successors,

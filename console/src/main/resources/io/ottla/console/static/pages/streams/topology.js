@@ -43,7 +43,7 @@ function box(node) {
     h('title', null, describe(node)),
     h('rect', { ...BOX, rx: 6 }),
     h('text', { x: 12, y: 21 }, shorten((node.label ?? node.name).replace(/-0+(?=\d)/, '-'))),
-    h('text.muted', { x: 12, y: 38 }, shorten(detail(node))),
+    h('text.muted', { x: 12, y: 38 }, node.detail ?? shorten(detail(node))),
   );
 }
 
