@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -11,6 +12,7 @@ import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.clients.admin.StreamsGroupMemberAssignment;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -41,9 +43,19 @@ class StreamsGroupTest extends OnCluster {
         setOnGroup("streams.num.standby.replicas", "1");
         write(WORDS);
         KafkaStreams one = startAs("one", repartitioned());
-        awaitValue(one, "a", 1L);
+        for (String word : WORDS) {
+            awaitValue(one, word, 1L);
+        }
+        await(() -> committed(id) == WORDS.length);
 
+        setOnGroup("streams.acceptable.recovery.lag", "0");
+        AtomicBoolean held = new AtomicBoolean(true);
+        // In a streams group, only the consumer that restores comes from the supplier.
+        intercept("poll", (client, arguments) -> held.get() ? ConsumerRecords.empty() : null);
         KafkaStreams two = startAs("two", repartitioned());
+        await(() -> describe().members().stream()
+                .anyMatch(member -> count(member.assignment().warmupTasks()) > 0));
+        held.set(false);
         await(() -> describe().groupState() == GroupState.STABLE
                 && describe().members().size() == 2
                 && describe().members().stream()

@@ -38,7 +38,7 @@ class StreamsGroupIT {
     @RegisterExtension
     final Peers peers = new Peers();
 
-    @ParameterizedTest(name = "Ottla's library: {0}")
+    @ParameterizedTest(name = "with the library of Ottla: {0}")
     @ValueSource(booleans = {false, true})
     void countsStayExactWithStandbysWhileAnInstanceAndTheBrokerAreKilled(boolean ottla) {
         try (OttlaProcess node = OttlaProcess.start(NODE);

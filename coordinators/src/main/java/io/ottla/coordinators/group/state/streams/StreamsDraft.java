@@ -71,7 +71,7 @@ final class StreamsDraft {
         TaskAssignment next = new TaskReconciliation(
                         targetEpoch,
                         // A target that waits for its next computation may be of another topology.
-                        ask.joins() && epoch > targetEpoch ? target.filter(layout::has) : target,
+                        epoch > targetEpoch ? target.filter(layout::has) : target,
                         task -> !roster.runsElsewhere(task, place)
                                 && !roster.isInProcess(task, member.processId(), place),
                         task -> !roster.isInProcess(task, member.processId(), place))
