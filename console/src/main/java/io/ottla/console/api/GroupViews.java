@@ -122,6 +122,10 @@ record GroupViews(Backend backend) {
                         .asking("group", "topic", "partition")
                         .answering("ConsolePoints")
                         .needs(describe),
+                backend.get("/group/topology", "Show a streams group's subtopologies and their tasks", this::topology)
+                        .asking("group")
+                        .answering("ConsoleGroupTopology")
+                        .needs(describe),
                 new GroupDelays(backend).endpoint(),
                 new GroupDeliveries(backend).endpoint());
     }
@@ -207,6 +211,15 @@ record GroupViews(Backend backend) {
                 change(call, reader.name(), topic -> true),
                 backend.monitor().latest().inTrouble(Trouble.LAG).contains(reader.name()),
                 group.type().toString());
+    }
+
+    private StreamsTopology topology(Call call) {
+        String group = Parameters.group(call);
+        return StreamsTopology.of(backend.ask(
+                call,
+                admin -> admin.describeStreamsGroups(List.of(group))
+                        .describedGroups()
+                        .get(group)));
     }
 
     private boolean exists(TopicPartition partition) {

@@ -154,6 +154,8 @@ class GroupKindsTest {
                         "kafka_consumergroup_members{consumergroup=\"counter\"} 1.0",
                         "kafka_consumergroup_lag{consumergroup=\"counter\",partition=\"0\",topic=\"words\"} 5.0",
                         "kafka_server_group_coordinator_metrics_group_count{protocol=\"streams\"} 1.0"));
+        assertThat(get("/console/api/group/topology?group=counter"))
+                .contains("\"sources\":[\"words\"]", "\"active\":[0]");
         assertThat(run(1, "group reset counter --all-topics --to-latest")).contains("with 1 member");
         assertThat(run(1, "group delete counter")).contains("has members");
 

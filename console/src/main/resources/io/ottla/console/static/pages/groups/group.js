@@ -7,6 +7,7 @@ import { deleteGroup, deleteOffsets } from './deletions.js';
 import { lagColumn, lagView } from './lag.js';
 import { deliveryColumns, queueFigures, queueNotices, stalls } from './queue.js';
 import { resetOffsets, undoButton } from './reset.js';
+import { groupTopology } from '../streams/group-topology.js';
 import {
   badge,
   button,
@@ -75,6 +76,8 @@ function LagPlot({ group, topic, partition }) {
     }),
   );
 }
+
+const Topology = ({ group }) => loaded(usePolling(consoleApi('group/topology', { group }), 5000), groupTopology);
 
 const delayText = (lag, delayMs) => (lag === 0 ? 'none' : formatDuration(delayMs));
 
@@ -147,6 +150,7 @@ export function GroupPage({ name, query }) {
           ),
         ],
         Members: () => membersCard(members, type),
+        ...(type === 'Streams' && { Topology: () => h(Topology, { group: name }) }),
       }),
     ]),
   ];
