@@ -199,6 +199,27 @@ class QueueTest {
     }
 
     @Test
+    void markersOfTransactionsAreNeitherRecordsNorAnEmptyQueue() throws Exception {
+        QueueCalls queue = queue("marked", 1);
+        try (ClusterClients clients = ClusterClients.anonymous(nodes.bootstrapServers());
+                var producer = clients.producer("test", Map.of("transactional.id", "marker"))) {
+            producer.initTransactions();
+            for (String value : List.of("a", "b")) {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>(queue.name, value.getBytes(StandardCharsets.UTF_8)));
+                producer.commitTransaction();
+            }
+        }
+        JsonNode a = queue.leaseOne(1);
+
+        JsonNode b = queue.pollNow(1).path(0);
+
+        assertThat(delivery(a) + delivery(b)).isEqualTo("a 1b 1");
+        assertThat(queue.acceptAll(1, List.of(a, b))).containsExactly(200, 200);
+        await().atMost(PATIENCE).until(() -> queue.pollNow(1).isEmpty() && lag(queue) == 0);
+    }
+
+    @Test
     void aDeletedTopicEndsItsStreamsAndLeasesAndANewOneIsServed() throws Exception {
         QueueCalls queue = queue("deleted", 1);
         queue.produce("a");
@@ -228,6 +249,12 @@ class QueueTest {
                     .mapToObj(i -> queues.take(queues.worker(id, 1, () -> false), 1, PATIENCE.toMillis())
                             .toCompletableFuture())
                     .toList();
+            assertThat(admin.describeShareGroups(List.of(queue.name))
+                            .all()
+                            .get()
+                            .get(queue.name)
+                            .members())
+                    .hasSize(1);
             produce(queue, count, 6);
 
             assertThat(takes.stream()
@@ -237,12 +264,6 @@ class QueueTest {
                             .distinct()
                             .count())
                     .isEqualTo(count);
-            assertThat(admin.describeShareGroups(List.of(queue.name))
-                            .all()
-                            .get()
-                            .get(queue.name)
-                            .members())
-                    .hasSize(1);
         }
     }
 

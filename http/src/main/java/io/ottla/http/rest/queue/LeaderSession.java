@@ -112,6 +112,8 @@ final class LeaderSession {
                 .setMaxWaitMs(waitMs)
                 .setMinBytes(1)
                 .setMaxBytes(MAX_BYTES);
+        // A later request ends the fetch, perhaps before it has looked at every partition.
+        int nextAfterThis = epoch;
         connection.send(
                 new ShareFetchRequest.Builder(request),
                 TIMEOUT_MS,
@@ -120,8 +122,9 @@ final class LeaderSession {
                     fetching = Fetching.NO;
                     ShareFetchResponseData data = response.data();
                     boolean valid = goesOn(data.errorCode(), data.errorMessage());
-                    done.accept(
-                            new Fetched(valid ? records(data, waitMs) : List.of(), data.acquisitionLockTimeoutMs()));
+                    done.accept(new Fetched(
+                            valid ? records(data, waitMs, epoch != nextAfterThis) : List.of(),
+                            data.acquisitionLockTimeoutMs()));
                 },
                 failure -> {
                     fetching = Fetching.NO;
@@ -154,7 +157,7 @@ final class LeaderSession {
         return request;
     }
 
-    private List<ConsumerRecord<byte[], byte[]>> records(ShareFetchResponseData data, int waitMs) {
+    private List<ConsumerRecord<byte[], byte[]>> records(ShareFetchResponseData data, int waitMs, boolean interrupted) {
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         List<String> failures = new ArrayList<>();
         data.responses()
@@ -163,14 +166,21 @@ final class LeaderSession {
                                 .ifPresent(reason ->
                                         failures.add("partition " + answer.partitionIndex() + ": " + reason))));
         long nowMs = MemberContext.nowMs();
-        if (!records.isEmpty()) {
+        // Markers and gaps are progress too, and records may follow them.
+        if (!records.isEmpty() || (failures.isEmpty() && hasAcquired(data))) {
             pace.gave(nowMs);
         } else if (!failures.isEmpty()) {
             pace.failed(failures.get(0), nowMs);
-        } else {
+        } else if (!interrupted) {
             pace.wasEmpty(waitMs == 0, nowMs);
         }
         return records;
+    }
+
+    private static boolean hasAcquired(ShareFetchResponseData data) {
+        return data.responses().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(answer -> !answer.acquiredRecords().isEmpty());
     }
 
     /** Adds a partition's records, or returns why it has none. */

@@ -1,5 +1,6 @@
 package io.ottla.http.rest.queue;
 
+import io.ottla.clients.Backoff;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -22,10 +24,11 @@ final class TopicLeaders {
 
     private final MemberContext member;
     private final BiConsumer<Uuid, Map<Node, Set<Integer>>> found;
+    private Backoff unreachable = pauses();
     private Optional<String> trouble = Optional.of("the cluster has not answered yet");
     private boolean exists;
     private boolean asking;
-    private long answeredMs;
+    private long earliestMs;
     private long dueMs = Long.MIN_VALUE;
     private int misses;
 
@@ -46,7 +49,7 @@ final class TopicLeaders {
 
     /** Something suggests that a leader has changed. */
     void doubt() {
-        dueMs = Math.min(dueMs, answeredMs + MemberContext.RETRY_MS);
+        dueMs = Math.min(dueMs, earliestMs);
     }
 
     void drive(long nowMs) {
@@ -58,19 +61,28 @@ final class TopicLeaders {
                             new MetadataRequest.Builder(List.of(member.queue().topic()), false),
                             MemberContext.SHORT_TIMEOUT_MS,
                             MetadataResponse.class,
-                            response -> answered(read(response)),
-                            failure -> answered(Optional.of(member.failed(failure))));
+                            response -> answered(read(response), MemberContext.RETRY_MS),
+                            this::failed);
         }
     }
 
-    private void answered(Optional<String> newTrouble) {
+    private static Backoff pauses() {
+        return new Backoff(MemberContext.RETRY_MS, REFRESH_MS);
+    }
+
+    private void failed(KafkaException failure) {
+        answered(Optional.of(member.failed(failure)), unreachable.nextMs());
+    }
+
+    private void answered(Optional<String> newTrouble, long pauseMs) {
         asking = false;
         trouble = newTrouble;
-        answeredMs = MemberContext.nowMs();
-        dueMs = answeredMs + (trouble.isPresent() ? MemberContext.RETRY_MS : REFRESH_MS);
+        earliestMs = MemberContext.nowMs() + pauseMs;
+        dueMs = trouble.isPresent() ? earliestMs : earliestMs + REFRESH_MS;
     }
 
     private Optional<String> read(MetadataResponse response) {
+        unreachable = pauses();
         member.connections().learn(response.brokers());
         MetadataResponse.TopicMetadata topic =
                 response.topicMetadata().iterator().next();
