@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -31,6 +32,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -164,6 +166,20 @@ class ShareGroupsTest extends QueueNode {
         assertThat(admin.listGroups(ListGroupsOptions.forShareGroups()).all().get())
                 .extracting(GroupListing::groupId)
                 .doesNotContain("administered");
+    }
+
+    @Test
+    void aLinkSetsNoStartOffsetInATopicThatItDoesNotMirror() throws Exception {
+        TestQueue queue = queue("promoted").fill(5).startingAt(2);
+        try (Admin link = Admin.create(Map.<String, Object>of(
+                "bootstrap.servers", cluster.bootstrapServers(), "client.id", "ottla-link-offsets-east"))) {
+            assertThatThrownBy(() -> link.alterShareGroupOffsets("promoted", Map.of(queue.partition(), 5L))
+                            .all()
+                            .get())
+                    .hasCauseInstanceOf(PolicyViolationException.class);
+        }
+
+        assertThat(queue.progress()).containsExactly(2L, 3L);
     }
 
     @Test

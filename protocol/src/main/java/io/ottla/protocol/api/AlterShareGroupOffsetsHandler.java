@@ -56,7 +56,7 @@ final class AlterShareGroupOffsetsHandler
                     .setTopicId(topic.map(TopicImage::id).orElse(Uuid.ZERO_UUID));
             for (var partition : asked.partitions()) {
                 Errors error = allowed
-                        ? fault(topic, partition.partitionIndex(), partition.startOffset())
+                        ? fault(context, topic, partition.partitionIndex(), partition.startOffset())
                         : Errors.TOPIC_AUTHORIZATION_FAILED;
                 result.partitions()
                         .add(new AlterShareGroupOffsetsResponsePartition()
@@ -77,9 +77,12 @@ final class AlterShareGroupOffsetsHandler
                         error -> reply.complete(error == Errors.NONE ? response : refused(error))));
     }
 
-    private static Errors fault(Optional<TopicImage> topic, int partition, long offset) {
+    private static Errors fault(RequestContext context, Optional<TopicImage> topic, int partition, long offset) {
         if (topic.flatMap(found -> found.partition(partition)).isEmpty()) {
             return Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        }
+        if (LinkRequests.isLateOffsetSync(context.clientId(), topic)) {
+            return Errors.POLICY_VIOLATION;
         }
         return offset < 0 ? Errors.INVALID_REQUEST : Errors.NONE;
     }
