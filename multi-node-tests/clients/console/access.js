@@ -11,6 +11,14 @@ const setMode = (mode) => fetch(`${issuer}/mode?is=${mode}`);
 const grants = async (type) => (await (await fetch(`${issuer}/grants`)).json())[type] ?? 0;
 const row = ({ page }, text) => page.getByRole('row').filter({ hasText: text });
 
+async function sayThatAFileIsMissing(tab) {
+  await tab.page.route('**/shell.js', (route) => route.abort());
+  await tab.page.reload();
+  await tab.sees('The console has not loaded yet');
+  await tab.page.unrouteAll({ behavior: 'wait' });
+  await tab.page.reload();
+}
+
 async function refuseBadAnswers(tab) {
   for (const [mode, message] of [
     ['wrong-state', 'belongs to no sign-in of this tab'],
@@ -163,6 +171,7 @@ async function signOut(tab) {
 }
 
 runTour(url, [
+  sayThatAFileIsMissing,
   refuseBadAnswers,
   signInAndRenew,
   signInWithoutAClick,

@@ -69,7 +69,7 @@ record StreamsTopology(String group, List<Part> subtopologies) {
         return new Holder(
                 member.memberId(),
                 member.clientId(),
-                member.clientHost(),
+                member.clientHost().replaceFirst("^/", ""),
                 partitions(tasks.activeTasks(), subtopology),
                 partitions(tasks.standbyTasks(), subtopology),
                 partitions(tasks.warmupTasks(), subtopology));

@@ -26,4 +26,6 @@ function App() {
 }
 
 await returnFromIssuer();
-render(h(App), document.getElementById('app'));
+const root = document.getElementById('app');
+root.replaceChildren();
+render(h(App), root);
