@@ -268,6 +268,43 @@ class QueueTest {
     }
 
     @Test
+    void aSmallBatchOfLargeRecordsIsHandedOutInPieces() throws Exception {
+        QueueCalls queue = queue("inflating", 1);
+        byte[] value = "x".repeat(1_000_000).getBytes(StandardCharsets.UTF_8);
+        try (ClusterClients clients = ClusterClients.anonymous(nodes.bootstrapServers());
+                var producer = clients.producer(
+                        "test", Map.of("linger.ms", 5_000, "batch.size", 25 << 20, "compression.type", "zstd"))) {
+            IntStream.range(0, 20).forEach(i -> producer.send(new ProducerRecord<>(queue.name, value)));
+        }
+        List<Integer> deliveryCounts = new ArrayList<>();
+        while (deliveryCounts.size() < 20) {
+            List<JsonNode> piece = queue.lease(1, "max_records=500");
+            assertThat(piece.size()).isLessThanOrEqualTo(5);
+            piece.forEach(
+                    record -> deliveryCounts.add(record.path("delivery_count").asInt()));
+        }
+
+        assertThat(deliveryCounts).containsOnly(1);
+    }
+
+    @Test
+    void aResetHoldsAlthoughTheNodeStillKeepsALease() throws Exception {
+        QueueCalls queue = queue("rewound", 1);
+        queue.produce("a", "b", "c");
+        queue.settle(1, queue.leaseOne(1), "accept");
+        queue.leaseOne(1);
+
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> admin.alterShareGroupOffsets(
+                                queue.name, Map.of(new TopicPartition(queue.name, 0), 0L))
+                        .all()
+                        .get());
+
+        assertThat(delivery(queue.leaseOne(1))).isEqualTo("a 1");
+    }
+
+    @Test
     void aMemberInstanceWorksBesideLeases() throws Exception {
         QueueCalls queue = queue("instance", 1);
         queue.produce("a");

@@ -1,75 +1,122 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.queue.state.Leases.Place;
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.ShareFetchResponse;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
+import org.jspecify.annotations.Nullable;
 
-/** The records of a partition that a fetch has acquired. The answer holds whole batches, so it may have others too. */
-final class AcquiredRecords {
-    final List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+/**
+ * The records of a partition that a fetch has acquired. The answer holds whole batches, so it may have others too. Records are
+ * decompressed one at a time, because a small batch can stand for more than the heap holds.
+ */
+final class AcquiredRecords implements AutoCloseable {
+    /** The largest record that is decompressed. */
+    private static final int MAX_RECORD_BYTES = 16 << 20;
 
-    /** Acquired offsets that hold no record, as after compaction. */
-    final List<Verdict> gaps = new ArrayList<>();
+    final int partition;
 
     private final String topic;
-    private final int partition;
     private final List<ShareFetchResponseData.AcquiredRecords> ranges;
+    private final Iterator<? extends RecordBatch> batches;
+    private final Consumer<Verdict> verdicts;
+    private @Nullable RecordBatch batch;
+    private CloseableIterator<Record> inBatch = CloseableIterator.wrap(Collections.emptyIterator());
     private int range;
     private long nextOffset;
+    private long hole;
 
-    /** Throws a {@link KafkaException} if a batch is damaged. */
-    AcquiredRecords(String topic, ShareFetchResponseData.PartitionData answer) {
+    /** The verdicts are on acquired offsets that hold no record, as after compaction, and on released ones. */
+    AcquiredRecords(String topic, ShareFetchResponseData.PartitionData answer, Consumer<Verdict> verdicts) {
         this.topic = topic;
         this.partition = answer.partitionIndex();
         this.ranges = answer.acquiredRecords();
-        for (RecordBatch batch : ShareFetchResponse.recordsOrFail(answer).batches()) {
-            if (!batch.isControlBatch() && range < ranges.size()) {
-                read(batch);
-            }
-        }
-        skipTo(Long.MAX_VALUE);
+        this.batches = ShareFetchResponse.recordsOrFail(answer).batches().iterator();
+        this.verdicts = verdicts;
     }
 
-    private void read(RecordBatch batch) {
-        batch.ensureValid();
-        try (CloseableIterator<Record> all = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
-            while (range < ranges.size() && all.hasNext()) {
-                Record record = all.next();
+    /** The next record, or null after the last. Throws a {@link KafkaException} if a batch is damaged or a record is too large. */
+    @Nullable
+    ConsumerRecord<byte[], byte[]> next() {
+        while (!ranges.isEmpty() && nextOffset <= ranges.get(ranges.size() - 1).lastOffset()) {
+            if (batch != null && inBatch.hasNext()) {
+                Record record = inBatch.next();
                 skipTo(record.offset());
                 if (range < ranges.size()
                         && record.offset() >= ranges.get(range).firstOffset()) {
-                    records.add(copy(batch, record, ranges.get(range).deliveryCount()));
                     nextOffset = record.offset() + 1;
+                    return copy(batch, record, ranges.get(range).deliveryCount());
                 }
+            } else if (batches.hasNext()) {
+                open(batches.next());
+            } else {
+                skipTo(batch == null ? 0 : batch.nextOffset());
+                settle(Long.MAX_VALUE, Verdict::gap);
             }
+        }
+        return null;
+    }
+
+    private void open(RecordBatch next) {
+        close();
+        batch = next;
+        next.ensureValid();
+        if (next instanceof DefaultRecordBatch records && !next.isControlBatch()) {
+            inBatch = records.streamingIterator(
+                    BufferSupplier.NO_CACHING, Math.max(MAX_RECORD_BYTES, next.sizeInBytes()));
         }
     }
 
-    /** Notes the acquired offsets below this one that had no record. */
     private void skipTo(long offset) {
+        settle(offset, Verdict::gap);
+        hole = range < ranges.size() ? 0 : Math.max(0, offset - nextOffset);
+    }
+
+    /** How many offsets after the acquired ones are known to hold no record. */
+    long hole() {
+        return hole;
+    }
+
+    /** Gives back the records that were not read. */
+    void releaseRest() {
+        settle(Long.MAX_VALUE, Verdict::release);
+        close();
+    }
+
+    /** Passes a verdict on the acquired offsets below this one that were not read. */
+    private void settle(long offset, BiFunction<Place, Long, Verdict> verdict) {
         for (; range < ranges.size(); range++) {
             long first = Math.max(nextOffset, ranges.get(range).firstOffset());
             long last = Math.min(offset - 1, ranges.get(range).lastOffset());
             if (first <= last) {
-                gaps.add(Verdict.gap(new Place(partition, first), last));
+                verdicts.accept(verdict.apply(new Place(partition, first), last));
                 nextOffset = last + 1;
             }
             if (offset <= ranges.get(range).lastOffset()) {
                 return;
             }
         }
+    }
+
+    @Override
+    public void close() {
+        inBatch.close();
+        inBatch = CloseableIterator.wrap(Collections.emptyIterator());
     }
 
     private ConsumerRecord<byte[], byte[]> copy(RecordBatch batch, Record record, short deliveryCount) {

@@ -3,13 +3,10 @@ package io.ottla.http.rest.queue;
 import io.ottla.http.rest.format.LeasedRecord;
 import io.ottla.http.rest.format.RecordSize;
 import io.ottla.http.rest.queue.state.Leases.Lease;
-import io.ottla.http.rest.queue.state.Leases.Place;
 import io.ottla.http.rest.queue.state.Pace;
 import io.ottla.web.endpoint.HttpError;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +27,9 @@ import org.apache.kafka.common.Uuid;
  */
 final class Fetches {
     private static final int ENOUGH_RECORDS = 500;
+
+    /** After so many decompressed bytes, the rest of a fetch waits for the next round, in which the member checks the node's memory. */
+    private static final long ENOUGH_BYTES = 4 << 20;
 
     /** Short, because a client that leaves during the wait is not noticed. */
     private static final int MAX_WAIT_MS = 250;
@@ -73,6 +73,7 @@ final class Fetches {
 
     /** A leader that had records gets its share of the takes. Another gets one take, which finds out whether it has some now. */
     void fetch(long nowMs) {
+        sessions.values().forEach(this::giveOut);
         List<LeaderSession> due = sessions.values().stream()
                 .filter(session -> session.canFetch(nowMs))
                 .sorted(Comparator.comparingLong(session -> session.pace.dueMs()))
@@ -90,41 +91,52 @@ final class Fetches {
                         Objects.requireNonNull(leaders.get(session.leader)),
                         chosen.stream().mapToInt(Take::wanted).sum(),
                         (int) Math.max(0, waitMs),
-                        fetched -> giveOut(session, chosen, fetched));
+                        () -> answered(session, chosen));
             }
         }
     }
 
-    private void giveOut(LeaderSession session, List<Take> chosen, LeaderSession.Fetched fetched) {
+    private void answered(LeaderSession session, List<Take> chosen) {
         chosen.forEach(served::remove);
         takes.putBack(chosen);
-        Deque<ConsumerRecord<byte[], byte[]>> records = new ArrayDeque<>(fetched.records());
-        while (!records.isEmpty()) {
+        if (giveOut(session) < ENOUGH_BYTES) {
+            // Whatever is left was for workers that have gone.
+            session.fetched().release();
+        }
+    }
+
+    /** Returns how many bytes it gave. */
+    private long giveOut(LeaderSession session) {
+        long bytes = 0;
+        while (bytes < ENOUGH_BYTES && session.fetched().hasNext()) {
             List<Take> next = takes.next(1, 1);
             if (next.isEmpty()) {
-                records.forEach(record -> session.verdicts.add(Verdict.release(place(record))));
-                return;
+                break;
             }
-            give(next.get(0), records, session, fetched.lockMs());
+            bytes += give(next.get(0), session);
         }
+        return bytes;
     }
 
-    private void give(Take take, Deque<ConsumerRecord<byte[], byte[]>> records, LeaderSession session, int lockMs) {
-        long untilMs = MemberContext.nowMs() + lockMs;
+    private long give(Take take, LeaderSession session) {
+        Fetched fetched = session.fetched();
+        long untilMs = fetched.atMs + fetched.lockMs;
+        // Whole seconds of waiting shorten the lease that the worker is told.
+        int leaseMs = fetched.lockMs - (int) ((MemberContext.nowMs() - fetched.atMs) / 1_000 * 1_000);
         List<ConsumerRecord<byte[], byte[]>> given = new ArrayList<>();
-        for (int left = Math.min(take.wanted(), records.size()); left > 0; left--) {
-            ConsumerRecord<byte[], byte[]> record = records.remove();
+        long bytes = 0;
+        for (int left = take.wanted(); left > 0 && bytes < ENOUGH_BYTES && fetched.hasNext(); left--) {
+            ConsumerRecord<byte[], byte[]> record = fetched.next();
             take.worker.leases++;
-            Lease lease = member.leases().grant(place(record), new MemberContext.Holder(take.worker, session), untilMs);
-            given.add(new LeasedRecord(record, receipts.apply(lease), lockMs));
+            Lease lease = member.leases()
+                    .grant(Fetched.place(record), new MemberContext.Holder(take.worker, session), untilMs);
+            given.add(new LeasedRecord(record, receipts.apply(lease), leaseMs));
+            bytes += RecordSize.total(record);
         }
         // The records and their text exist together.
-        take.worker.holds(2 * given.stream().mapToLong(RecordSize::total).sum());
+        take.worker.holds(2 * bytes);
         take.result.complete(given);
-    }
-
-    private static Place place(ConsumerRecord<?, ?> record) {
-        return new Place(record.partition(), record.offset());
+        return bytes;
     }
 
     /** Whether a fetch runs for some take. */

@@ -1,15 +1,11 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.clients.BrokerConnection;
-import io.ottla.http.rest.queue.state.Leases.Place;
 import io.ottla.http.rest.queue.state.Pace;
 import io.ottla.web.endpoint.HttpError;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
@@ -21,17 +17,15 @@ import org.apache.kafka.common.requests.ShareAcknowledgeResponse;
 import org.apache.kafka.common.requests.ShareFetchRequest;
 import org.apache.kafka.common.requests.ShareFetchResponse;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A member's share session at one leader. It has its own connection, because a broker answers in order and a fetch may wait. It ends with
  * that connection, and so do its leases.
  */
 final class LeaderSession {
-    private static final Logger log = LoggerFactory.getLogger(LeaderSession.class);
     private static final int TIMEOUT_MS = 20_000;
     private static final int MAX_BYTES = 1 << 20;
+    private static final int MAX_HOLE = 2_000;
 
     /** The acquire mode that gives no more records than were asked for (KIP-1206). */
     private static final byte RECORD_LIMIT = 1;
@@ -43,6 +37,7 @@ final class LeaderSession {
     private final MemberContext member;
     private final Uuid topicId;
     private final BrokerConnection connection;
+    private Fetched fetched;
     private Set<Integer> told = Set.of();
     private int epoch;
     private Fetching fetching = Fetching.NO;
@@ -55,15 +50,13 @@ final class LeaderSession {
         WAITING
     }
 
-    /** What a fetch has brought. */
-    record Fetched(List<ConsumerRecord<byte[], byte[]>> records, int lockMs) {}
-
     LeaderSession(MemberContext member, Uuid topicId, Node leader, Pace pace) {
         this.member = member;
         this.topicId = topicId;
         this.leader = leader;
         this.pace = pace;
         this.verdicts = new Verdicts(member);
+        this.fetched = new Fetched(member, verdicts, new ShareFetchResponseData());
         this.connection = member.connections().open(leader.host(), leader.port());
     }
 
@@ -76,12 +69,20 @@ final class LeaderSession {
     }
 
     boolean canFetch(long nowMs) {
-        return !isFetching() && nowMs >= pace.dueMs() && connection.isReady();
+        return !isFetching() && !fetched.hasNext() && nowMs >= pace.dueMs() && connection.isReady();
+    }
+
+    /** What is left of the last fetch. */
+    Fetched fetched() {
+        return fetched;
     }
 
     /** Notices a broken connection, and sends the acknowledgements that are due. */
     void drive(long nowMs) {
         connection.failure().ifPresent(this::broke);
+        if (nowMs - fetched.atMs > fetched.lockMs / 2) {
+            fetched.release();
+        }
         if (!ended && fetching != Fetching.BRIEFLY) {
             verdicts.next(topicId, nowMs)
                     .ifPresent(request -> connection.send(
@@ -99,9 +100,16 @@ final class LeaderSession {
         }
     }
 
-    /** Acquires at most so many records. {@code done} always runs, with no records if the fetch fails. */
-    void fetch(Set<Integer> partitions, int maxRecords, int waitMs, Consumer<Fetched> done) {
+    /**
+     * Acquires at most so many records. {@code done} always runs, also if the fetch fails. An offset without a record counts at the
+     * leader, so a fetch that meets a known hole asks that partition alone, and for more.
+     */
+    void fetch(Set<Integer> led, int wanted, int waitMs, Runnable done) {
         fetching = waitMs > 0 ? Fetching.WAITING : Fetching.BRIEFLY;
+        Optional<Fetched.Hole> hole = fetched.hole().filter(found -> led.contains(found.partition()));
+        Set<Integer> partitions = hole.map(found -> Set.of(found.partition())).orElse(led);
+        int maxRecords = wanted
+                + hole.map(found -> (int) Math.min(MAX_HOLE, found.offsets())).orElse(0);
         var request = naming(partitions)
                 .setGroupId(member.queue().group())
                 .setMemberId(member.memberId())
@@ -121,15 +129,16 @@ final class LeaderSession {
                 response -> {
                     fetching = Fetching.NO;
                     ShareFetchResponseData data = response.data();
-                    boolean valid = goesOn(data.errorCode(), data.errorMessage());
-                    done.accept(new Fetched(
-                            valid ? records(data, waitMs, epoch != nextAfterThis) : List.of(),
-                            data.acquisitionLockTimeoutMs()));
+                    if (goesOn(data.errorCode(), data.errorMessage())) {
+                        fetched = new Fetched(member, verdicts, data);
+                        setPace(waitMs, epoch == nextAfterThis && partitions.equals(led));
+                    }
+                    done.run();
                 },
                 failure -> {
                     fetching = Fetching.NO;
                     broke(failure);
-                    done.accept(new Fetched(List.of(), 0));
+                    done.run();
                 });
     }
 
@@ -157,55 +166,15 @@ final class LeaderSession {
         return request;
     }
 
-    private List<ConsumerRecord<byte[], byte[]>> records(ShareFetchResponseData data, int waitMs, boolean interrupted) {
-        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        List<String> failures = new ArrayList<>();
-        data.responses()
-                .forEach(topic -> topic.partitions()
-                        .forEach(answer -> read(answer, records)
-                                .ifPresent(reason ->
-                                        failures.add("partition " + answer.partitionIndex() + ": " + reason))));
+    private void setPace(int waitMs, boolean lookedEverywhere) {
         long nowMs = MemberContext.nowMs();
         // Markers and gaps are progress too, and records may follow them.
-        if (!records.isEmpty() || (failures.isEmpty() && hasAcquired(data))) {
+        if (fetched.hasNext() || (fetched.failures.isEmpty() && fetched.hasAcquired())) {
             pace.gave(nowMs);
-        } else if (!failures.isEmpty()) {
-            pace.failed(failures.get(0), nowMs);
-        } else if (!interrupted) {
+        } else if (!fetched.failures.isEmpty()) {
+            pace.failed(fetched.failures.get(0), nowMs);
+        } else if (lookedEverywhere) {
             pace.wasEmpty(waitMs == 0, nowMs);
-        }
-        return records;
-    }
-
-    private static boolean hasAcquired(ShareFetchResponseData data) {
-        return data.responses().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .anyMatch(answer -> !answer.acquiredRecords().isEmpty());
-    }
-
-    /** Adds a partition's records, or returns why it has none. */
-    private Optional<String> read(
-            ShareFetchResponseData.PartitionData answer, List<ConsumerRecord<byte[], byte[]>> records) {
-        if (answer.errorCode() != Errors.NONE.code()) {
-            return Optional.of(member.failed(Errors.forCode(answer.errorCode()), answer.errorMessage()));
-        }
-        try {
-            AcquiredRecords acquired = new AcquiredRecords(member.queue().topic(), answer);
-            acquired.gaps.forEach(verdicts::add);
-            // If a lock expired while its acknowledgement was on the way, that acknowledgement meets this delivery.
-            acquired.records.stream()
-                    .filter(record -> !verdicts.isInFlight(new Place(record.partition(), record.offset())))
-                    .forEach(records::add);
-            return Optional.empty();
-        } catch (KafkaException damaged) {
-            // The locks expire, and at the delivery limit the records count as failed.
-            log.warn(
-                    "share group {} cannot read a batch of {}-{}: {}",
-                    member.queue().group(),
-                    member.queue().topic(),
-                    answer.partitionIndex(),
-                    damaged.getMessage());
-            return Optional.of("a batch is damaged");
         }
     }
 
@@ -240,6 +209,7 @@ final class LeaderSession {
     private void end(String reason, HttpError refusal) {
         ended = true;
         connection.close();
+        fetched.close();
         pace.failed(reason, MemberContext.nowMs());
         member.leases().endAll(holder -> holder.session() == this);
         verdicts.end(refusal);

@@ -24,10 +24,9 @@ record Verdict(Place first, long lastOffset, byte type, Optional<Lease> lease, C
         return new Verdict(first, lastOffset, (byte) 0, Optional.empty(), new CompletableFuture<>());
     }
 
-    /** Gives back a record whose worker has left. */
-    static Verdict release(Place place) {
-        return new Verdict(
-                place, place.offset(), AcknowledgeType.RELEASE.id, Optional.empty(), new CompletableFuture<>());
+    /** Gives back records that no worker takes. */
+    static Verdict release(Place first, long lastOffset) {
+        return new Verdict(first, lastOffset, AcknowledgeType.RELEASE.id, Optional.empty(), new CompletableFuture<>());
     }
 
     boolean renews() {

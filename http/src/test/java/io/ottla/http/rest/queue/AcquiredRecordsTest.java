@@ -1,10 +1,16 @@
 package io.ottla.http.rest.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.record.TimestampType;
@@ -14,6 +20,8 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 class AcquiredRecordsTest {
+    private final List<Verdict> verdicts = new ArrayList<>();
+
     @Test
     void keepsOnlyAcquiredRecordsAndFindsTheOffsetsThatCompactionRemoved() {
         MemoryRecordsBuilder batch = MemoryRecords.builder(
@@ -24,14 +32,55 @@ class AcquiredRecordsTest {
                 .setRecords(batch.build())
                 .setAcquiredRecords(List.of(range(1, 5, 1), range(8, 9, 2), range(11, 12, 1), range(21, 22, 1)));
 
-        AcquiredRecords acquired = new AcquiredRecords("t", answer);
+        AcquiredRecords acquired = new AcquiredRecords("t", answer, verdicts::add);
 
-        assertThat(acquired.records.stream()
+        assertThat(Stream.generate(acquired::next)
+                        .takeWhile(Objects::nonNull)
                         .map(record ->
                                 record.value()[0] + "x" + record.deliveryCount().orElseThrow()))
                 .containsExactly("3x1", "4x1", "9x2");
-        assertThat(acquired.gaps.stream().map(gap -> gap.first().offset() + "-" + gap.lastOffset()))
-                .containsExactly("1-2", "5-5", "8-8", "11-12", "21-22");
+        assertThat(judged()).containsExactly("1-2", "5-5", "8-8", "11-12", "21-22");
+    }
+
+    @Test
+    void tellsHowManyOffsetsWithoutARecordFollow() {
+        AcquiredRecords acquired = acquired(range(1, 1, 1), 1, 0, 700);
+
+        assertThat(acquired.next()).isNull();
+        assertThat(acquired.hole()).isEqualTo(698);
+    }
+
+    @Test
+    void releasesWhatWasNotRead() {
+        AcquiredRecords acquired = acquired(range(0, 2, 1), 1, 0, 1, 2);
+
+        acquired.next();
+        acquired.releaseRest();
+
+        assertThat(judged()).containsExactly("1-2");
+        assertThat(verdicts.get(0).type()).isEqualTo(AcknowledgeType.RELEASE.id);
+    }
+
+    @Test
+    void doesNotDecompressAHugeRecord() {
+        try (AcquiredRecords acquired = acquired(range(0, 0, 1), 17 << 20, 0)) {
+            assertThatThrownBy(acquired::next).isInstanceOf(KafkaException.class);
+        }
+    }
+
+    private AcquiredRecords acquired(ShareFetchResponseData.AcquiredRecords range, int valueBytes, long... offsets) {
+        MemoryRecordsBuilder batch = MemoryRecords.builder(
+                ByteBuffer.allocate(1024), Compression.lz4().build(), TimestampType.CREATE_TIME, 0);
+        LongStream.of(offsets)
+                .forEach(offset -> batch.appendWithOffset(offset, new SimpleRecord(1, new byte[valueBytes])));
+        var answer = new ShareFetchResponseData.PartitionData()
+                .setRecords(batch.build())
+                .setAcquiredRecords(List.of(range));
+        return new AcquiredRecords("t", answer, verdicts::add);
+    }
+
+    private Stream<String> judged() {
+        return verdicts.stream().map(verdict -> verdict.first().offset() + "-" + verdict.lastOffset());
     }
 
     private static ShareFetchResponseData.AcquiredRecords range(long first, long last, int deliveries) {

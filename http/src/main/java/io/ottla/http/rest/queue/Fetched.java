@@ -1,0 +1,123 @@
+package io.ottla.http.rest.queue;
+
+import io.ottla.http.rest.queue.state.Leases.Place;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a fetch has brought, and no worker has taken yet. */
+final class Fetched implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Fetched.class);
+
+    final long atMs = MemberContext.nowMs();
+    final int lockMs;
+
+    /** Why partitions gave nothing. */
+    final List<String> failures = new ArrayList<>();
+
+    private final MemberContext member;
+    private final Verdicts verdicts;
+    private final Deque<AcquiredRecords> partitions = new ArrayDeque<>();
+    private final boolean acquired;
+    private @Nullable ConsumerRecord<byte[], byte[]> ahead;
+    private Optional<Hole> hole = Optional.empty();
+
+    /** So many of a partition's next offsets hold no record. */
+    record Hole(int partition, long offsets) {}
+
+    Fetched(MemberContext member, Verdicts verdicts, ShareFetchResponseData response) {
+        this.member = member;
+        this.verdicts = verdicts;
+        this.lockMs = response.acquisitionLockTimeoutMs();
+        response.responses().forEach(topic -> topic.partitions().forEach(this::add));
+        this.acquired = !partitions.isEmpty();
+    }
+
+    private void add(ShareFetchResponseData.PartitionData answer) {
+        if (answer.errorCode() != Errors.NONE.code()) {
+            failures.add("partition " + answer.partitionIndex() + ": "
+                    + member.failed(Errors.forCode(answer.errorCode()), answer.errorMessage()));
+        } else if (!answer.acquiredRecords().isEmpty()) {
+            partitions.add(new AcquiredRecords(member.queue().topic(), answer, verdicts::add));
+        }
+    }
+
+    /** Whether the fetch has acquired offsets, with or without records. */
+    boolean hasAcquired() {
+        return acquired;
+    }
+
+    boolean hasNext() {
+        while (ahead == null && !partitions.isEmpty()) {
+            ConsumerRecord<byte[], byte[]> record = read(partitions.element());
+            if (record == null) {
+                partitions.remove().close();
+            } else if (!verdicts.isInFlight(place(record))) {
+                // If a lock expired while its acknowledgement was on the way, that acknowledgement meets this delivery.
+                ahead = record;
+            }
+        }
+        return ahead != null;
+    }
+
+    /** Only after {@link #hasNext}. */
+    ConsumerRecord<byte[], byte[]> next() {
+        ConsumerRecord<byte[], byte[]> record = Objects.requireNonNull(ahead);
+        ahead = null;
+        return record;
+    }
+
+    private @Nullable ConsumerRecord<byte[], byte[]> read(AcquiredRecords records) {
+        try {
+            ConsumerRecord<byte[], byte[]> record = records.next();
+            if (record == null && records.hole() > 0) {
+                hole = Optional.of(new Hole(records.partition, records.hole()));
+            }
+            return record;
+        } catch (KafkaException unreadable) {
+            log.warn(
+                    "share group {} cannot read a batch of {}-{}: {}",
+                    member.queue().group(),
+                    member.queue().topic(),
+                    records.partition,
+                    unreadable.getMessage());
+            failures.add("partition " + records.partition + ": " + unreadable.getMessage());
+            // The locks expire, and at the delivery limit the records count as failed.
+            return null;
+        }
+    }
+
+    Optional<Hole> hole() {
+        return hole;
+    }
+
+    /** Gives back what is left. It costs each record a delivery. */
+    void release() {
+        if (ahead != null) {
+            verdicts.add(Verdict.release(place(ahead), ahead.offset()));
+        }
+        partitions.forEach(AcquiredRecords::releaseRest);
+        close();
+    }
+
+    @Override
+    public void close() {
+        ahead = null;
+        partitions.forEach(AcquiredRecords::close);
+        partitions.clear();
+    }
+
+    static Place place(ConsumerRecord<?, ?> record) {
+        return new Place(record.partition(), record.offset());
+    }
+}
