@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.AbstractRecords;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.Record;
@@ -36,18 +38,37 @@ import org.jspecify.annotations.Nullable;
 record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
     private static final int MAX_LETTERS = 1_000;
     private static final int MAX_BYTES = 256 * 1024;
+
+    /** The largest record that is decompressed for a letter. */
+    private static final int MAX_RECORD_BYTES = 16 << 20;
+
     private static final String HEADER = "__dlq.errors.";
 
     /** Where the records have failed. */
     record Origin(String group, TopicPartition partition, DeliveryRules rules) {}
 
+    /** How much a batch holds. A topic that finds one size too large is offered the next. */
+    enum Size {
+        MANY,
+        ONE,
+        /** One letter without the record's content. */
+        BARE
+    }
+
+    /**
+     * What the dead-letter topic takes.
+     *
+     * @param maxBatchBytes its limit; the first letter is written whatever its size
+     * @param keyed whether every letter needs a key, as in a compacted topic
+     */
+    record Form(int maxBatchBytes, Size size, boolean keyed) {}
+
     /**
      * The letters of the first failed records; it waits for the disk. A record that the log has lost gets a letter without its content.
      *
-     * @param maxBatchBytes what the dead-letter topic takes; the first letter is written whatever its size
      * @return empty if the log has changed meanwhile
      */
-    static Optional<DeadLetterBatch> of(Origin origin, List<Run> failed, LogView log, int maxBatchBytes, long wallMs) {
+    static Optional<DeadLetterBatch> of(Origin origin, List<Run> failed, LogView log, Form form, long wallMs) {
         long first = failed.get(0).first();
         long last = Long.MAX_VALUE;
         RecordBatch source = null;
@@ -67,10 +88,12 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
                 : Compression.of(source.compressionType()).build();
         try (MemoryRecordsBuilder letters =
                         MemoryRecords.builder(ByteBuffer.allocate(1024), compression, TimestampType.CREATE_TIME, 0L);
-                CloseableIterator<Record> records = source == null || source.isControlBatch()
-                        ? CloseableIterator.wrap(Collections.emptyIterator())
-                        : source.streamingIterator(BufferSupplier.NO_CACHING)) {
-            Writer writer = new Writer(origin, letters, records, Math.min(MAX_BYTES, maxBatchBytes / 2), wallMs);
+                CloseableIterator<Record> records =
+                        source instanceof DefaultRecordBatch batch && !batch.isControlBatch()
+                                ? batch.streamingIterator(
+                                        BufferSupplier.NO_CACHING, Math.max(MAX_RECORD_BYTES, batch.sizeInBytes()))
+                                : CloseableIterator.wrap(Collections.emptyIterator())) {
+            Writer writer = new Writer(origin, letters, records, form, wallMs);
             for (Run run : failed) {
                 if (run.first() > last || !writer.add(run.within(first, last))) {
                     break;
@@ -100,15 +123,19 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
         private final Origin origin;
         private final MemoryRecordsBuilder letters;
         private final Iterator<Record> records;
+        private final Form form;
         private final long wallMs;
         private @Nullable Record ahead;
         private long room;
+        private boolean tooLarge;
 
-        Writer(Origin origin, MemoryRecordsBuilder letters, Iterator<Record> records, int room, long wallMs) {
+        Writer(Origin origin, MemoryRecordsBuilder letters, Iterator<Record> records, Form form, long wallMs) {
             this.origin = origin;
             this.letters = letters;
             this.records = records;
-            this.room = room;
+            this.form = form;
+            this.room = form.size() == Size.MANY ? Math.min(MAX_BYTES, form.maxBatchBytes() / 2) : 0;
+            this.tooLarge = form.size() == Size.BARE;
             this.wallMs = wallMs;
         }
 
@@ -132,8 +159,12 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
         }
 
         private @Nullable Record recordAt(long offset) {
-            while ((ahead == null || ahead.offset() < offset) && records.hasNext()) {
-                ahead = records.next();
+            try {
+                while (!tooLarge && (ahead == null || ahead.offset() < offset) && records.hasNext()) {
+                    ahead = records.next();
+                }
+            } catch (InvalidRecordException beyondLimit) {
+                tooLarge = true;
             }
             return ahead != null && ahead.offset() == offset ? ahead : null;
         }
@@ -147,12 +178,14 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
             headers.add(header("offset", offset));
             headers.add(header("group", origin.group()));
             headers.add(header("delivery.count", standing.deliveryCount()));
-            headers.add(header(
-                    "message",
-                    rejected ? "A worker rejected the record." : "The record reached the delivery count limit."));
+            String cause = rejected ? "A worker rejected the record." : "The record reached the delivery count limit.";
+            headers.add(header("message", tooLarge ? cause + " The record is too large to be copied." : cause));
+            ByteBuffer key = record == null ? null : record.key();
             return new SimpleRecord(
                     wallMs,
-                    record == null ? null : record.key(),
+                    key == null && form.keyed()
+                            ? StandardCharsets.UTF_8.encode(origin.partition() + "-" + offset)
+                            : key,
                     record == null ? null : record.value(),
                     headers.toArray(Header[]::new));
         }

@@ -19,6 +19,8 @@ final class DeadLetterSender {
     private final SharePartitionHandle handle;
     private final SharePartition partition;
     private final DeliveryContext context;
+    private DeadLetterBatch.Size size = DeadLetterBatch.Size.MANY;
+    private boolean keyed;
     private boolean sending;
     private long pauseMs;
     private long retryAtMs = Long.MAX_VALUE;
@@ -64,7 +66,7 @@ final class DeadLetterSender {
                 origin,
                 failed,
                 log,
-                context.deadLetters().maxBatchBytes(topic),
+                new DeadLetterBatch.Form(context.deadLetters().maxBatchBytes(topic), size, keyed),
                 context.clock().millis());
         if (batch.isEmpty()) {
             retryAtMs = nowMs + BACKOFF.firstMs();
@@ -84,16 +86,34 @@ final class DeadLetterSender {
 
     void answered(SharePartitionActor.LettersAnswered answer, long nowMs) {
         sending = false;
+        long letters = answer.covered().stream().mapToLong(Run::size).sum();
+        if (tryAnotherForm(answer.error(), letters)) {
+            return;
+        }
+        size = DeadLetterBatch.Size.MANY;
         if (answer.error() != Errors.NONE) {
             failed(answer.topic(), "it answers " + answer.error(), nowMs);
             return;
         }
-        long letters = answer.covered().stream().mapToLong(Run::size).sum();
         written += letters;
         context.counters().add(ShareCounters.Event.DEAD_LETTER, letters);
         pauseMs = 0;
         stall = Optional.empty();
         partition.buried(answer.covered(), answer.load(), nowMs);
+    }
+
+    /** Returns whether other letters may pass where these were refused. */
+    private boolean tryAnotherForm(Errors error, long letters) {
+        boolean tooLarge = error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE;
+        if (tooLarge && size != DeadLetterBatch.Size.BARE) {
+            size = letters > 1 ? DeadLetterBatch.Size.ONE : DeadLetterBatch.Size.BARE;
+            return true;
+        }
+        if (error == Errors.INVALID_RECORD && !keyed) {
+            keyed = true;
+            return true;
+        }
+        return false;
     }
 
     private void failed(String topic, String why, long nowMs) {

@@ -189,6 +189,7 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
                 partition.tally(),
                 letters.written(),
                 partition.stall().or(letters::stall).or(fetches::stall),
+                partition.stall().isPresent() || (letters.stall().isPresent() && partition.isFull()),
                 ended));
         if (ended) {
             handle.replica.unlisten(listener);

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.delivery.state.Acknowledgement;
 import io.ottla.coordinators.delivery.state.DeliveryTally;
 import io.ottla.coordinators.delivery.state.Receipt;
@@ -28,10 +29,11 @@ public final class SharePartitionHandle {
     long taken;
 
     private volatile @Nullable ActorRef<SharePartitionActor.Command> actor;
-    private volatile Shown shown = new Shown(Optional.empty(), 0, Optional.empty(), false);
+    private volatile Shown shown = new Shown(Optional.empty(), 0, Optional.empty(), false, false);
 
-    /** What the actor last published. */
-    record Shown(Optional<DeliveryTally> tally, long deadLetters, Optional<Stall> stall, boolean ended) {}
+    /** What the actor last published. With {@code blocked}, the stall keeps it from delivering. */
+    record Shown(
+            Optional<DeliveryTally> tally, long deadLetters, Optional<Stall> stall, boolean blocked, boolean ended) {}
 
     SharePartitionHandle(SharePartitionId id, PartitionHandle replica, int leaderEpoch) {
         this.id = id;
@@ -47,6 +49,14 @@ public final class SharePartitionHandle {
     /** Answers when the state is loaded, and is known not to have been reset since. */
     public void confirm(Reply<Receipt> reply) {
         tell(new SharePartitionActor.Confirm(reply));
+    }
+
+    /** Why it cannot deliver, once that has lasted for longer than a failover. */
+    public Optional<String> blockage() {
+        Shown now = shown;
+        return now.stall()
+                .filter(stall -> now.blocked() && Uptime.ms() - stall.sinceMs() >= STALLED_AFTER_MS)
+                .map(Stall::reason);
     }
 
     /** A session gives the handle back. Its member loses what it holds. */

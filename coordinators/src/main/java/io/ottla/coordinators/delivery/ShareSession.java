@@ -1,6 +1,7 @@
 package io.ottla.coordinators.delivery;
 
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import java.util.ArrayList;
@@ -27,6 +28,9 @@ public final class ShareSession {
     /** The epoch of the request that closes a session. */
     public static final int CLOSE = -1;
 
+    /** Less than the time after which the REST proxy leaves an idle group. */
+    private static final long PAUSE_MS = 3_000;
+
     final String group;
     final String member;
     private final ShareDelivery delivery;
@@ -36,6 +40,7 @@ public final class ShareSession {
     private @Nullable ShareFetch pending;
     private Runnable whenEnded = () -> {};
     private int epoch = OPEN;
+    private long fetchedAtMs = Uptime.ms();
     private boolean ended;
 
     ShareSession(String group, String member, ShareDelivery delivery, Supplier<DeliveryRules> rules) {
@@ -103,6 +108,13 @@ public final class ShareSession {
             }
             return over;
         });
+    }
+
+    /** Notes a fetch, and returns whether it follows a pause. The member may then have left its group, and the group have been reset. */
+    public synchronized boolean resumes() {
+        long beforeMs = fetchedAtMs;
+        fetchedAtMs = Uptime.ms();
+        return fetchedAtMs - beforeMs > PAUSE_MS;
     }
 
     /** Notes the request's fetch, which the next request or the end of the session finishes. */

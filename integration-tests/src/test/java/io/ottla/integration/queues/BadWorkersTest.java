@@ -80,6 +80,64 @@ class BadWorkersTest extends QueueNode {
         await().atMost(TestQueue.PATIENCE).until(queue::progress, List.of(100L, 0L)::equals);
     }
 
+    @Test
+    void recordsThatDoNotFitOrLackAKeyStillGetTheirLetters() throws Exception {
+        admin.createTopics(List.of(new NewTopic("dlq.large", 1, (short) 1)
+                        .configs(Map.of(
+                                "errors.deadletterqueue.group.enable", "true",
+                                "cleanup.policy", "compact",
+                                "max.message.bytes", "5000"))))
+                .all()
+                .get();
+        TestQueue queue = queue(
+                        "large",
+                        LONG_LOCK,
+                        "errors.deadletterqueue.topic.name=dlq.large",
+                        "errors.deadletterqueue.copy.record.enable=true")
+                .startingAt(0);
+        cluster.send("large", null, "x".repeat(6_000));
+        try (var producer = queue.producer(Map.of("compression.type", "zstd", "max.request.size", 30 << 20))) {
+            producer.send(new ProducerRecord<>("large", "huge", "x".repeat(17 << 20)))
+                    .get();
+        }
+        cluster.send("large", "small", "x");
+        try (RawWorker worker = queue.rawWorker()) {
+            assertThat(worker.fetch(3)).containsExactly("0-2/1");
+            assertThat(worker.acknowledge(0, 2, AcknowledgeType.REJECT.id)).isEqualTo(Errors.NONE);
+        }
+
+        var letters = cluster.awaitRecords("dlq.large", 3);
+
+        assertThat(letters.stream()
+                        .map(letter -> letter.key() + " "
+                                + (letter.value() == null ? "-" : letter.value().length())))
+                .containsExactly("large-0-0 -", "large-0-1 -", "small 1");
+        assertThat(letters.get(0).headers().lastHeader("__dlq.errors.message").value())
+                .asString(StandardCharsets.UTF_8)
+                .endsWith("too large to be copied.");
+    }
+
+    @Test
+    void aPartitionThatIsFullOfUnsentLettersDoesNotLookEmpty() throws Exception {
+        TestQueue queue = queue(
+                        "jammed",
+                        LONG_LOCK,
+                        "errors.deadletterqueue.topic.name=dlq.jammed",
+                        "share.partition.max.record.locks=100")
+                .fill(100)
+                .startingAt(0);
+        try (RawWorker worker = queue.rawWorker()) {
+            assertThat(worker.fetch(100)).containsExactly("0-99/1");
+            worker.acknowledge(0, 99, AcknowledgeType.REJECT.id);
+            queue.fill(1);
+
+            await().atMost(TestQueue.PATIENCE)
+                    .untilAsserted(() -> assertThat(
+                                    RawWorker.ranges((ShareFetchResponseData) worker.call(worker.request(1, 100))))
+                            .containsExactly("OFFSET_NOT_AVAILABLE"));
+        }
+    }
+
     private static void awaitInReadiness(String reason) {
         await().atMost(TestQueue.PATIENCE)
                 .untilAsserted(() -> assertThat(new RestClient(cluster.httpUrl())

@@ -32,8 +32,7 @@ class QueuesPageIT {
                 .replace("127.0.0.1:8080", http);
         Files.writeString(folder.resolve("Worker.java"), blocks(page, "java").get(0));
         String script = "cd \"$FOLDER\"\nottla() { \"$LAUNCHER\" \"$@\" --bootstrap " + kafka + "; }\n"
-                + String.join("\n", blocks(page, "sh"))
-                        .replace("group describe", "group describe --url http://" + http);
+                + String.join("\n", blocks(page, "sh"));
 
         String output = ClientProcess.command("bash", "-euo", "pipefail", "-c", script)
                 .environment("FOLDER", folder.toString())

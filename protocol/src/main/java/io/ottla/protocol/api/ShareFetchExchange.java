@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareFetchRequestData;
@@ -143,9 +144,13 @@ final class ShareFetchExchange {
         ShareFetch fetch = new ShareFetch(
                 handles(targets.stream()), new FetchBudget(demand, request.minBytes(), maxBytes, true), results -> {
                     results.forEach(this::note);
+                    if (results.isEmpty()) {
+                        targets.forEach(this::noteBlockage);
+                    }
                     countdown.came();
                 });
-        List<SharePartitionHandle> unconfirmed = handles(targets.stream().filter(ShareTarget::isNew));
+        boolean resumes = !targets.isEmpty() && session.resumes();
+        List<SharePartitionHandle> unconfirmed = handles(targets.stream().filter(target -> resumes || target.isNew()));
         if (request.maxWaitMs() <= 0) {
             fetch.expire();
         } else {
@@ -178,6 +183,16 @@ final class ShareFetchExchange {
                                 .setFirstOffset(range.first())
                                 .setLastOffset(range.last())
                                 .setDeliveryCount((short) range.deliveryCount())));
+    }
+
+    /** An empty answer would say that the queue is empty. Clients try again after this error. */
+    private void noteBlockage(ShareTarget target) {
+        Optional.ofNullable(target.handle())
+                .flatMap(SharePartitionHandle::blockage)
+                .ifPresent(reason -> Objects.requireNonNull(parts.get(target.id()))
+                        .answer()
+                        .setErrorCode(Errors.OFFSET_NOT_AVAILABLE.code())
+                        .setErrorMessage(reason));
     }
 
     private void answer() {

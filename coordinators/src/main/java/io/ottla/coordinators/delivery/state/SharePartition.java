@@ -111,6 +111,7 @@ public final class SharePartition {
         records = new InFlight(unset ? host.resetOffset() : state.startOffset(), state.batches());
         stateEpoch = state.stateEpoch();
         firstChange = unset ? sync.changed(nowMs) : 0;
+        sync.holdAnswers();
     }
 
     /** Ends it for good, and refuses who waits. */
@@ -225,7 +226,7 @@ public final class SharePartition {
                     end == Errors.NONE
                             ? new Receipt(
                                     Errors.INVALID_RECORD_STATE,
-                                    "The partition has a new leader, and the member's locks have ended.")
+                                    "The member's locks have ended, because the partition has a new leader or the group was reset.")
                             : Receipt.of(end));
             return;
         }
@@ -310,6 +311,11 @@ public final class SharePartition {
     /** Whether it may be forgotten: nothing is left to store, and no dead letter is owed. */
     public boolean isSettled() {
         return records == null || (sync.isSettled() && failed().isEmpty());
+    }
+
+    /** Whether the limit of records in flight keeps it from delivering. */
+    public boolean isFull() {
+        return records != null && records.next(host.rules().maxInFlight()) < 0;
     }
 
     /** Its records, counted; empty while its state is not loaded. */

@@ -59,6 +59,14 @@ final class StateSync {
         }
     }
 
+    /** Those who wait also wait for the changes that came after them. */
+    void holdAnswers() {
+        for (int left = waiting.size(); left > 0; left--) {
+            Waiter waiter = waiting.remove();
+            waiting.add(new Waiter(version, waiter.untilMs(), waiter.reply()));
+        }
+    }
+
     /** The version to send now, if a call is due. */
     OptionalLong takeCall(long nowMs) {
         if (isSettled() || nowMs < nextCallAtMs) {

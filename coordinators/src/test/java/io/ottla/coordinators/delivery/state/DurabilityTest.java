@@ -62,6 +62,17 @@ class DurabilityTest {
     }
 
     @Test
+    void aNewGroupIsConfirmedOnlyWhenItCanDeliver() {
+        TestQueue fresh = new TestQueue(StoredState.UNSET);
+        fresh.partition.confirm(fresh.receipts::add, 0);
+
+        fresh.answerOneCall();
+        assertThat(fresh.receipts).isEmpty();
+        fresh.answerOneCall();
+        assertThat(fresh.receipts).containsExactly(Receipt.STORED);
+    }
+
+    @Test
     void withoutItsCoordinatorItDeliversNothingAndSaysWhy() {
         queue.fetch("a", 10, false);
         accept(0);
