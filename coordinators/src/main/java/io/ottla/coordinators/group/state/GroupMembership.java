@@ -30,6 +30,11 @@ interface GroupMembership {
     /** Whether this offset may be, by a committer who has passed {@link #checkCommit}. */
     Errors checkOffset(GroupCommand.CommitOffsets commit, OffsetToCommit offset);
 
+    /** Whether an offset that passed {@link #checkOffset} is of a deleted topic. It is not stored, as if the deletion had come later. */
+    default boolean isObsolete(GroupCommand.CommitOffsets commit, OffsetToCommit offset) {
+        return false;
+    }
+
     /** Whether this member may ask for offsets. */
     Errors checkFetch(GroupCommand.FetchOffsets fetch);
 

@@ -45,10 +45,10 @@ final class OffsetRequests {
             Errors ofOffset = offset.metadata().length() > limits.maxOffsetMetadataChars()
                     ? Errors.OFFSET_METADATA_TOO_LARGE
                     : members.checkOffset(commit, offset);
-            if (ofOffset == Errors.NONE) {
-                out.write(record(commit, offset, now.wallMs()));
-            } else {
+            if (ofOffset != Errors.NONE) {
                 refused.put(offset.partition(), ofOffset);
+            } else if (!members.isObsolete(commit, offset)) {
+                out.write(record(commit, offset, now.wallMs()));
             }
         }
         out.answer(commit.reply(), new OffsetsAnswer(Errors.NONE, refused), OffsetsAnswer::failed);

@@ -109,6 +109,10 @@ final class StreamsMembership implements SeparateMembership {
     @Override
     public Errors checkOffset(GroupCommand.CommitOffsets commit, OffsetToCommit offset) {
         Optional<TaskAssignment> member = group.assignment(commit.memberId());
+        if (commit.producer().isPresent() && isObsolete(commit, offset)) {
+            // A transaction must not commit its results without all its offsets.
+            return stale(commit);
+        }
         if (member.isEmpty() || commit.generationId() == member.get().memberEpoch()) {
             return Errors.NONE;
         }
@@ -117,6 +121,12 @@ final class StreamsMembership implements SeparateMembership {
                 .map(subtopology -> new Task(subtopology, offset.partition().partition()))
                 .anyMatch(task -> member.get().since().getOrDefault(task, Integer.MAX_VALUE) <= commit.generationId());
         return ran ? Errors.NONE : stale(commit);
+    }
+
+    @Override
+    public boolean isObsolete(GroupCommand.CommitOffsets commit, OffsetToCommit offset) {
+        return group.assignment(commit.memberId()).isPresent()
+                && group.wasReplacedSince(offset.partition().topic(), commit.generationId());
     }
 
     private static Errors stale(GroupCommand.CommitOffsets commit) {

@@ -229,6 +229,22 @@ class StreamsGroupTest {
     }
 
     @Test
+    void offsetsOfADeletedTopicAreNotCommittedToItsSuccessor() {
+        app.beat("a", 0).accepted();
+        app.topics = app.topics.without("lines");
+        assertThat(app.beat("a", 2).owning(ALL).accepted().tasks()).contains(Tasks.NONE);
+        app.topics = app.topics.with("lines", 2);
+
+        assertThat(commit("a", 2, LINES_0, false)).isEqualTo(Errors.NONE);
+        assertThat(fetch("a", 2).offsets()).isEmpty();
+        assertThat(commit("a", 2, LINES_0, true)).isEqualTo(Errors.ILLEGAL_GENERATION);
+
+        int epoch = app.beat("a", 2).owning(Tasks.NONE).accepted().memberEpoch();
+        commit("a", epoch, LINES_0, false);
+        assertThat(fetch("a", epoch).offsets()).containsOnlyKeys(LINES_0);
+    }
+
+    @Test
     void takesOverTheOffsetsOfAnEmptyGroupAndIsDeletedWithThem() {
         commit("", -1, LINES_0, false);
         app.beat("a", 0).accepted();

@@ -41,6 +41,7 @@ public final class StreamsGroup {
     long delayedUntilMs = Long.MIN_VALUE;
 
     private final MetadataWatch metadata = new MetadataWatch();
+    private final ReplacedTopics replaced = new ReplacedTopics();
     private @Nullable Layout layout;
     private @Nullable String state;
     private boolean exists;
@@ -100,6 +101,12 @@ public final class StreamsGroup {
                 .map(Topology.Subtopology::id);
     }
 
+    /** Whether a member in this epoch may still have offsets of an earlier topic of this name. */
+    public boolean wasReplacedSince(String topic, int memberEpoch) {
+        Layout unused = layout();
+        return replaced.wasDeletedSince(topic, memberEpoch);
+    }
+
     /** Changes the group as a committed record says. */
     public void replay(StreamsRecord record) {
         state = null;
@@ -111,6 +118,7 @@ public final class StreamsGroup {
         } else if (record instanceof StreamsRecord.TopologySet set) {
             topology = set.value().orElse(Topology.NONE);
             layout = null;
+            replaced.look(topology.topics(), context.topics().get(), epoch());
         } else if (record instanceof StreamsRecord.Joined member) {
             replayMember(member);
         } else if (record instanceof StreamsRecord.Targeted target) {
@@ -146,6 +154,7 @@ public final class StreamsGroup {
         TopicsView topics = context.topics().get();
         if (layout == null || !metadata.hasSeen(topics)) {
             metadata.saw(topics);
+            replaced.look(topology.topics(), topics, epoch());
             layout = Layout.of(topology, topics);
         }
         return layout;
