@@ -18,6 +18,7 @@ import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -190,13 +191,37 @@ class LinkTest {
         awaitStartOffset(EAST, jobs, 3);
     }
 
+    @Test
+    void aShareGroupDoesNotSkipAPartitionInWhichItHasAcknowledgedNothing() {
+        mirror("fresh");
+        result(EAST.admin
+                .createPartitions(Map.of("fresh", NewPartitions.increaseTo(2)))
+                .all());
+        result(EAST.admin
+                .alterShareGroupOffsets("fresh", Map.of(new TopicPartition("fresh", 0), 1L))
+                .all());
+        soon(() -> assertThat(
+                        WEST.send("GET", "/kafka/v3/clusters/-/links/fresh", "").body())
+                .contains("no start offset of fresh in fresh-1"));
+
+        var earliest =
+                new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
+        result(EAST.admin
+                .incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.GROUP, "fresh"), List.of(earliest)))
+                .all());
+
+        awaitStartOffset(WEST, new TopicPartition("fresh", 1), 0);
+    }
+
     private static void awaitStartOffset(Side side, TopicPartition partition, long offset) {
         String group = partition.topic();
         soon(() -> assertThat(result(side.admin
                                 .listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
                                 .partitionsToOffsetInfo(group))
-                        .get(partition)
-                        .startOffset())
+                        .get(partition))
+                .isNotNull()
+                .extracting(SharePartitionOffsetInfo::startOffset)
                 .isEqualTo(offset));
     }
 

@@ -21,6 +21,7 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 
@@ -31,6 +32,8 @@ import org.apache.kafka.common.errors.UnknownMemberIdException;
  * @param shares the names of the share groups
  */
 record GroupKinds(Set<String> shares) {
+    static final String RESET_POLICY = "share.auto.offset.reset";
+
     static GroupKinds of(Collection<GroupListing> groups) {
         return new GroupKinds(groups.stream()
                 .filter(group -> group.type().equals(Optional.of(GroupType.SHARE)))
@@ -77,19 +80,50 @@ record GroupKinds(Set<String> shares) {
             Answers<String, Map<TopicPartition, OffsetAndMetadata>> found,
             LinkAdmin cluster,
             Collection<String> groups) {
+        var listed = listShares(cluster, groups);
+        listed.values().forEach((group, offsets) -> found.values().put(group, starts(offsets)));
+        found.failures().putAll(listed.failures());
+        return found;
+    }
+
+    private Answers<String, Map<TopicPartition, SharePartitionOffsetInfo>> listShares(
+            LinkAdmin cluster, Collection<String> groups) {
         Map<String, ListShareGroupOffsetsSpec> request = new HashMap<>();
         groups.stream().filter(shares::contains).forEach(group -> request.put(group, new ListShareGroupOffsetsSpec()));
+        Map<String, KafkaFuture<Map<TopicPartition, SharePartitionOffsetInfo>>> futures = new HashMap<>();
         if (!request.isEmpty() && servesShareGroups(cluster)) {
             var listed = cluster.admin().listShareGroupOffsets(request);
-            Map<String, KafkaFuture<Map<TopicPartition, OffsetAndMetadata>>> futures = new HashMap<>();
-            request.keySet()
-                    .forEach(group -> futures.put(
-                            group, listed.partitionsToOffsetInfo(group).thenApply(GroupKinds::starts)));
-            var starts = Answers.of(futures);
-            found.values().putAll(starts.values());
-            found.failures().putAll(starts.failures());
+            request.keySet().forEach(group -> futures.put(group, listed.partitionsToOffsetInfo(group)));
         }
-        return found;
+        return Answers.of(futures);
+    }
+
+    /** For each share group, those of these partitions in which it has no start offset although it works on their topics. */
+    Map<String, List<TopicPartition>> unstarted(
+            LinkAdmin cluster, Collection<String> groups, List<TopicPartition> partitions) {
+        Map<String, List<TopicPartition>> unstarted = new HashMap<>();
+        listShares(cluster, groups).values().forEach((group, listed) -> {
+            Set<String> topics = topicsOf(Stream.of(listed.keySet()));
+            unstarted.put(
+                    group,
+                    partitions.stream()
+                            .filter(one -> topics.contains(one.topic()) && listed.get(one) == null)
+                            .toList());
+        });
+        unstarted.values().removeIf(List::isEmpty);
+        return unstarted;
+    }
+
+    /** Those of these share groups that are known to begin with a partition's first record. */
+    static Set<String> startingEarliest(LinkAdmin cluster, Collection<String> groups) {
+        var resources = groups.stream()
+                .map(group -> new ConfigResource(ConfigResource.Type.GROUP, group))
+                .toList();
+        return Answers.of(cluster.admin().describeConfigs(resources).values()).values().entrySet().stream()
+                .filter(entry -> entry.getValue().entries().stream()
+                        .anyMatch(setting -> setting.name().equals(RESET_POLICY) && "earliest".equals(setting.value())))
+                .map(entry -> entry.getKey().name())
+                .collect(Collectors.toSet());
     }
 
     private static boolean servesShareGroups(LinkAdmin cluster) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -102,6 +103,11 @@ final class GroupSync {
         var originals =
                 occasion == Occasion.LAST ? kinds.stable(source, groups, partitions) : kinds.committed(source, groups);
         var read = only(originals.values(), Set.copyOf(partitions));
+        var unstarted = kinds.unstarted(source, groups, partitions);
+        startEarliest(source, unstarted, read);
+        warnings.unstarted(unstarted.entrySet().stream()
+                .map(entry -> entry.getKey() + " in " + named(entry.getValue()))
+                .collect(Collectors.toSet()));
         var due = read;
         if (occasion == Occasion.ROUND && settings.holdsOffsetsBack() && !read.isEmpty()) {
             due = release(source, settings, all, read, problems);
@@ -130,6 +136,20 @@ final class GroupSync {
         var unused = ends.all();
         result(listed.all());
         previous.retain(Set.copyOf(groups), Set.copyOf(MirrorTopic.namesOf(all)));
+    }
+
+    /** Kafka shows no start offset before the first acknowledgement, and the group's reset policy is not copied. */
+    private static void startEarliest(
+            LinkAdmin source,
+            Map<String, List<TopicPartition>> unstarted,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> read) {
+        if (!unstarted.isEmpty()) {
+            for (String group : GroupKinds.startingEarliest(source, unstarted.keySet())) {
+                var offsets = read.computeIfAbsent(group, name -> new HashMap<>());
+                Objects.requireNonNull(unstarted.remove(group))
+                        .forEach(partition -> offsets.putIfAbsent(partition, new OffsetAndMetadata(0)));
+            }
+        }
     }
 
     private static Map<String, Map<TopicPartition, OffsetAndMetadata>> only(
@@ -232,7 +252,7 @@ final class GroupSync {
         return commits.failures();
     }
 
-    private static String named(Collection<?> things) {
+    static String named(Collection<?> things) {
         return things.stream().limit(NAMED).map(Object::toString).collect(Collectors.joining(", "))
                 + (things.size() > NAMED ? " and others" : "");
     }

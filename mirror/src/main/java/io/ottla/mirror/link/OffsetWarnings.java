@@ -21,6 +21,7 @@ final class OffsetWarnings {
 
     private final Map<String, String> reasonsByTopic = new HashMap<>();
     private final Set<String> examined = new HashSet<>();
+    private Set<String> unstarted = Set.of();
     private boolean groupsHidden;
     private boolean sharesUnserved;
 
@@ -45,6 +46,11 @@ final class OffsetWarnings {
         sharesUnserved = unserved;
     }
 
+    /** The share groups that lack a start offset at the source, each with the partitions. */
+    void unstarted(Set<String> groups) {
+        unstarted = groups;
+    }
+
     /** A round has compared the offsets in all partitions of these topics. */
     void examined(Collection<String> topics) {
         examined.addAll(topics);
@@ -67,6 +73,12 @@ final class OffsetWarnings {
         examined.clear();
         if ((groupsHidden || sharesUnserved) && !linked.isEmpty()) {
             warnings.put(GroupSync.SUBJECT, groupsHidden ? NO_GROUPS : NO_SHARE_GROUPS);
+        }
+        if (!unstarted.isEmpty() && !linked.isEmpty()) {
+            warnings.put(
+                    "share groups",
+                    "the source has no start offset of " + GroupSync.named(unstarted) + ", so after a move "
+                            + GroupKinds.RESET_POLICY + " of this cluster decides where the workers begin");
         }
         return warnings;
     }
