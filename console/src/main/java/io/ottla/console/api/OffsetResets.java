@@ -1,6 +1,7 @@
 package io.ottla.console.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.clients.admin.StreamsTopics;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
@@ -66,7 +67,11 @@ record OffsetResets(Backend backend) {
         Map<TopicPartition, Long> committed = group.committed();
         Set<String> warnings = new LinkedHashSet<>();
         Map<TopicPartition, Long> targets = new HashMap<>();
-        topics(call, committed).forEach(topic -> targets.putAll(targets(call, topic, warnings)));
+        Set<String> internal = group.internalTopics();
+        if (!internal.isEmpty()) {
+            warnings.add(StreamsTopics.RESET_WARNING);
+        }
+        topics(call, committed, internal).forEach(topic -> targets.putAll(targets(call, topic, warnings)));
         if (group.describe().isEmpty()) {
             warnings.add("This group does not exist. The reset creates it as a consumer group; check the name.");
         }
@@ -80,8 +85,8 @@ record OffsetResets(Backend backend) {
         return new Plan(changes, hasMembers(group) ? ACTIVE : null, List.copyOf(warnings));
     }
 
-    /** The topic that the call names, or else all in which the group has offsets. */
-    private List<String> topics(Call call, Map<TopicPartition, Long> committed) {
+    /** The topic that the call names, or else all in which the group has offsets, except a streams group's internal ones. */
+    private List<String> topics(Call call, Map<TopicPartition, Long> committed, Set<String> internal) {
         Optional<String> named = call.query("topic").filter(topic -> !topic.isEmpty());
         if (named.isPresent()) {
             return List.of(named.get());
@@ -89,7 +94,7 @@ record OffsetResets(Backend backend) {
         List<String> all = committed.keySet().stream()
                 .map(TopicPartition::topic)
                 .distinct()
-                .filter(topic -> backend.node().hasTopic(topic))
+                .filter(topic -> backend.node().hasTopic(topic) && !internal.contains(topic))
                 .toList();
         if (all.isEmpty() || call.queryNumber("partition").isPresent()) {
             throw HttpError.of(

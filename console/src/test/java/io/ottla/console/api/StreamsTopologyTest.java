@@ -67,7 +67,7 @@ class StreamsTopologyTest {
                    "changelogs": [], "members": []},
                   {"id": "10", "sources": [], "repartition_sources": [{"name": "app-keys", "partitions": 4}],
                    "repartition_sinks": [], "changelogs": [{"name": "app-log", "partitions": 4}],
-                   "members": [{"id": "m", "client": "c", "host": "/h", "active": [1, 3], "standby": [0], "warmup": []}]}]}
+                   "members": [{"id": "m", "client": "c", "host": "h", "active": [1, 3], "standby": [0], "warmup": []}]}]}
                 """));
     }
 }

@@ -31,7 +31,7 @@ final class DeliveryOptions {
     /** One partition at its leader. Dead letters count as written since the leader last loaded the partition's state. */
     record Deliveries(
             long held,
-            long deadLettersWaiting,
+            @Nullable Long deadLettersWaiting,
             long deadLettersWritten,
             @Nullable String stall) {}
 
@@ -51,8 +51,8 @@ final class DeliveryOptions {
                                     one.path("dead_letters_waiting").asLong(),
                                     one.path("dead_letters_written").asLong(),
                                     one.path("stall").textValue())));
-            // A leader does not list a partition that no member uses.
-            Deliveries unlisted = answer.path("incomplete").asBoolean() ? null : new Deliveries(0, 0, 0, null);
+            // A leader does not list a partition that no member uses, and has not read whether letters wait there.
+            Deliveries unlisted = answer.path("incomplete").asBoolean() ? null : new Deliveries(0, null, 0, null);
             return partition -> Optional.ofNullable(known.getOrDefault(partition, unlisted));
         } catch (CommandFailure | UsageError failure) {
             console.err().println("Held records, waiting dead letters and stalls are unknown: " + failure.getMessage());

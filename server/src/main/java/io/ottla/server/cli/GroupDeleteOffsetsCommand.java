@@ -49,7 +49,7 @@ final class GroupDeleteOffsetsCommand implements Callable<Integer> {
                     admin, group, Groups.existing(cluster, admin, group).isShared());
             Map<TopicPartition, OffsetAndMetadata> lost = chosen(selection, positions.offsets());
             positions.check(Set.of(), lost.keySet());
-            Table table = new Table("TOPIC", "PARTITION", "COMMITTED");
+            Table table = new Table("TOPIC", "PARTITION", positions.shared() ? "START" : "COMMITTED");
             lost.forEach((partition, commit) -> table.row(partition.topic(), partition.partition(), commit.offset()));
             table.print(console.out());
             confirmation.require(

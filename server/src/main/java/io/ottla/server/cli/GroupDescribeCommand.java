@@ -1,10 +1,13 @@
 package io.ottla.server.cli;
 
 import io.ottla.clients.admin.DescribedGroup;
+import io.ottla.clients.admin.StreamsTopics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,6 +43,9 @@ final class GroupDescribeCommand implements Callable<Integer> {
             List<GroupReport> groups = new ArrayList<>();
             for (String name : names) {
                 DescribedGroup group = Groups.existing(cluster, admin, name);
+                if (group.state().equals("NotReady")) {
+                    console.err().println(whyNotReady(admin, group));
+                }
                 groups.add(GroupReport.of(
                         admin,
                         group,
@@ -50,5 +56,18 @@ final class GroupDescribeCommand implements Callable<Integer> {
             output.print(console.out(), groups, out -> groups.forEach(group -> group.print(out)));
         }
         return 0;
+    }
+
+    private static String whyNotReady(Admin admin, DescribedGroup group) {
+        StreamsTopics topics = StreamsTopics.of(admin, group);
+        Set<String> existing = Await.result(admin.listTopics().names());
+        List<String> missing = Stream.concat(topics.sources().stream(), topics.internal().stream())
+                .filter(topic -> !existing.contains(topic))
+                .toList();
+        return "Group '" + group.id() + "' runs no tasks. "
+                + (missing.isEmpty()
+                        ? "The partition counts of its topics may not fit together; its members log the cause."
+                        : "These topics are missing or hidden from you: " + String.join(", ", missing)
+                                + ". Its members need the right to create internal topics.");
     }
 }

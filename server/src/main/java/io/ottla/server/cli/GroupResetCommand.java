@@ -1,10 +1,13 @@
 package io.ottla.server.cli;
 
+import io.ottla.clients.admin.DescribedGroup;
 import io.ottla.clients.admin.GroupPositions;
+import io.ottla.clients.admin.StreamsTopics;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.LocalDateTime;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +44,9 @@ final class GroupResetCommand implements Callable<Integer> {
             description = "A topic, or some of its partitions, as T:0,2. May be repeated.")
     private List<String> topics = List.of();
 
-    @Option(names = "--all-topics", description = "All topics in which the group has offsets.")
+    @Option(
+            names = "--all-topics",
+            description = "All topics in which the group has offsets, except a streams group's internal ones.")
     private boolean allTopics;
 
     @Option(names = "--share", description = "If the group does not exist, create a share group.")
@@ -82,7 +87,12 @@ final class GroupResetCommand implements Callable<Integer> {
                 .toList();
         try (Admin admin = cluster.admin()) {
             GroupPositions positions = Groups.ofIdle(admin, group, shared);
-            Map<TopicPartition, OffsetAndMetadata> committed = positions.offsets();
+            Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>(positions.offsets());
+            Set<String> internal = DescribedGroup.find(admin, group)
+                    .map(found -> StreamsTopics.of(admin, found).internal())
+                    .orElse(Set.of());
+            // The input that is read again fills the repartition topics anew.
+            committed.keySet().removeIf(partition -> internal.contains(partition.topic()));
             List<Move> moves =
                     plan(admin, partitions(admin, allTopics ? topicsOf(committed) : selections), target, positions);
             if (execute) {
@@ -90,6 +100,9 @@ final class GroupResetCommand implements Callable<Integer> {
                 positions.change(admin, offsets(moves), Set.of());
             }
             output.print(console.out(), moves, out -> print(out, moves, positions.shared()));
+            if (!internal.isEmpty()) {
+                console.err().println(StreamsTopics.RESET_WARNING);
+            }
         }
         return 0;
     }

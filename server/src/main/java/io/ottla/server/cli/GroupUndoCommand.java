@@ -63,7 +63,7 @@ final class GroupUndoCommand implements Callable<Integer> {
                             positions.offset(was.topicPartition()),
                             was.committedOffset()))
                     .toList();
-            output.print(console.out(), moves, out -> print(out, moves));
+            output.print(console.out(), moves, out -> print(out, moves, positions.shared()));
         }
         return 0;
     }
@@ -80,8 +80,8 @@ final class GroupUndoCommand implements Callable<Integer> {
         positions.change(admin, had, hadNone);
     }
 
-    private void print(PrintStream out, List<Move> moves) {
-        Table table = new Table("TOPIC", "PARTITION", "COMMITTED", "NEW");
+    private void print(PrintStream out, List<Move> moves, boolean ofShareGroup) {
+        Table table = new Table("TOPIC", "PARTITION", ofShareGroup ? "START" : "COMMITTED", "NEW");
         moves.forEach(move -> table.row(
                 move.topic(), move.partition(), Words.orDash(move.committedOffset()), Words.orDash(move.newOffset())));
         table.print(out);

@@ -165,6 +165,42 @@ class GroupKindsTest {
         run(0, "group delete counter");
     }
 
+    @Test
+    void aStreamsGroupNamesAMissingTopicAndAResetSparesItsRepartitionTopic() {
+        fill("orders", 1);
+        fill("shop-x-repartition", 1);
+        run(
+                0,
+                "group reset shop --topic orders --topic shop-x-repartition --to-latest --execute --undo-file "
+                        + folder.resolve("shop.json"));
+        var topology = new StreamsGroupHeartbeatRequestData.Topology()
+                .setSubtopologies(List.of(
+                        new StreamsGroupHeartbeatRequestData.Subtopology()
+                                .setSubtopologyId("0")
+                                .setSourceTopics(List.of("orders", "absent"))
+                                .setRepartitionSinkTopics(List.of("shop-x-repartition")),
+                        new StreamsGroupHeartbeatRequestData.Subtopology()
+                                .setSubtopologyId("1")
+                                .setRepartitionSourceTopics(List.of(new StreamsGroupHeartbeatRequestData.TopicInfo()
+                                        .setName("shop-x-repartition")))));
+        send(heartbeat(0)
+                .setGroupId("shop")
+                .setTopology(topology)
+                .setProcessId("p")
+                .setRebalanceTimeoutMs(60_000)
+                .setActiveTasks(List.of())
+                .setStandbyTasks(List.of())
+                .setWarmupTasks(List.of()));
+        assertThat(describe("shop")).contains("hidden from you: absent.");
+
+        send(heartbeat(-1).setGroupId("shop"));
+
+        assertThat(run(0, "group reset shop --all-topics --to-earliest"))
+                .contains("orders", "keeps its stores")
+                .doesNotContain("shop-x-repartition");
+        run(0, "group delete shop");
+    }
+
     private static StreamsGroupHeartbeatRequestData heartbeat(int epoch) {
         return new StreamsGroupHeartbeatRequestData()
                 .setGroupId("counter")

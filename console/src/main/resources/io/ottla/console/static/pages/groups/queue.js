@@ -5,9 +5,10 @@ import { column } from '../../widgets/table.js';
 
 const MAX_STALLS = 3;
 
-/** A leader lists only the partitions in use, so the others count as 0 unless a node did not answer. */
+/** A leader lists only the partitions in use, so the others count as 0. Only their waiting letters are unknown. */
 function count(deliveries, field, rows) {
-  if (!deliveries || (deliveries.incomplete && rows.length === 0)) return '–';
+  const unknown = deliveries?.incomplete || (field === 'dead_letters_waiting' && deliveries?.dead_letters);
+  if (!deliveries || (unknown && rows.length === 0)) return '–';
   return formatCount(rows.reduce((sum, row) => sum + row[field], 0));
 }
 

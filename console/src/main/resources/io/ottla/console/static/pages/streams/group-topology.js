@@ -13,7 +13,10 @@ const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Drops the ending of an internal topic, and the filling of a name that the library has generated. */
 const shortName = (name) =>
-  name.replace(/-(repartition|changelog)$/, '').replace(/^K(?:STREAM|TABLE)-(.+?)(?:-STATE-STORE)?(-\d{10})/, '$1$2');
+  name
+    .replace(/-(repartition|changelog)$/, '')
+    .replace('-SUBSCRIPTION-', '-')
+    .replace(/^K(?:STREAM|TABLE)-(.+?)(?:-STATE-STORE)?(-\d{10})/, '$1$2');
 
 function topicNode(group, type, kind, { name, partitions: count }, successors = []) {
   const own = kind !== 'source' && name.startsWith(`${group}-`);

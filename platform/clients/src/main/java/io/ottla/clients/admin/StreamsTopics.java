@@ -1,0 +1,33 @@
+package io.ottla.clients.admin;
+
+import io.ottla.clients.KafkaResults;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.StreamsGroupDescription;
+import org.apache.kafka.common.GroupType;
+
+/** The topics of a streams group's topology. Other groups have none. */
+public record StreamsTopics(Set<String> sources, Set<String> internal) {
+    /** What a reset of a streams group leaves alone. */
+    public static final String RESET_WARNING =
+            "The application keeps its stores and internal topics, so records that it reads again count again.";
+
+    /** Asks the cluster. Blocks. */
+    public static StreamsTopics of(Admin admin, DescribedGroup group) {
+        StreamsTopics topics = new StreamsTopics(new TreeSet<>(), new TreeSet<>());
+        if (group.type() == GroupType.STREAMS) {
+            StreamsGroupDescription found = Objects.requireNonNull(KafkaResults.result(
+                            admin.describeStreamsGroups(List.of(group.id())).all())
+                    .get(group.id()));
+            found.subtopologies().forEach(part -> {
+                topics.sources.addAll(part.sourceTopics());
+                topics.internal.addAll(part.repartitionSourceTopics().keySet());
+                topics.internal.addAll(part.stateChangelogTopics().keySet());
+            });
+        }
+        return topics;
+    }
+}
