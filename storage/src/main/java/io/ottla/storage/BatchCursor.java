@@ -89,6 +89,10 @@ final class BatchCursor {
         return BatchHeader.leaderEpoch(window, header());
     }
 
+    int recordCount() throws IOException {
+        return BatchHeader.recordCount(window, header());
+    }
+
     long producerId() throws IOException {
         return BatchHeader.producerId(window, header());
     }

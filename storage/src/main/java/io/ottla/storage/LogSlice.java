@@ -108,17 +108,27 @@ public final class LogSlice {
 
     /** Copies as much as fits, from the range's start. Returns the bytes copied: fewer than both sizes only where the log was cut meanwhile. */
     public int copyTo(ByteBuffer target) {
+        return copyTo(target, position, length);
+    }
+
+    /** The bytes of one of its batches. Waits for the disk. */
+    public ByteBuffer copyOf(SlicedBatch batch) {
+        ByteBuffer bytes = ByteBuffer.allocate(batch.size());
+        copyTo(bytes, position + batch.position(), batch.size());
+        return bytes.flip();
+    }
+
+    private int copyTo(ByteBuffer target, long from, int bytes) {
         if (file == null) {
             return 0;
         }
         int limit = target.limit();
-        target.limit(Math.min(limit, target.position() + length));
+        target.limit(Math.min(limit, target.position() + bytes));
         try {
-            return Io.readUpTo(file.channel(), target, position);
+            return Io.readUpTo(file.channel(), target, from);
         } catch (IOException failure) {
             throw new StorageException(
-                    "segment " + segmentBaseOffset() + ": reading " + length + " bytes at position " + position
-                            + " failed",
+                    "segment " + segmentBaseOffset() + ": reading " + bytes + " bytes at position " + from + " failed",
                     failure);
         } finally {
             target.limit(limit);
@@ -141,6 +151,7 @@ public final class LogSlice {
                 SlicedBatch batch = new SlicedBatch(
                         cursor.baseOffset(),
                         cursor.lastOffset(),
+                        cursor.recordCount(),
                         cursor.producerId(),
                         cursor.isTransactional(),
                         cursor.isControl(),

@@ -9,8 +9,14 @@ package io.ottla.storage;
 public record SlicedBatch(
         long baseOffset,
         long lastOffset,
+        int recordCount,
         long producerId,
         boolean transactional,
         boolean control,
         int position,
-        int size) {}
+        int size) {
+    /** Whether some of its offsets have no record, as after compaction. */
+    public boolean hasHoles() {
+        return recordCount <= lastOffset - baseOffset;
+    }
+}

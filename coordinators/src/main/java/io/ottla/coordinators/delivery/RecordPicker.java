@@ -78,7 +78,7 @@ final class RecordPicker {
                     rules.committedOnly() && !read.slice().isEmpty()
                             ? log.abortedTransactions(selection.nextOffset(), read.slice(), end)
                             : Optional.of(List.of());
-            if (aborted.isEmpty() || !pick.scan(aborted.get())) {
+            if (aborted.isEmpty() || !pick.scan(aborted.get(), budget.demand().exact())) {
                 return Result.AGAIN;
             }
             return deliver(fetch, budget, pick);
@@ -117,9 +117,13 @@ final class RecordPicker {
         }
 
         /** Offers the batches to the selection. Returns false if the log was cut meanwhile. */
-        boolean scan(List<AbortedTransaction> aborted) {
+        boolean scan(List<AbortedTransaction> aborted, boolean exact) {
             slice.visitBatches(batch -> {
-                if (selection.offer(batch.baseOffset(), batch.lastOffset(), !isAborted(batch, aborted))) {
+                boolean deliverable = !isAborted(batch, aborted);
+                boolean chosen = exact && deliverable && batch.hasHoles()
+                        ? CompactedBatch.offer(selection, batch, slice.copyOf(batch))
+                        : selection.offer(batch.baseOffset(), batch.lastOffset(), deliverable);
+                if (chosen) {
                     from = from < 0 ? batch.position() : from;
                     to = batch.position() + batch.size();
                 }

@@ -22,6 +22,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
@@ -38,7 +39,7 @@ class BadWorkersTest extends QueueNode {
 
     @BeforeAll
     static void startNode() {
-        start(SmallClusters.builder());
+        start(SmallClusters.builder().set("log.cleaner.backoff.ms", "200"));
     }
 
     @Test
@@ -135,6 +136,40 @@ class BadWorkersTest extends QueueNode {
                     .untilAsserted(() -> assertThat(
                                     RawWorker.ranges((ShareFetchResponseData) worker.call(worker.request(1, 100))))
                             .containsExactly("OFFSET_NOT_AVAILABLE"));
+        }
+    }
+
+    @Test
+    void offsetsThatCompactionRemovedDoNotCountTowardsAFetchsLimit() throws Exception {
+        admin.createTopics(List.of(new NewTopic("holes", 1, (short) 1)
+                        .configs(Map.of(
+                                "cleanup.policy",
+                                "compact",
+                                "max.compaction.lag.ms",
+                                "100",
+                                "min.cleanable.dirty.ratio",
+                                "0"))))
+                .all()
+                .get();
+        Uuid id = admin.describeTopics(List.of("holes"))
+                .allTopicNames()
+                .get()
+                .get("holes")
+                .topicId();
+        TestQueue queue = new TestQueue(cluster, admin, "holes", id).startingAt(0);
+        try (var producer =
+                queue.producer(Map.of("linger.ms", 10_000, "batch.size", 500_000, "compression.type", "lz4"))) {
+            IntStream.range(0, 1_000)
+                    .forEach(i -> producer.send(new ProducerRecord<>("holes", i < 600 ? "a" : "b", "x")));
+        }
+        await().atMost(TestQueue.PATIENCE).pollInterval(Duration.ofMillis(300)).until(() -> {
+            cluster.send("holes", "c", "x");
+            return cluster.awaitRecords("holes", 1).get(0).offset() == 599;
+        });
+
+        try (RawWorker worker = queue.rawWorker()) {
+            assertThat(worker.fetch(1)).containsExactly("599-599/1");
+            assertThat(worker.fetch(1)).containsExactly("999-999/1");
         }
     }
 

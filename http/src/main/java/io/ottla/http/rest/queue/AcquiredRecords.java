@@ -39,7 +39,6 @@ final class AcquiredRecords implements AutoCloseable {
     private CloseableIterator<Record> inBatch = CloseableIterator.wrap(Collections.emptyIterator());
     private int range;
     private long nextOffset;
-    private long hole;
 
     /** The verdicts are on acquired offsets that hold no record, as after compaction, and on released ones. */
     AcquiredRecords(String topic, ShareFetchResponseData.PartitionData answer, Consumer<Verdict> verdicts) {
@@ -56,7 +55,7 @@ final class AcquiredRecords implements AutoCloseable {
         while (!ranges.isEmpty() && nextOffset <= ranges.get(ranges.size() - 1).lastOffset()) {
             if (batch != null && inBatch.hasNext()) {
                 Record record = inBatch.next();
-                skipTo(record.offset());
+                settle(record.offset(), Verdict::gap);
                 if (range < ranges.size()
                         && record.offset() >= ranges.get(range).firstOffset()) {
                     nextOffset = record.offset() + 1;
@@ -65,7 +64,6 @@ final class AcquiredRecords implements AutoCloseable {
             } else if (batches.hasNext()) {
                 open(batches.next());
             } else {
-                skipTo(batch == null ? 0 : batch.nextOffset());
                 settle(Long.MAX_VALUE, Verdict::gap);
             }
         }
@@ -80,16 +78,6 @@ final class AcquiredRecords implements AutoCloseable {
             inBatch = records.streamingIterator(
                     BufferSupplier.NO_CACHING, Math.max(MAX_RECORD_BYTES, next.sizeInBytes()));
         }
-    }
-
-    private void skipTo(long offset) {
-        settle(offset, Verdict::gap);
-        hole = range < ranges.size() ? 0 : Math.max(0, offset - nextOffset);
-    }
-
-    /** How many offsets after the acquired ones are known to hold no record. */
-    long hole() {
-        return hole;
     }
 
     /** Gives back the records that were not read. */

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.message.ShareFetchResponseData;
@@ -30,10 +29,6 @@ final class Fetched implements AutoCloseable {
     private final Deque<AcquiredRecords> partitions = new ArrayDeque<>();
     private final boolean acquired;
     private @Nullable ConsumerRecord<byte[], byte[]> ahead;
-    private Optional<Hole> hole = Optional.empty();
-
-    /** So many of a partition's next offsets hold no record. */
-    record Hole(int partition, long offsets) {}
 
     Fetched(MemberContext member, Verdicts verdicts, ShareFetchResponseData response) {
         this.member = member;
@@ -79,11 +74,7 @@ final class Fetched implements AutoCloseable {
 
     private @Nullable ConsumerRecord<byte[], byte[]> read(AcquiredRecords records) {
         try {
-            ConsumerRecord<byte[], byte[]> record = records.next();
-            if (record == null && records.hole() > 0) {
-                hole = Optional.of(new Hole(records.partition, records.hole()));
-            }
-            return record;
+            return records.next();
         } catch (KafkaException unreadable) {
             log.warn(
                     "share group {} cannot read a batch of {}-{}: {}",
@@ -95,10 +86,6 @@ final class Fetched implements AutoCloseable {
             // The locks expire, and at the delivery limit the records count as failed.
             return null;
         }
-    }
-
-    Optional<Hole> hole() {
-        return hole;
     }
 
     /** Gives back what is left. It costs each record a delivery. */

@@ -4,7 +4,6 @@ import io.ottla.clients.BrokerConnection;
 import io.ottla.http.rest.queue.state.Pace;
 import io.ottla.web.endpoint.HttpError;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class LeaderSession {
     private static final int TIMEOUT_MS = 20_000;
     private static final int MAX_BYTES = 1 << 20;
-    private static final int MAX_HOLE = 2_000;
 
     /** The acquire mode that gives no more records than were asked for (KIP-1206). */
     private static final byte RECORD_LIMIT = 1;
@@ -100,16 +98,9 @@ final class LeaderSession {
         }
     }
 
-    /**
-     * Acquires at most so many records. {@code done} always runs, also if the fetch fails. An offset without a record counts at the
-     * leader, so a fetch that meets a known hole asks that partition alone, and for more.
-     */
-    void fetch(Set<Integer> led, int wanted, int waitMs, Runnable done) {
+    /** Acquires at most so many records. {@code done} always runs, also if the fetch fails. */
+    void fetch(Set<Integer> partitions, int maxRecords, int waitMs, Runnable done) {
         fetching = waitMs > 0 ? Fetching.WAITING : Fetching.BRIEFLY;
-        Optional<Fetched.Hole> hole = fetched.hole().filter(found -> led.contains(found.partition()));
-        Set<Integer> partitions = hole.map(found -> Set.of(found.partition())).orElse(led);
-        int maxRecords = wanted
-                + hole.map(found -> (int) Math.min(MAX_HOLE, found.offsets())).orElse(0);
         var request = naming(partitions)
                 .setGroupId(member.queue().group())
                 .setMemberId(member.memberId())
@@ -131,7 +122,7 @@ final class LeaderSession {
                     ShareFetchResponseData data = response.data();
                     if (goesOn(data.errorCode(), data.errorMessage())) {
                         fetched = new Fetched(member, verdicts, data);
-                        setPace(waitMs, epoch == nextAfterThis && partitions.equals(led));
+                        setPace(waitMs, epoch == nextAfterThis);
                     }
                     done.run();
                 },

@@ -43,14 +43,6 @@ class AcquiredRecordsTest {
     }
 
     @Test
-    void tellsHowManyOffsetsWithoutARecordFollow() {
-        AcquiredRecords acquired = acquired(range(1, 1, 1), 1, 0, 700);
-
-        assertThat(acquired.next()).isNull();
-        assertThat(acquired.hole()).isEqualTo(698);
-    }
-
-    @Test
     void releasesWhatWasNotRead() {
         AcquiredRecords acquired = acquired(range(0, 2, 1), 1, 0, 1, 2);
 
