@@ -120,7 +120,8 @@ final class RecordPicker {
         boolean scan(List<AbortedTransaction> aborted, boolean exact) {
             slice.visitBatches(batch -> {
                 boolean deliverable = !isAborted(batch, aborted);
-                boolean chosen = exact && deliverable && batch.hasHoles()
+                boolean byRecord = exact && deliverable && batch.hasHoles();
+                boolean chosen = byRecord
                         ? CompactedBatch.offer(selection, batch, slice.copyOf(batch))
                         : selection.offer(batch.baseOffset(), batch.lastOffset(), deliverable);
                 if (chosen) {
