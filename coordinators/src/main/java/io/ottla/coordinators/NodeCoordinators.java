@@ -78,5 +78,6 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
     public void topicsDeleted(Set<String> topics) {
         groups.onTopicsDeleted(topics);
         shares.states().onTopicsDeleted();
+        shares.topicCounters().forget(topics);
     }
 }

@@ -102,6 +102,8 @@ final class NodeBeans implements AutoCloseable {
                 metrics.traffic().topicCount(),
                 metrics.byRequestName().size(),
                 Broker.of(node).shares().counters().count(ShareCounters.Event.LOAD),
+                Broker.of(node).shares().topicCounters().size(),
+                Broker.of(node).shares().groupCounters().size(),
                 Broker.of(node).shares().stats().size());
     }
 

@@ -74,7 +74,7 @@ final class DeadLetterSender {
         }
         sending = true;
         int load = partition.loads();
-        context.counters().add(ShareCounters.Event.DEAD_LETTER_WRITE, 1);
+        context.count(handle.id.group(), ShareCounters.Event.DEAD_LETTER_WRITE, 1);
         context.deadLetters()
                 .append(
                         topic,
@@ -96,7 +96,7 @@ final class DeadLetterSender {
             return;
         }
         written += letters;
-        context.counters().add(ShareCounters.Event.DEAD_LETTER, letters);
+        context.count(handle.id.group(), ShareCounters.Event.DEAD_LETTER, letters);
         pauseMs = 0;
         stall = Optional.empty();
         partition.buried(answer.covered(), answer.load(), nowMs);
@@ -117,7 +117,7 @@ final class DeadLetterSender {
     }
 
     private void failed(String topic, String why, long nowMs) {
-        context.counters().add(ShareCounters.Event.FAILED_DEAD_LETTER_WRITE, 1);
+        context.count(handle.id.group(), ShareCounters.Event.FAILED_DEAD_LETTER_WRITE, 1);
         pauseMs = BACKOFF.nextMs(pauseMs);
         retryAtMs = nowMs + pauseMs;
         stall = Optional.of(new Stall(

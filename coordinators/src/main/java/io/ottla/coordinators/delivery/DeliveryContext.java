@@ -13,7 +13,18 @@ import java.util.function.Supplier;
 
 /** What the share partitions of a node have in common. */
 record DeliveryContext(
-        OutboundContext node, ShareStates states, DeadLetterQueues deadLetters, ShareCounters counters, Clock clock) {
+        OutboundContext node,
+        ShareStates states,
+        DeadLetterQueues deadLetters,
+        ShareCounters counters,
+        NamedCounters groupCounters,
+        Clock clock) {
+    /** Counts events for the node and for a group. */
+    void count(String group, ShareCounters.Event event, long count) {
+        counters.add(event, count);
+        groupCounters.of(group).add(event, count);
+    }
+
     /** The rules of a group, as they are at each call. */
     Supplier<DeliveryRules> rules(String group) {
         Supplier<DeliveryRules> with = new SettingsOfGroup<>(

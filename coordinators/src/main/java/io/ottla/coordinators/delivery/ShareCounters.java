@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the share partitions and sessions of a node have done since it started. Thread-safe. */
+/** Counts what is done for share groups: on the whole node, or for one topic, group or share partition. Thread-safe. */
 public final class ShareCounters {
     /** What is counted. */
     public enum Event {
@@ -17,6 +17,8 @@ public final class ShareCounters {
         SESSION_EVICTION,
         /** A record was delivered; once for each delivery. */
         DELIVERED_RECORD,
+        /** A fetch has acquired records in a share partition. */
+        ACQUISITION,
         /** A record's lock has expired. */
         LOCK_TIMEOUT,
         /** A share partition has loaded its state. */

@@ -18,6 +18,7 @@ public final class ShareDelivery implements WarningSource {
     private final DeliveryContext context;
     private final RemoteShares remote;
     private final Map<Key, ShareSession> sessions = new ConcurrentHashMap<>();
+    private final NamedCounters topicCounters = new NamedCounters();
 
     private record Key(String group, String member) {}
 
@@ -25,7 +26,12 @@ public final class ShareDelivery implements WarningSource {
     public ShareDelivery(CoordinationContext node, ShareStates states, RemoteShares remote) {
         this.remote = remote;
         this.context = new DeliveryContext(
-                node.node(), states, new DeadLetterQueues(node, remote), new ShareCounters(), node.clock());
+                node.node(),
+                states,
+                new DeadLetterQueues(node, remote),
+                new ShareCounters(),
+                new NamedCounters(),
+                node.clock());
         this.partitions = new SharePartitions(context);
     }
 
@@ -68,6 +74,16 @@ public final class ShareDelivery implements WarningSource {
     /** What has happened since the node started. */
     public ShareCounters counters() {
         return context.counters();
+    }
+
+    /** The fetches and acknowledgements of each topic. */
+    public NamedCounters topicCounters() {
+        return topicCounters;
+    }
+
+    /** The dead letters of each group. */
+    public NamedCounters groupCounters() {
+        return context.groupCounters();
     }
 
     /** How many sessions there are. */

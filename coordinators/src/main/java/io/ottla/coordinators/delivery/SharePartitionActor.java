@@ -246,6 +246,13 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         @Override
         public void locksExpired(long records) {
             shared.counters().add(ShareCounters.Event.LOCK_TIMEOUT, records);
+            handle.counters.add(ShareCounters.Event.LOCK_TIMEOUT, records);
+        }
+
+        @Override
+        public void acquired(long records) {
+            handle.counters.add(ShareCounters.Event.ACQUISITION, 1);
+            handle.counters.add(ShareCounters.Event.DELIVERED_RECORD, records);
         }
     }
 }

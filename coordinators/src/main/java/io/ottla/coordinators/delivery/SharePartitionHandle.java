@@ -24,6 +24,7 @@ public final class SharePartitionHandle {
     final SharePartitionId id;
     final PartitionHandle replica;
     final int leaderEpoch;
+    final ShareCounters counters = new ShareCounters();
 
     /** How many sessions have taken it; guarded by {@link SharePartitions}. */
     long taken;
@@ -89,7 +90,7 @@ public final class SharePartitionHandle {
                 .filter(found -> nowMs - found.sinceMs() >= STALLED_AFTER_MS)
                 .or(() -> now.tally().flatMap(tally -> beyondLog(tally, view.log(), nowMs)));
         return Optional.of(new SharePartitionStats(
-                id.group(), replica.id().topicPartition(), now.tally(), lag, now.deadLetters(), stall));
+                id.group(), replica.id().topicPartition(), now.tally(), lag, now.deadLetters(), stall, counters));
     }
 
     /** It follows an unclean election, or a reset to an offset that does not exist yet. */

@@ -12,6 +12,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param lag the records below the high watermark that are neither acknowledged nor archived; 0 while the state is not loaded
  * @param deadLetters how many it has written since its state was loaded
  * @param stall present if it has stood still for some seconds
+ * @param counters its acquisitions, delivered records and lock timeouts
  */
 public record SharePartitionStats(
         String group,
@@ -19,4 +20,5 @@ public record SharePartitionStats(
         Optional<DeliveryTally> tally,
         long lag,
         long deadLetters,
-        Optional<Stall> stall) {}
+        Optional<Stall> stall,
+        ShareCounters counters) {}

@@ -16,6 +16,7 @@ import io.ottla.coordinators.runtime.Coordinators;
 import io.ottla.coordinators.runtime.EntityList;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -31,6 +32,7 @@ public final class GroupCoordinators {
     public static final int MAX_GROUP_ID_CHARS = 10_000;
 
     private final Coordinators coordinators;
+    private final RebalanceCounts rebalances = new RebalanceCounts();
 
     /**
      * The coordinators of a node; they begin their work with {@link #onElected}.
@@ -54,7 +56,7 @@ public final class GroupCoordinators {
                 "group-coordinators",
                 nodeId,
                 Topic.GROUP_METADATA_TOPIC_NAME,
-                leaderEpoch -> GroupKind.from(settings.get(), surroundings, others, batchLimit),
+                leaderEpoch -> GroupKind.from(settings.get(), surroundings, others, rebalances, batchLimit),
                 metadata,
                 diskReads,
                 clock);
@@ -84,6 +86,11 @@ public final class GroupCoordinators {
     /** Lists the groups of all shards of this node. */
     public void list(Reply<GroupList> reply) {
         coordinators.list(list -> reply.complete(groups(list)));
+    }
+
+    /** The rebalances on this node by {@link GroupListing#kind}: completed ones of classic groups, and new epochs of the others. */
+    public Map<String, Long> rebalances() {
+        return rebalances.byKind();
     }
 
     private static GroupList groups(EntityList list) {

@@ -1,20 +1,23 @@
 package io.ottla.coordinators.group;
 
 import io.ottla.coordinators.group.state.Group;
+import io.ottla.coordinators.group.state.GroupListing;
 import io.ottla.coordinators.group.state.GroupPhase;
 import io.ottla.coordinators.runtime.EntityJournal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the turning points in a group's life to the log. */
+/** Writes the turning points in a group's life to the log, and counts its rebalances. */
 final class GroupJournal implements EntityJournal {
     private static final Logger LOG = LoggerFactory.getLogger(GroupJournal.class);
 
     private final Group group;
+    private final RebalanceCounts rebalances;
     private String state;
     private int epoch;
 
-    GroupJournal(Group group) {
+    GroupJournal(Group group, RebalanceCounts rebalances) {
+        this.rebalances = rebalances;
         this.group = group;
         this.state = group.state();
         this.epoch = group.generationId();
@@ -25,6 +28,10 @@ final class GroupJournal implements EntityJournal {
         String now = group.state();
         if (now.equals(state) && group.generationId() == epoch) {
             return;
+        }
+        String kind = group.listing().kind();
+        if (kind.equals(GroupListing.CLASSIC) ? now.equals(GroupPhase.STABLE.label()) : group.generationId() > epoch) {
+            rebalances.add(kind);
         }
         state = now;
         epoch = group.generationId();

@@ -33,6 +33,7 @@ record GroupKind(
         GroupLimits limits,
         ConsumerSurroundings surroundings,
         SeparateContexts others,
+        RebalanceCounts rebalances,
         IntSupplier batchLimit,
         Duration writeTimeout,
         Duration expiryInterval)
@@ -41,6 +42,7 @@ record GroupKind(
             BrokerSettings settings,
             ConsumerSurroundings surroundings,
             SeparateContexts others,
+            RebalanceCounts rebalances,
             IntSupplier batchLimit) {
         GroupLimits limits = new GroupLimits(
                 settings.getInt("group.min.session.timeout.ms"),
@@ -54,6 +56,7 @@ record GroupKind(
                 limits,
                 surroundings,
                 others,
+                rebalances,
                 batchLimit,
                 Duration.ofMillis(settings.getInt("offsets.commit.timeout.ms")),
                 Duration.ofMillis(settings.getLong("offsets.retention.check.interval.ms")));
@@ -76,7 +79,7 @@ record GroupKind(
 
     @Override
     public EntityJournal journal(Entity entity) {
-        return new GroupJournal((Group) entity);
+        return new GroupJournal((Group) entity, rebalances);
     }
 
     @Override

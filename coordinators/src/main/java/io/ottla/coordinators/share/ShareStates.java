@@ -37,6 +37,7 @@ public final class ShareStates {
     private final RemoteShares remote;
     private final Coordinators coordinators;
     private final AtomicBoolean creatingTopic = new AtomicBoolean();
+    private final StateWrites writes = new StateWrites();
 
     /** Starts the node's share coordinators; they begin their work with {@link #onElected}. */
     public ShareStates(CoordinationContext context, RemoteShares remote) {
@@ -71,10 +72,16 @@ public final class ShareStates {
                 .flatMap(topic -> topic.partition(id.partition()))
                 .isPresent();
         if (exists || request instanceof StateRequest.Delete) {
-            coordinators.tell(new StateCommand.Call(request, reply));
+            coordinators.tell(new StateCommand.Call(
+                    request, request instanceof StateRequest.Write ? writes.timed(reply) : reply));
         } else {
             reply.complete(StateAnswer.of(Errors.UNKNOWN_TOPIC_OR_PARTITION));
         }
+    }
+
+    /** The writes that this node's coordinators have accepted. */
+    public StateWrites writes() {
+        return writes;
     }
 
     /** Sends a request to its coordinator, once. */

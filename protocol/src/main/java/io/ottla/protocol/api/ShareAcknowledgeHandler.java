@@ -114,9 +114,9 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                     .partitions()
                     .add(answer);
         });
-        if (answers.values().stream().anyMatch(answer -> answer.errorCode() != Errors.NONE.code())) {
-            broker.shares().counters().add(ShareCounters.Event.FAILED_ACKNOWLEDGE, 1);
-        }
+        ShareTopicCount count = new ShareTopicCount();
+        answers.forEach((target, answer) -> count.note(target, answer.errorCode()));
+        count.countAcknowledgement(broker.shares());
         ShareAcknowledgeResponseData response = new ShareAcknowledgeResponseData();
         response.responses().addAll(topics.values());
         hints.forEachBroker(

@@ -3,7 +3,6 @@ package io.ottla.protocol.api;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.delivery.Delivered;
 import io.ottla.coordinators.delivery.FetchBudget;
-import io.ottla.coordinators.delivery.ShareCounters;
 import io.ottla.coordinators.delivery.ShareFetch;
 import io.ottla.coordinators.delivery.SharePartitionHandle;
 import io.ottla.coordinators.delivery.ShareSession;
@@ -200,12 +199,17 @@ final class ShareFetchExchange {
         LeaderHints hints = new LeaderHints(now.image(), true);
         Map<Uuid, ShareFetchableTopicResponse> topics = new LinkedHashMap<>();
         long bytes = 0;
-        boolean failed = false;
+        ShareTopicCount fetched = new ShareTopicCount();
+        ShareTopicCount acknowledged = new ShareTopicCount();
         for (Part part : parts.values()) {
             PartitionData answer = part.answer();
             bytes += answer.records().sizeInBytes();
-            failed |= answer.errorCode() != Errors.NONE.code();
-            if (named.containsKey(part.target().id())
+            fetched.note(part.target(), answer.errorCode());
+            ShareVerdicts verdicts = named.get(part.target().id());
+            if (verdicts != null && !verdicts.isEmpty()) {
+                acknowledged.note(part.target(), answer.acknowledgeErrorCode());
+            }
+            if (verdicts != null
                     || answer.errorCode() != Errors.NONE.code()
                     || !answer.acquiredRecords().isEmpty()) {
                 finish(part, hints);
@@ -215,7 +219,8 @@ final class ShareFetchExchange {
                         .add(answer);
             }
         }
-        broker.shares().counters().add(ShareCounters.Event.FAILED_FETCH, failed ? 1 : 0);
+        fetched.countFetch(broker.shares());
+        acknowledged.countCarriedAcknowledgement(broker.shares());
         context.quota().chargeFetch(bytes);
         ShareFetchResponseData response = new ShareFetchResponseData().setAcquisitionLockTimeoutMs(session.lockMs());
         response.responses().addAll(topics.values());

@@ -48,11 +48,11 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
         }
         // Some clients commit -1 to say that they have no position, and a share group has none before its first fetch.
         commits.removeIf(commit -> commit.offset() < 0);
-        return new Groups(listed.map(GroupStats::countByState), members, withLag(commits));
+        return new Groups(listed.map(this::countByState), members, withLag(commits));
     }
 
     Optional<GroupCounts> counts() {
-        return list(Deadline.after(TIMEOUT)).map(GroupStats::countByState);
+        return list(Deadline.after(TIMEOUT)).map(this::countByState);
     }
 
     private Optional<List<GroupListing>> list(Deadline deadline) {
@@ -78,7 +78,7 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
     }
 
     /** In the consumer protocol, Assigning counts as PreparingRebalance and Reconciling as CompletingRebalance. */
-    private static GroupCounts countByState(List<GroupListing> groups) {
+    private GroupCounts countByState(List<GroupListing> groups) {
         Map<String, Long> counts = countByState(groups, Set.of(GroupListing.CLASSIC, GroupListing.CONSUMER));
         Map<String, Integer> byProtocol = new HashMap<>(Map.of(GroupListing.CLASSIC, 0));
         Map<String, Map<String, Integer>> byState = new HashMap<>();
@@ -96,7 +96,8 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
                         + count(counts, ConsumerPhase.RECONCILING.label()),
                 count(counts, GroupPhase.DEAD.label()),
                 byProtocol,
-                byState);
+                byState,
+                broker.groups().rebalances());
     }
 
     private static Map<String, Long> countByState(List<GroupListing> groups, Set<String> kinds) {

@@ -77,6 +77,7 @@ class GroupKindsTest {
                 .contains(
                         "kafka_consumergroup_lag{consumergroup=\"workers\",partition=\"0\",topic=\"jobs\"} 4.0",
                         "kafka_server_sharepartitionmetrics_inflightmessagecount{group=\"workers\",partition=\"0\",topic=\"jobs\"} 3.0",
+                        "kafka_server_sharepartitionmetrics_inflightbatchmessagecount_sum{group=\"workers\",partition=\"0\",topic=\"jobs\"} 3.0",
                         "ottla_share_records_held{group=\"workers\",partition=\"0\",topic=\"jobs\"} 2.0"));
 
         say("workers", receipts.get(0), "reject");
@@ -93,7 +94,14 @@ class GroupKindsTest {
         assertThat(get("/metrics"))
                 .contains(
                         "kafka_server_sharegroupmetrics_deadletterqueuerecordcount_count 1.0",
-                        "kafka_server_sharegroupmetrics_recordacknowledgements_total{acktype=\"Reject\"} 1.0");
+                        "kafka_server_sharegroupmetrics_deadletterqueuerecordcount_count{group=\"workers\"} 1.0",
+                        "kafka_server_brokertopicmetrics_totalshareacknowledgementrequests_total{topic=\"jobs\"} 2.0",
+                        "kafka_server_brokertopicmetrics_failedshareacknowledgementrequests_total{topic=\"jobs\"} 0.0",
+                        "kafka_server_sharegroupmetrics_recordacknowledgements_total{acktype=\"Reject\"} 1.0")
+                .containsPattern("totalsharefetchrequests_total\\{topic=\"jobs\"} [1-9]")
+                .containsPattern("share_coordinator_metrics_write_total [1-9]")
+                .containsPattern("share_coordinator_metrics_write_latency_avg \\d")
+                .containsPattern("share_group_rebalance_count [1-9]");
     }
 
     @Test
@@ -153,7 +161,8 @@ class GroupKindsTest {
                 .contains(
                         "kafka_consumergroup_members{consumergroup=\"counter\"} 1.0",
                         "kafka_consumergroup_lag{consumergroup=\"counter\",partition=\"0\",topic=\"words\"} 5.0",
-                        "kafka_server_group_coordinator_metrics_group_count{protocol=\"streams\"} 1.0"));
+                        "kafka_server_group_coordinator_metrics_group_count{protocol=\"streams\"} 1.0")
+                .containsPattern("streams_group_rebalance_count [1-9]"));
         assertThat(get("/console/api/group/topology?group=counter"))
                 .contains("\"sources\":[\"words\"]", "\"active\":[0]");
         assertThat(run(1, "group reset counter --all-topics --to-latest")).contains("with 1 member");

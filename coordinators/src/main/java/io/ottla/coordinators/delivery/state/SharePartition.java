@@ -47,6 +47,9 @@ public final class SharePartition {
 
         /** Members have lost so many records, because their locks have expired. */
         default void locksExpired(long records) {}
+
+        /** A fetch has acquired so many records. */
+        default void acquired(long records) {}
     }
 
     /** A share partition that begins by loading its state. */
@@ -176,6 +179,7 @@ public final class SharePartition {
                     new Acquired(run.first(), run.last(), run.standing().deliveryCount() + 1));
             nextExpiryMs = Math.min(nextExpiryMs, untilMs);
         }
+        host.acquired(selection.size());
         return acquired;
     }
 

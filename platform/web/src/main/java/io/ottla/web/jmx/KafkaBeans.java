@@ -201,5 +201,13 @@ record KafkaBeans(BrokerStats stats, SeriesLimits limits, Sample sample) {
                         ofProtocol.forEach((state, count) -> states.computeIfAbsent(state, unused -> new HashMap<>())
                                 .put(protocol + "-group-count", (long) count)));
         states.forEach((state, attributes) -> sample.bean(type + "state=" + state, attributes));
+        Map<String, Object> rebalances = new HashMap<>();
+        counts.rebalances().forEach((protocol, count) -> {
+            String attribute = GroupCounts.rebalancesName(protocol);
+            rebalances.put(attribute + "-count", count.doubleValue());
+            rebalances.put(
+                    attribute + "-rate", sample.rates(type + attribute, count).oneMinute());
+        });
+        sample.bean("kafka.server:type=group-coordinator-metrics", rebalances);
     }
 }

@@ -42,9 +42,7 @@ final class Sample {
 
     /** Adds a bean with the attributes of Kafka's meters; {@code events} says what is counted. */
     Sample meter(String name, String events, long count) {
-        Rates now =
-                earlierRates.getOrDefault(name, Rates.zeroAt(earlierSeconds)).next(count, atSeconds);
-        rates.put(name, now);
+        Rates now = rates(name, count);
         return bean(
                 name,
                 Map.of(
@@ -55,6 +53,14 @@ final class Sample {
                         "FifteenMinuteRate", now.fifteenMinutes(),
                         "EventType", events,
                         "RateUnit", TimeUnit.SECONDS));
+    }
+
+    /** The rates of a count, which continue those of the same name in the earlier sample. */
+    Rates rates(String name, long count) {
+        Rates now =
+                earlierRates.getOrDefault(name, Rates.zeroAt(earlierSeconds)).next(count, atSeconds);
+        rates.put(name, now);
+        return now;
     }
 
     Set<String> names() {

@@ -265,6 +265,7 @@ public interface BrokerStats {
      *
      * @param byProtocol all groups, by {@code classic}, {@code consumer}, {@code share} and {@code streams}
      * @param byState for each protocol but the classic one, its groups by its own states
+     * @param rebalances since the node started, by protocol
      */
     record GroupCounts(
             int empty,
@@ -273,7 +274,13 @@ public interface BrokerStats {
             int completingRebalance,
             int dead,
             Map<String, Integer> byProtocol,
-            Map<String, Map<String, Integer>> byState) {
+            Map<String, Map<String, Integer>> byState,
+            Map<String, Long> rebalances) {
+        /** Kafka's name for the rebalances of a protocol, without the ending {@code -count} or {@code -rate}. */
+        public static String rebalancesName(String protocol) {
+            return protocol.equals("classic") ? "group-completed-rebalance" : protocol + "-group-rebalance";
+        }
+
         /** The sum of the five numbers. */
         public int total() {
             return empty + stable + preparingRebalance + completingRebalance + dead;

@@ -48,6 +48,11 @@ record GroupFamilies(Groups groups, SeriesLimits limits, Omissions omissions) {
                         "Groups by protocol",
                         labelled("protocol", counts.byProtocol()),
                         Integer::doubleValue);
+        counts.rebalances()
+                .forEach((protocol, count) -> families.gauge(
+                        COORDINATOR + GroupCounts.rebalancesName(protocol).replace('-', '_') + "_count",
+                        "Rebalances of groups of this protocol",
+                        count.doubleValue()));
         counts.byState()
                 .forEach((protocol, states) -> families.gauge(
                         COORDINATOR + protocol + "_group_count",

@@ -1,51 +1,27 @@
 package io.ottla.web.metrics;
 
+import io.ottla.web.metrics.ShareStats.Letters;
 import io.ottla.web.metrics.ShareStats.Partition;
+import io.ottla.web.metrics.ShareStats.Traffic;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSnapshot;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** {@code kafka.server}: ShareGroupMetrics, SharePartitionMetrics, ShareSessionCache, and the share requests of BrokerTopicMetrics. */
+/** {@code kafka.server}: ShareGroupMetrics, SharePartitionMetrics, ShareSessionCache, the share coordinator, and the share requests of BrokerTopicMetrics. */
 record ShareFamilies(ShareStats shares, SeriesLimits limits, Omissions omissions) {
     private static final String TRAFFIC = "kafka_server_brokertopicmetrics_";
     private static final String GROUPS = "kafka_server_sharegroupmetrics_";
     private static final String PARTITIONS = "kafka_server_sharepartitionmetrics_";
     private static final String SESSIONS = "kafka_server_sharesessioncache_";
+    private static final String COORDINATOR = "kafka_server_share_coordinator_metrics_";
 
     void gather(Families families) {
         Map<Labels, Long> verdicts = new LinkedHashMap<>();
         shares.verdicts().forEach((type, count) -> verdicts.put(Labels.of("acktype", type), count));
-        families.counter(
-                        TRAFFIC + "totalsharefetchrequests",
-                        "Share fetches",
-                        shares.fetches().total())
-                .counter(
-                        TRAFFIC + "failedsharefetchrequests",
-                        "Share fetches that failed",
-                        shares.fetches().failed())
-                .counter(
-                        TRAFFIC + "totalshareacknowledgementrequests",
-                        "Share acknowledgements",
-                        shares.acknowledgements().total())
-                .counter(
-                        TRAFFIC + "failedshareacknowledgementrequests",
-                        "Share acknowledgements that failed",
-                        shares.acknowledgements().failed())
-                .counter(GROUPS + "recordacknowledgements", "Records acknowledged", verdicts, Long::doubleValue)
-                .gauge(GROUPS + "deadletterqueuerecordcount_count", "Dead letters written", (double)
-                        shares.deadLetters())
-                .counter(
-                        GROUPS + "deadletterqueuetotalproducerequests",
-                        "Writes of dead letters",
-                        shares.deadLetterWrites().total())
-                .counter(
-                        GROUPS + "deadletterqueuefailedproducerequests",
-                        "Writes of dead letters that failed",
-                        shares.deadLetterWrites().failed())
+        families.counter(GROUPS + "recordacknowledgements", "Records acknowledged", verdicts, Long::doubleValue)
                 .add(loadTimes())
-                .counter(PARTITIONS + "acquisitionlocktimeout", "Records whose lock has expired", shares.lockTimeouts())
                 .gauge(
                         SESSIONS + "sharesessionscount",
                         "Open share sessions",
@@ -56,7 +32,58 @@ record ShareFamilies(ShareStats shares, SeriesLimits limits, Omissions omissions
                         SESSIONS + "sharesessionevictions",
                         "Share sessions that have ended",
                         shares.sessions().ended());
+        gatherTraffic(families);
+        gatherLetters(families);
+        gatherStateWrites(families);
         gatherPartitions(families);
+    }
+
+    private void gatherTraffic(Families families) {
+        Map<Labels, Traffic> shown =
+                withTotal(shares.traffic(), "share_topics", limits.topics(), "topic", shares.trafficByTopic());
+        families.counter(TRAFFIC + "totalsharefetchrequests", "Share fetches", shown, one ->
+                        (double) one.fetches().total())
+                .counter(TRAFFIC + "failedsharefetchrequests", "Share fetches that failed", shown, one ->
+                        (double) one.fetches().failed())
+                .counter(TRAFFIC + "totalshareacknowledgementrequests", "Share acknowledgements", shown, one ->
+                        (double) one.acknowledgements().total())
+                .counter(
+                        TRAFFIC + "failedshareacknowledgementrequests",
+                        "Share acknowledgements that failed",
+                        shown,
+                        one -> (double) one.acknowledgements().failed());
+    }
+
+    private void gatherLetters(Families families) {
+        Map<Labels, Letters> shown =
+                withTotal(shares.letters(), "share_groups", limits.groupOffsets(), "group", shares.lettersByGroup());
+        families.gauge(GROUPS + "deadletterqueuerecordcount_count", "Dead letters written", shown, Letters::records)
+                .counter(GROUPS + "deadletterqueuetotalproducerequests", "Writes of dead letters", shown, one ->
+                        (double) one.writes().total())
+                .counter(
+                        GROUPS + "deadletterqueuefailedproducerequests",
+                        "Writes of dead letters that failed",
+                        shown,
+                        one -> (double) one.writes().failed());
+    }
+
+    /** The node's total without labels, and the first of the named parts. */
+    private <T> Map<Labels, T> withTotal(T total, String kind, int limit, String label, Map<String, T> parts) {
+        Map<Labels, T> shown = new LinkedHashMap<>();
+        shown.put(Labels.EMPTY, total);
+        omissions
+                .cut(kind, limit, parts.entrySet(), Map.Entry.<String, T>comparingByKey())
+                .forEach(part -> shown.put(Labels.of(label, part.getKey()), part.getValue()));
+        return shown;
+    }
+
+    private void gatherStateWrites(Families families) {
+        ShareStats.StateWrites writes = shares.stateWrites();
+        families.counter(COORDINATOR + "write", "Writes of share partitions' states", writes.total());
+        if (!Double.isNaN(writes.meanMs())) {
+            families.gauge(COORDINATOR + "write_latency_avg", "Mean milliseconds of a recent write", writes.meanMs())
+                    .gauge(COORDINATOR + "write_latency_max", "Most milliseconds of a recent write", writes.maxMs());
+        }
     }
 
     private SummarySnapshot loadTimes() {
@@ -79,7 +106,25 @@ record ShareFamilies(ShareStats shares, SeriesLimits limits, Omissions omissions
                             "group", one.group(), "topic", one.topic(), "partition", Integer.toString(one.partition())),
                     one);
         }
-        families.gauge(
+        Map<Labels, Long> timeouts = new LinkedHashMap<>(Map.of(Labels.EMPTY, shares.lockTimeouts()));
+        SummarySnapshot.Builder sizes = SummarySnapshot.builder()
+                .name(PARTITIONS + "inflightbatchmessagecount")
+                .help("Records that one fetch has acquired");
+        shown.forEach((labels, one) -> {
+            timeouts.put(labels, one.lockTimeouts());
+            sizes.dataPoint(SummaryDataPointSnapshot.builder()
+                    .labels(labels)
+                    .count(one.acquisitions())
+                    .sum((double) one.acquiredRecords())
+                    .build());
+        });
+        families.add(sizes.build())
+                .counter(
+                        PARTITIONS + "acquisitionlocktimeout",
+                        "Records whose lock has expired",
+                        timeouts,
+                        Long::doubleValue)
+                .gauge(
                         PARTITIONS + "inflightmessagecount",
                         "Offsets from the start offset to the last one delivered",
                         shown,

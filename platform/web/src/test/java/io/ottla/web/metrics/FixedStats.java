@@ -135,7 +135,8 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
                                 "share",
                                 Map.of("Stable", 7),
                                 "streams",
-                                Map.of("NotReady", 9)))),
+                                Map.of("NotReady", 9)),
+                        Map.of("classic", 10L, "consumer", 11L, "share", 12L, "streams", 13L))),
                 Map.of("readers", 6),
                 List.of(
                         new GroupOffset("readers", "t0", 7, 901, OptionalLong.of(902)),
@@ -147,16 +148,23 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
     @Override
     public ShareStats shares() {
         return new ShareStats(
-                new ShareStats.Calls(1101, 1102),
-                new ShareStats.Calls(1103, 1104),
+                new ShareStats.Traffic(new ShareStats.Calls(1101, 1102), new ShareStats.Calls(1103, 1104)),
+                topicCount == 0
+                        ? Map.of()
+                        : Map.of(
+                                "t0",
+                                new ShareStats.Traffic(
+                                        new ShareStats.Calls(1120, 1121), new ShareStats.Calls(1122, 1123))),
                 new ShareStats.Sessions(1105, 1106, 1107),
                 Map.of("Accept", 1108L),
                 1109,
                 1110,
                 1111,
-                1112,
-                new ShareStats.Calls(1113, 1114),
-                List.of(new ShareStats.Partition("work:ers", "t0", 3, 1115, 1116, 1117, 1118, 1119, null)));
+                new ShareStats.Letters(1112, new ShareStats.Calls(1113, 1114)),
+                Map.of("work:ers", new ShareStats.Letters(1124, new ShareStats.Calls(1125, 1126))),
+                new ShareStats.StateWrites(1127, 1128, 1129),
+                List.of(new ShareStats.Partition(
+                        "work:ers", "t0", 3, 1115, 1116, 1117, 1118, 1119, 1130, 1131, 1132, null)));
     }
 
     @Override
