@@ -10,7 +10,6 @@ import io.ottla.coordinators.group.GroupCoordinators;
 import io.ottla.coordinators.group.StateJobRunner;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.ShareStateTopic;
-import io.ottla.coordinators.share.ShareStates;
 import io.ottla.coordinators.transaction.RemoteTransactions;
 import io.ottla.coordinators.transaction.TransactionCoordinators;
 import io.ottla.coordinators.transaction.TransactionMarkers;
@@ -24,9 +23,8 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
     public static NodeCoordinators create(
             CoordinationContext context, RemoteTransactions remote, RemoteShares remoteShares) {
         OutboundContext node = context.node();
-        ShareStates states = new ShareStates(context, remoteShares);
-        ShareDelivery shares = new ShareDelivery(context, states, remoteShares);
-        StateJobRunner jobs = new StateJobRunner(states);
+        ShareDelivery shares = new ShareDelivery(context, remoteShares);
+        StateJobRunner jobs = new StateJobRunner(shares.states());
         Warnings.of(node.system()).add(shares);
         Warnings.of(node.system()).add(jobs);
         GroupCoordinators groups = new GroupCoordinators(

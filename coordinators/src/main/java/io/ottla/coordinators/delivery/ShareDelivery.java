@@ -3,27 +3,38 @@ package io.ottla.coordinators.delivery;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.node.CoordinationContext;
+import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.ShareStates;
+import io.ottla.coordinators.share.state.SharePartitionId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
 
 /** The way to a node's share sessions, share partitions and share coordinators. Thread-safe. */
 public final class ShareDelivery implements WarningSource {
+    /** No member has this id. */
+    private static final String NO_MEMBER = "";
+
     final SharePartitions partitions;
     private final DeliveryContext context;
     private final RemoteShares remote;
+    private final PartitionRegistry replicas;
     private final Map<Key, ShareSession> sessions = new ConcurrentHashMap<>();
     private final NamedCounters topicCounters = new NamedCounters();
 
     private record Key(String group, String member) {}
 
-    /** The delivery of a node, which reaches other nodes by {@code remote}. It starts no thread until a member fetches. */
-    public ShareDelivery(CoordinationContext node, ShareStates states, RemoteShares remote) {
+    /** The delivery of a node, which reaches other nodes by {@code remote}. It starts no thread until a share partition has work. */
+    public ShareDelivery(CoordinationContext node, RemoteShares remote) {
+        this.replicas = node.partitions();
+        ShareStates states = new ShareStates(node, remote, this::remindLeader);
         this.remote = remote;
         this.context = new DeliveryContext(
                 node.node(),
@@ -59,6 +70,29 @@ public final class ShareDelivery implements WarningSource {
     void forget(ShareSession session) {
         sessions.remove(new Key(session.group, session.member), session);
         counters().add(ShareCounters.Event.SESSION_EVICTION, 1);
+    }
+
+    private void remindLeader(SharePartitionId id) {
+        Optional<PartitionImage> partition =
+                topicOf(id).flatMap(topic -> topic.partition(id.partition())).filter(PartitionImage::hasLeader);
+        if (partition.isPresent() && partition.get().leader() != context.node().nodeId()) {
+            remote.remind(partition.get().leader(), id);
+        } else {
+            resume(id);
+        }
+    }
+
+    /** Has a share partition write the dead letters that it owes, without any member. Does nothing unless this node leads it. */
+    public void resume(SharePartitionId id) {
+        topicOf(id)
+                .map(topic -> replicas.find(new TopicPartition(topic.name(), id.partition())))
+                .filter(replica -> replica.id().topicId().equals(id.topicId()))
+                .flatMap(replica -> partitions.take(id, replica))
+                .ifPresent(handle -> handle.confirm(receipt -> handle.leave(NO_MEMBER)));
+    }
+
+    private Optional<TopicImage> topicOf(SharePartitionId id) {
+        return context.node().metadata().image().topics().topic(id.topicId());
     }
 
     /** The stored states. */

@@ -1,6 +1,7 @@
 package io.ottla.coordinators.share;
 
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
 import java.util.Map;
@@ -14,6 +15,9 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 public interface RemoteShares {
     /** Asks a node's share coordinator. A node that cannot be reached counts as COORDINATOR_NOT_AVAILABLE. */
     void call(int node, StateRequest request, Reply<StateAnswer> reply);
+
+    /** Tells a partition's leader that the group owes dead letters there. Nothing is answered; the caller repeats it. */
+    void remind(int node, SharePartitionId id);
 
     /** Appends dead letters to a partition that the node leads, with {@code acks=all}. */
     void produce(int node, TopicPartition partition, MemoryRecords records, Reply<Errors> reply);

@@ -14,6 +14,7 @@ import io.ottla.coordinators.share.state.StateRecord;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param batchLimit the largest batch that the state topic takes now, in bytes
  */
-record ShareStateKind(MetadataCache metadata, IntSupplier batchLimit, Duration writeTimeout)
+record ShareStateKind(
+        MetadataCache metadata, IntSupplier batchLimit, Duration writeTimeout, Consumer<SharePartitionId> remindLeader)
         implements CoordinatorKind {
     private static final Duration EXPIRY_INTERVAL = Duration.ofMinutes(5);
 
@@ -45,7 +47,8 @@ record ShareStateKind(MetadataCache metadata, IntSupplier batchLimit, Duration w
     public Entity create(String id) {
         return new ShareState(
                 SharePartitionId.parse(id).orElseThrow(),
-                topic -> metadata.image().topics().topic(topic).isPresent());
+                topic -> metadata.image().topics().topic(topic).isPresent(),
+                remindLeader);
     }
 
     @Override

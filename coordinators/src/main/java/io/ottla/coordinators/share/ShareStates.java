@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The way to the stored states of share partitions, on whichever node their coordinators are. Thread-safe. */
@@ -39,8 +40,12 @@ public final class ShareStates {
     private final AtomicBoolean creatingTopic = new AtomicBoolean();
     private final StateWrites writes = new StateWrites();
 
-    /** Starts the node's share coordinators; they begin their work with {@link #onElected}. */
-    public ShareStates(CoordinationContext context, RemoteShares remote) {
+    /**
+     * Starts the node's share coordinators; they begin their work with {@link #onElected}.
+     *
+     * @param remindLeader told of a share partition that owes dead letters while its leader is silent
+     */
+    public ShareStates(CoordinationContext context, RemoteShares remote, Consumer<SharePartitionId> remindLeader) {
         this.node = context.node();
         this.controller = context.controller();
         this.remote = remote;
@@ -51,7 +56,7 @@ public final class ShareStates {
                 VitalActor.SHARE_STATES.path(),
                 node.nodeId(),
                 ShareStateTopic.NAME,
-                leaderEpoch -> new ShareStateKind(node.metadata(), batchLimit, writeTimeout),
+                leaderEpoch -> new ShareStateKind(node.metadata(), batchLimit, writeTimeout, remindLeader),
                 node.metadata(),
                 context.diskReads(),
                 context.clock());

@@ -82,6 +82,21 @@ class BadWorkersTest extends QueueNode {
     }
 
     @Test
+    void lettersThatWaitThroughARestartNeedNoMember() throws Exception {
+        TestQueue queue = queue("restarted", LONG_LOCK, "errors.deadletterqueue.topic.name=dlq.restarted")
+                .fill(1)
+                .startingAt(0);
+        queue.rejectTheFirst();
+        cluster.stopBroker(1);
+        cluster.startBroker(1);
+
+        queue.createDeadLetterTopic();
+
+        assertThat(cluster.awaitRecords("dlq.restarted", 1)).hasSize(1);
+        await().atMost(TestQueue.PATIENCE).until(queue::progress, List.of(1L, 0L)::equals);
+    }
+
+    @Test
     void recordsThatDoNotFitOrLackAKeyStillGetTheirLetters() throws Exception {
         admin.createTopics(List.of(new NewTopic("dlq.large", 1, (short) 1)
                         .configs(Map.of(

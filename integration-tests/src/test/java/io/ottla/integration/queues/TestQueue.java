@@ -31,6 +31,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -94,7 +95,22 @@ record TestQueue(OttlaCluster cluster, Admin admin, String name, Uuid topicId) {
     }
 
     RawWorker rawWorker() throws IOException {
-        return new RawWorker(cluster.bootstrapServers(), name, topicId);
+        return new RawWorker(cluster.bootstrapServers(1), name, topicId);
+    }
+
+    /** A worker rejects the record at offset 0, and leaves. */
+    void rejectTheFirst() throws IOException {
+        try (RawWorker worker = rawWorker()) {
+            assertThat(worker.fetch(1)).containsExactly("0-0/1");
+            assertThat(worker.acknowledge(0, 0, AcknowledgeType.REJECT.id)).isEqualTo(Errors.NONE);
+        }
+    }
+
+    void createDeadLetterTopic() throws Exception {
+        admin.createTopics(List.of(new NewTopic("dlq." + name, 1, (short) 1)
+                        .configs(Map.of("errors.deadletterqueue.group.enable", "true"))))
+                .all()
+                .get();
     }
 
     /** Works with one consumer until the condition holds, and returns what it was delivered. */

@@ -1,5 +1,8 @@
 package io.ottla.protocol.api;
 
+import io.ottla.actors.access.Operation;
+import io.ottla.actors.access.Resource;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.delivery.ShareCounters;
 import io.ottla.coordinators.delivery.ShareSession;
@@ -36,8 +39,18 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
     @Override
     public void handle(
             RequestContext context, ShareAcknowledgeRequestData request, Reply<ShareAcknowledgeResponseData> reply) {
-        broker.shares().counters().add(ShareCounters.Event.ACKNOWLEDGE, 1);
         ClusterView cluster = ClusterView.now(broker, access(broker, context));
+        if (isReminder(cluster, request)) {
+            context.connection().servesCluster();
+            request.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(partition -> broker.shares()
+                                    .resume(new SharePartitionId(
+                                            request.groupId(), topic.topicId(), partition.partitionIndex()))));
+            reply.complete(new ShareAcknowledgeResponseData());
+            return;
+        }
+        broker.shares().counters().add(ShareCounters.Event.ACKNOWLEDGE, 1);
         Optional<GroupError> refusal = ShareAccess.refusal(cluster, request.groupId(), request.memberId());
         Errors error;
         if (refusal.isPresent()) {
@@ -57,6 +70,16 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                     .setErrorCode(error.code())
                     .setErrorMessage(refusal.flatMap(GroupError::message).orElse(null)));
         }
+    }
+
+    /** Whether a share coordinator reminds this node of dead letters. No client sends a request without a member and a session. */
+    private static boolean isReminder(ClusterView cluster, ShareAcknowledgeRequestData request) {
+        return request.memberId() == null
+                && request.shareSessionEpoch() == ShareSession.OPEN
+                && request.groupId() != null
+                && ShareAccess.isGroupId(request.groupId())
+                && Feature.SHARE_VERSION.level(cluster.image()) > 0
+                && cluster.allows(Operation.CLUSTER_ACTION, Resource.CLUSTER);
     }
 
     private void acknowledge(

@@ -1,6 +1,7 @@
 package io.ottla.protocol.outbound;
 
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.delivery.ShareSession;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.state.DeliveryState;
 import io.ottla.coordinators.share.state.SharePartitionId;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
 import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateSummaryResponseData;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
 import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 import org.apache.kafka.common.message.WriteShareGroupStateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -37,6 +39,7 @@ final class TcpShares implements RemoteShares {
     private static final WireCodec WRITE = new WireCodec(ApiKeys.WRITE_SHARE_GROUP_STATE, (short) 1);
     private static final WireCodec DELETE = new WireCodec(ApiKeys.DELETE_SHARE_GROUP_STATE, (short) 0);
     private static final WireCodec SUMMARIZE = new WireCodec(ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY, (short) 1);
+    private static final WireCodec ACKNOWLEDGE = new WireCodec(ApiKeys.SHARE_ACKNOWLEDGE, (short) 1);
     private static final WireCodec PRODUCE = new WireCodec(ApiKeys.PRODUCE, (short) 12);
     private static final int STATE_LANE = 0;
 
@@ -181,6 +184,20 @@ final class TcpShares implements RemoteShares {
                 Errors.forCode(found.errorCode()),
                 new StoredState(found.stateEpoch(), found.leaderEpoch(), found.startOffset(), List.of()),
                 found.deliveryCompleteCount());
+    }
+
+    /** Kafka has no such request, so it is an acknowledgement of nothing by no member. */
+    @Override
+    public void remind(int node, SharePartitionId id) {
+        var topic = new ShareAcknowledgeRequestData.AcknowledgeTopic().setTopicId(id.topicId());
+        topic.partitions()
+                .add(new ShareAcknowledgeRequestData.AcknowledgePartition().setPartitionIndex(id.partition()));
+        var request = new ShareAcknowledgeRequestData()
+                .setGroupId(id.group())
+                .setMemberId(null)
+                .setShareSessionEpoch(ShareSession.OPEN);
+        request.topics().add(topic);
+        CompletionStage<?> unused = nodes.ask(node, STATE_LANE, ACKNOWLEDGE, request);
     }
 
     @Override

@@ -10,19 +10,30 @@ import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The share coordinator's entity: it stores one share partition's state, and fences leaders that are out of date. */
+/**
+ * The share coordinator's entity: it stores one share partition's state, and fences leaders that are out of date. A new leader does not
+ * know which groups owe dead letters, so the entity reminds it.
+ */
 public final class ShareState implements Entity {
+    /** A leader whose dead letters fail writes more often than this. */
+    private static final long REMIND_AFTER_MS = 3_000;
+
     private final SharePartitionId id;
     private final Predicate<Uuid> topicExists;
+    private final Consumer<SharePartitionId> remindLeader;
     private final Unlisted listing;
     private Optional<StateRecord.Snapshot> stored = Optional.empty();
+    private boolean owesLetters;
+    private long remindAtMs;
 
-    /** A share partition without state. */
-    public ShareState(SharePartitionId id, Predicate<Uuid> topicExists) {
+    /** A share partition without state. {@code remindLeader} must not block. */
+    public ShareState(SharePartitionId id, Predicate<Uuid> topicExists, Consumer<SharePartitionId> remindLeader) {
+        this.remindLeader = remindLeader;
         this.id = id;
         this.topicExists = topicExists;
         this.listing = new Unlisted(id.key());
@@ -90,6 +101,7 @@ public final class ShareState implements Entity {
         if (written.leaderEpoch() != state.leaderEpoch() || written.stateEpoch() != state.stateEpoch()) {
             return refuse(reply, Errors.FENCED_STATE_EPOCH);
         }
+        remindAtMs = now.steadyMs() + REMIND_AFTER_MS;
         long startOffset = Math.max(state.startOffset(), written.startOffset());
         StoredState next = new StoredState(
                 state.stateEpoch(),
@@ -125,21 +137,26 @@ public final class ShareState implements Entity {
     @Override
     public void replay(CoordinatorRecord record) {
         stored = ((StateRecord) record).snapshot();
+        owesLetters = state().batches().stream().anyMatch(batch -> batch.state() == DeliveryState.ARCHIVING);
     }
 
     @Override
     public Outcome onTime(Moment now) {
+        if (now.steadyMs() >= nextDeadlineMs()) {
+            remindAtMs = now.steadyMs() + REMIND_AFTER_MS;
+            remindLeader.accept(id);
+        }
         return Outcome.NOTHING;
     }
 
     @Override
     public long nextDeadlineMs() {
-        return Long.MAX_VALUE;
+        return owesLetters ? remindAtMs : Long.MAX_VALUE;
     }
 
     @Override
     public void start(Moment now) {
-        // It has no deadlines to set.
+        remindAtMs = now.steadyMs();
     }
 
     @Override

@@ -28,6 +28,23 @@ class ShareStateTest {
     }
 
     @Test
+    void remindsASilentLeaderWhileDeadLettersAreOwed() {
+        initialize(2, 10);
+        read(0);
+        state.call(new StateRequest.Write(
+                TestState.ID, new StoredState(2, 0, 10, List.of(new StateBatch(10, 10, DeliveryState.ARCHIVING, 1)))));
+
+        state.after(2_999);
+        assertThat(state.reminders).isEmpty();
+        LongStream.of(3_000, 5_999, 6_000).forEach(state::after);
+        assertThat(state.reminders).containsExactly(TestState.ID, TestState.ID);
+
+        write(2, 0, 11);
+        state.after(600_000);
+        assertThat(state.reminders).hasSize(2);
+    }
+
+    @Test
     void aReadFencesEarlierLeaders() {
         initialize(2, 10);
         read(4);

@@ -14,7 +14,8 @@ public final class TestState {
 
     private static final Moment NOW = new Moment(1_000, 1);
 
-    private final ShareState entity = new ShareState(ID, topic -> true);
+    final List<SharePartitionId> reminders = new ArrayList<>();
+    private final ShareState entity = new ShareState(ID, topic -> true, reminders::add);
     private int records;
 
     /** Decides a request. */
@@ -25,6 +26,13 @@ public final class TestState {
         records += outcome.records().size();
         outcome.answers().forEach(Answer::give);
         return answers.get(0);
+    }
+
+    /** Lets the time pass until so long after the calls. */
+    void after(long ms) {
+        if (entity.nextDeadlineMs() <= NOW.steadyMs() + ms) {
+            entity.onTime(new Moment(NOW.wallMs() + ms, NOW.steadyMs() + ms));
+        }
     }
 
     /** What is stored. */

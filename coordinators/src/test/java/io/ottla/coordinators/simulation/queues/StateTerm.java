@@ -21,7 +21,7 @@ final class StateTerm implements Turns.Host {
 
     final SimulatedLeadership leadership;
     private final QueueWorld world;
-    private final ShareState entity = new ShareState(QueueWorld.ID, topic -> true);
+    private final ShareState entity = new ShareState(QueueWorld.ID, topic -> true, id -> {});
     private final Turns turns = new Turns(entity, this, WRITE_TIMEOUT_MS);
     private final long electionEnd;
 
