@@ -60,6 +60,11 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: '{{ $value }} partitions of share groups on {{ $labels.instance }} stand still; ottla cluster health says why'}
+      - alert: OttlaUnreadyStreamsGroup
+        expr: ottla_warnings{kind="unready_streams_group"} > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: '{{ $value }} streams groups on {{ $labels.instance }} get no tasks; ottla cluster health says why'}
       - alert: OttlaRetentionFailing
         expr: ottla_warnings{kind="retention"} > 0
         for: 15m

@@ -35,6 +35,7 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
                 context.diskReads(),
                 context.clock(),
                 jobs::run);
+        Warnings.of(node.system()).add(groups.unready());
         TransactionMarkers markers = new TransactionMarkers(
                 node.nodeId(), node.metadata(), context.partitions(), groups, remote, context.clock());
         return new NodeCoordinators(

@@ -95,6 +95,11 @@ public final class WarningProblems {
                         Diagnosis.CRITICAL,
                         "A queue stands still",
                         "Remove the cause; the queue then goes on by itself.");
+            case "unready_streams_group" ->
+                new Wording(
+                        Diagnosis.WARNING,
+                        "A streams group gets no tasks",
+                        "Create or repair the topics; the group is then assigned.");
             case "flush" -> new Wording(Diagnosis.CRITICAL, "Flushing fails", "Check the disk and its free space.");
             case "retention" ->
                 new Wording(

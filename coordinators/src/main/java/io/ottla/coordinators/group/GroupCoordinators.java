@@ -33,6 +33,7 @@ public final class GroupCoordinators {
 
     private final Coordinators coordinators;
     private final RebalanceCounts rebalances = new RebalanceCounts();
+    private final UnreadyGroups unready = new UnreadyGroups();
 
     /**
      * The coordinators of a node; they begin their work with {@link #onElected}.
@@ -91,6 +92,11 @@ public final class GroupCoordinators {
     /** The rebalances on this node by {@link GroupListing#kind}: completed ones of classic groups, and new epochs of the others. */
     public Map<String, Long> rebalances() {
         return rebalances.byKind();
+    }
+
+    /** The streams groups on this node whose topics are not ready. */
+    public UnreadyGroups unready() {
+        return unready;
     }
 
     private static GroupList groups(EntityList list) {

@@ -2,6 +2,8 @@ package io.ottla.protocol.api;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.Uptime;
+import io.ottla.coordinators.group.UnreadyGroups;
 import io.ottla.coordinators.group.state.StreamsGroupCommand;
 import io.ottla.coordinators.group.state.consumer.GroupError;
 import io.ottla.coordinators.group.state.streams.StreamsAnswer;
@@ -56,7 +58,8 @@ final class StreamsGroupHeartbeatHandler
                                 .tell(new StreamsGroupCommand.Heartbeat(
                                         request.groupId(),
                                         ask,
-                                        answer -> reply.complete(response(context, ask.memberId(), answer)))));
+                                        answer -> reply.complete(
+                                                response(context, request.groupId(), ask.memberId(), answer)))));
     }
 
     private static Optional<GroupError> malformed(StreamsGroupHeartbeatRequestData request) {
@@ -69,7 +72,8 @@ final class StreamsGroupHeartbeatHandler
                 : Optional.empty();
     }
 
-    private StreamsGroupHeartbeatResponseData response(RequestContext context, String memberId, StreamsAnswer answer) {
+    private StreamsGroupHeartbeatResponseData response(
+            RequestContext context, String groupId, String memberId, StreamsAnswer answer) {
         if (answer instanceof StreamsAnswer.Refused refused) {
             return refused(refused.reason());
         }
@@ -80,16 +84,26 @@ final class StreamsGroupHeartbeatHandler
         String failures = accepted.missing().isEmpty()
                 ? ""
                 : creation.create(ClusterView.now(broker, access(broker, context)), context, accepted.missing());
+        UnreadyGroups unready = broker.groups().unready();
+        accepted.statuses().stream()
+                .filter(status -> status.kind().blocksGroup())
+                .findFirst()
+                .ifPresentOrElse(
+                        status ->
+                                unready.blocked(groupId, detail(status, failures), accepted.intervalMs(), Uptime.ms()),
+                        () -> unready.ready(groupId));
         List<Status> statuses = accepted.statuses().stream()
                 .filter(status -> status.kind() != StreamsStatus.Kind.MISSING_CLIENT_TAGS || context.version() >= 1)
-                .map(status -> new Status()
-                        .setStatusCode(status.kind().code())
-                        .setStatusDetail(clipped(status.detail()
-                                + (status.kind() == StreamsStatus.Kind.MISSING_INTERNAL_TOPICS ? failures : ""))))
+                .map(status ->
+                        new Status().setStatusCode(status.kind().code()).setStatusDetail(detail(status, failures)))
                 .toList();
         return StreamsHeartbeats.write(accepted, context.version())
                 .setMemberId(memberId)
                 .setStatus(statuses);
+    }
+
+    private static String detail(StreamsStatus status, String failures) {
+        return clipped(status.detail() + (status.kind() == StreamsStatus.Kind.MISSING_INTERNAL_TOPICS ? failures : ""));
     }
 
     private static StreamsGroupHeartbeatResponseData refused(GroupError refusal) {

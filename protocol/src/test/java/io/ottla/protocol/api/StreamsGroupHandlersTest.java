@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.time.Uptime;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
@@ -100,6 +102,33 @@ class StreamsGroupHandlersTest {
         assertThat(joined.activeTasks()).isEmpty();
         assertThat(joined.status().get(0).statusDetail())
                 .contains("forbidden (the caller lacks the right CREATE)", "wrong (", "retention.ms");
+    }
+
+    @Test
+    void warnsWithTheCauseUntilTheGroupIsReady() {
+        node.deny(Operation.CREATE, Resource.CLUSTER);
+        node.deny(Operation.CREATE, Resource.topic("forbidden"));
+
+        beat(1, joining(reading("absent")));
+        assertThat(warningsInTenSeconds()).containsExactly("group: Source topics are missing: absent");
+
+        beat(1, joining(reading("orders").setStateChangelogTopics(List.of(new TopicInfo().setName("forbidden")))));
+        assertThat(warningsInTenSeconds())
+                .singleElement()
+                .asString()
+                .contains("forbidden (the caller lacks the right CREATE)");
+
+        beat(1, joining(reading("orders")));
+        assertThat(warningsInTenSeconds()).isEmpty();
+    }
+
+    private List<String> warningsInTenSeconds() {
+        List<String> found = new ArrayList<>();
+        node.broker()
+                .groups()
+                .unready()
+                .look(Uptime.ms() + 10_000, one -> found.add(one.subject() + ": " + one.reason()));
+        return found;
     }
 
     @Test

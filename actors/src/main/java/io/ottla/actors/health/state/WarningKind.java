@@ -18,6 +18,8 @@ public enum WarningKind {
     STALLED_FOLLOWER,
     /** A share group cannot store its state, read its records or write its dead letters. */
     STALLED_QUEUE,
+    /** A streams group with members gets no tasks, because its topics are missing or do not fit. */
+    UNREADY_STREAMS_GROUP,
     /** A log, or the checkpoints of a directory, cannot be written to disk. */
     FLUSH,
     /** Expired segments or the files of deleted logs cannot be removed. */

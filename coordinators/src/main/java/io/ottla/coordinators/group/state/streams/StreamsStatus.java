@@ -23,6 +23,13 @@ public record StreamsStatus(Kind kind, String detail) {
             this.code = code;
         }
 
+        /** Whether it keeps the whole group from being ready. */
+        public boolean blocksGroup() {
+            return this == MISSING_SOURCE_TOPICS
+                    || this == INCORRECTLY_PARTITIONED_TOPICS
+                    || this == MISSING_INTERNAL_TOPICS;
+        }
+
         /** Its code in a response. */
         public byte code() {
             return (byte) code;
