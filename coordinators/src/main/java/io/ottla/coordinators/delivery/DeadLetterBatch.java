@@ -1,8 +1,10 @@
 package io.ottla.coordinators.delivery;
 
 import io.ottla.coordinators.delivery.state.DeliveryRules;
+import io.ottla.coordinators.delivery.state.LetterForm;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.Standing;
+import io.ottla.limits.RecordLimit;
 import io.ottla.storage.LogView;
 import io.ottla.storage.ReadResult;
 import java.nio.ByteBuffer;
@@ -39,36 +41,19 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
     private static final int MAX_LETTERS = 1_000;
     private static final int MAX_BYTES = 256 * 1024;
 
-    /** The largest record that is decompressed for a letter. */
-    private static final int MAX_RECORD_BYTES = 16 << 20;
-
     private static final String HEADER = "__dlq.errors.";
 
     /** Where the records have failed. */
     record Origin(String group, TopicPartition partition, DeliveryRules rules) {}
 
-    /** How much a batch holds. A topic that finds one size too large is offered the next. */
-    enum Size {
-        MANY,
-        ONE,
-        /** One letter without the record's content. */
-        BARE
-    }
-
-    /**
-     * What the dead-letter topic takes.
-     *
-     * @param maxBatchBytes its limit; the first letter is written whatever its size
-     * @param keyed whether every letter needs a key, as in a compacted topic
-     */
-    record Form(int maxBatchBytes, Size size, boolean keyed) {}
-
     /**
      * The letters of the first failed records; it waits for the disk. A record that the log has lost gets a letter without its content.
      *
+     * @param maxBatchBytes the dead-letter topic's limit; the first letter is written whatever its size
      * @return empty if the log has changed meanwhile
      */
-    static Optional<DeadLetterBatch> of(Origin origin, List<Run> failed, LogView log, Form form, long wallMs) {
+    static Optional<DeadLetterBatch> of(
+            Origin origin, List<Run> failed, LogView log, LetterForm form, int maxBatchBytes, long wallMs) {
         long first = failed.get(0).first();
         long last = Long.MAX_VALUE;
         RecordBatch source = null;
@@ -88,12 +73,11 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
                 : Compression.of(source.compressionType()).build();
         try (MemoryRecordsBuilder letters =
                         MemoryRecords.builder(ByteBuffer.allocate(1024), compression, TimestampType.CREATE_TIME, 0L);
-                CloseableIterator<Record> records =
-                        source instanceof DefaultRecordBatch batch && !batch.isControlBatch()
-                                ? batch.streamingIterator(
-                                        BufferSupplier.NO_CACHING, Math.max(MAX_RECORD_BYTES, batch.sizeInBytes()))
-                                : CloseableIterator.wrap(Collections.emptyIterator())) {
-            Writer writer = new Writer(origin, letters, records, form, wallMs);
+                CloseableIterator<Record> records = source instanceof DefaultRecordBatch batch
+                                && !batch.isControlBatch()
+                        ? batch.streamingIterator(BufferSupplier.NO_CACHING, RecordLimit.inBatchOf(batch.sizeInBytes()))
+                        : CloseableIterator.wrap(Collections.emptyIterator())) {
+            Writer writer = new Writer(origin, letters, records, form, maxBatchBytes, wallMs);
             for (Run run : failed) {
                 if (run.first() > last || !writer.add(run.within(first, last))) {
                     break;
@@ -123,19 +107,25 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
         private final Origin origin;
         private final MemoryRecordsBuilder letters;
         private final Iterator<Record> records;
-        private final Form form;
+        private final LetterForm form;
         private final long wallMs;
         private @Nullable Record ahead;
         private long room;
         private boolean tooLarge;
 
-        Writer(Origin origin, MemoryRecordsBuilder letters, Iterator<Record> records, Form form, long wallMs) {
+        Writer(
+                Origin origin,
+                MemoryRecordsBuilder letters,
+                Iterator<Record> records,
+                LetterForm form,
+                int maxBatchBytes,
+                long wallMs) {
             this.origin = origin;
             this.letters = letters;
             this.records = records;
             this.form = form;
-            this.room = form.size() == Size.MANY ? Math.min(MAX_BYTES, form.maxBatchBytes() / 2) : 0;
-            this.tooLarge = form.size() == Size.BARE;
+            this.room = form.size() == LetterForm.Size.MANY ? Math.min(MAX_BYTES, maxBatchBytes / 2) : 0;
+            this.tooLarge = form.size() == LetterForm.Size.BARE;
             this.wallMs = wallMs;
         }
 

@@ -2,6 +2,7 @@ package io.ottla.coordinators.delivery;
 
 import io.ottla.actors.time.Backoff;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
+import io.ottla.coordinators.delivery.state.LetterForm;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.SharePartition;
 import io.ottla.coordinators.delivery.state.Stall;
@@ -19,8 +20,7 @@ final class DeadLetterSender {
     private final SharePartitionHandle handle;
     private final SharePartition partition;
     private final DeliveryContext context;
-    private DeadLetterBatch.Size size = DeadLetterBatch.Size.MANY;
-    private boolean keyed;
+    private LetterForm form = LetterForm.FIRST;
     private boolean sending;
     private long pauseMs;
     private long retryAtMs = Long.MAX_VALUE;
@@ -66,7 +66,8 @@ final class DeadLetterSender {
                 origin,
                 failed,
                 log,
-                new DeadLetterBatch.Form(context.deadLetters().maxBatchBytes(topic), size, keyed),
+                form,
+                context.deadLetters().maxBatchBytes(topic),
                 context.clock().millis());
         if (batch.isEmpty()) {
             retryAtMs = nowMs + BACKOFF.firstMs();
@@ -87,10 +88,11 @@ final class DeadLetterSender {
     void answered(SharePartitionActor.LettersAnswered answer, long nowMs) {
         sending = false;
         long letters = answer.covered().stream().mapToLong(Run::size).sum();
-        if (tryAnotherForm(answer.error(), letters)) {
+        Optional<LetterForm> another = form.after(answer.error(), letters);
+        form = another.orElseGet(form::anew);
+        if (another.isPresent()) {
             return;
         }
-        size = DeadLetterBatch.Size.MANY;
         if (answer.error() != Errors.NONE) {
             failed(answer.topic(), "it answers " + answer.error(), nowMs);
             return;
@@ -100,20 +102,6 @@ final class DeadLetterSender {
         pauseMs = 0;
         stall = Optional.empty();
         partition.buried(answer.covered(), answer.load(), nowMs);
-    }
-
-    /** Returns whether other letters may pass where these were refused. */
-    private boolean tryAnotherForm(Errors error, long letters) {
-        boolean tooLarge = error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE;
-        if (tooLarge && size != DeadLetterBatch.Size.BARE) {
-            size = letters > 1 ? DeadLetterBatch.Size.ONE : DeadLetterBatch.Size.BARE;
-            return true;
-        }
-        if (error == Errors.INVALID_RECORD && !keyed) {
-            keyed = true;
-            return true;
-        }
-        return false;
     }
 
     private void failed(String topic, String why, long nowMs) {

@@ -1,6 +1,7 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.queue.state.Leases.Place;
+import io.ottla.limits.RecordLimit;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -26,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * decompressed one at a time, because a small batch can stand for more than the heap holds.
  */
 final class AcquiredRecords implements AutoCloseable {
-    /** The largest record that is decompressed. */
-    private static final int MAX_RECORD_BYTES = 16 << 20;
-
     final int partition;
 
     private final String topic;
@@ -75,8 +73,7 @@ final class AcquiredRecords implements AutoCloseable {
         batch = next;
         next.ensureValid();
         if (next instanceof DefaultRecordBatch records && !next.isControlBatch()) {
-            inBatch = records.streamingIterator(
-                    BufferSupplier.NO_CACHING, Math.max(MAX_RECORD_BYTES, next.sizeInBytes()));
+            inBatch = records.streamingIterator(BufferSupplier.NO_CACHING, RecordLimit.inBatchOf(next.sizeInBytes()));
         }
     }
 

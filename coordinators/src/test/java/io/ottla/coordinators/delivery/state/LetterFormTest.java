@@ -1,0 +1,34 @@
+package io.ottla.coordinators.delivery.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.coordinators.delivery.state.LetterForm.Size;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+class LetterFormTest {
+    @Test
+    void lettersThatAreTooLargeGoAloneAndThenBare() {
+        LetterForm one = LetterForm.FIRST.after(Errors.MESSAGE_TOO_LARGE, 20).orElseThrow();
+        LetterForm bare = one.after(Errors.RECORD_LIST_TOO_LARGE, 1).orElseThrow();
+
+        assertThat(one).isEqualTo(new LetterForm(Size.ONE, false));
+        assertThat(bare).isEqualTo(new LetterForm(Size.BARE, false));
+        assertThat(bare.after(Errors.MESSAGE_TOO_LARGE, 1)).isEmpty();
+    }
+
+    @Test
+    void keysAreTriedOnceAndKept() {
+        LetterForm keyed =
+                new LetterForm(Size.BARE, false).after(Errors.INVALID_RECORD, 1).orElseThrow();
+
+        assertThat(keyed.after(Errors.INVALID_RECORD, 1)).isEmpty();
+        assertThat(keyed.anew()).isEqualTo(new LetterForm(Size.MANY, true));
+    }
+
+    @Test
+    void otherAnswersAreNotAboutTheForm() {
+        assertThat(LetterForm.FIRST.after(Errors.NONE, 20)).isEmpty();
+        assertThat(LetterForm.FIRST.after(Errors.NOT_ENOUGH_REPLICAS, 20)).isEmpty();
+    }
+}
