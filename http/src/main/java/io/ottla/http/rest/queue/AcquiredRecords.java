@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Header;
@@ -31,12 +31,15 @@ final class AcquiredRecords implements AutoCloseable {
 
     private final String topic;
     private final List<ShareFetchResponseData.AcquiredRecords> ranges;
-    private final Iterator<? extends RecordBatch> batches;
     private final Consumer<Verdict> verdicts;
+    private Iterator<? extends RecordBatch> batches;
     private @Nullable RecordBatch batch;
     private CloseableIterator<Record> inBatch = CloseableIterator.wrap(Collections.emptyIterator());
     private int range;
     private long nextOffset;
+
+    /** Whether a batch has failed since the last record. Its offsets are not gaps, so they get no verdict. */
+    private boolean afterFailure;
 
     /** The verdicts are on acquired offsets that hold no record, as after compaction, and on released ones. */
     AcquiredRecords(String topic, ShareFetchResponseData.PartitionData answer, Consumer<Verdict> verdicts) {
@@ -47,25 +50,53 @@ final class AcquiredRecords implements AutoCloseable {
         this.verdicts = verdicts;
     }
 
-    /** The next record, or null after the last. Throws a {@link KafkaException} if a batch is damaged or a record is too large. */
+    /**
+     * The next record, or null after the last. Throws a {@link KafkaException} if a batch is damaged or a record is too large. The next
+     * call then goes on after that batch.
+     */
     @Nullable
     ConsumerRecord<byte[], byte[]> next() {
+        try {
+            return read();
+        } catch (KafkaException unreadable) {
+            afterFailure = true;
+            close();
+            throw unreadable;
+        }
+    }
+
+    private @Nullable ConsumerRecord<byte[], byte[]> read() {
         while (!ranges.isEmpty() && nextOffset <= ranges.get(ranges.size() - 1).lastOffset()) {
             if (batch != null && inBatch.hasNext()) {
                 Record record = inBatch.next();
-                settle(record.offset(), Verdict::gap);
+                passGaps(record.offset());
                 if (range < ranges.size()
                         && record.offset() >= ranges.get(range).firstOffset()) {
                     nextOffset = record.offset() + 1;
                     return copy(batch, record, ranges.get(range).deliveryCount());
                 }
-            } else if (batches.hasNext()) {
+            } else if (hasBatch()) {
                 open(batches.next());
             } else {
-                settle(Long.MAX_VALUE, Verdict::gap);
+                passGaps(Long.MAX_VALUE);
             }
         }
         return null;
+    }
+
+    /** After a damaged length, no further batch can be found. */
+    private boolean hasBatch() {
+        try {
+            return batches.hasNext();
+        } catch (KafkaException damaged) {
+            batches = Collections.emptyIterator();
+            throw damaged;
+        }
+    }
+
+    private void passGaps(long offset) {
+        settle(offset, afterFailure ? (first, last) -> {} : (first, last) -> verdicts.accept(Verdict.gap(first, last)));
+        afterFailure = false;
     }
 
     private void open(RecordBatch next) {
@@ -79,17 +110,17 @@ final class AcquiredRecords implements AutoCloseable {
 
     /** Gives back the records that were not read. */
     void releaseRest() {
-        settle(Long.MAX_VALUE, Verdict::release);
+        settle(Long.MAX_VALUE, (first, last) -> verdicts.accept(Verdict.release(first, last)));
         close();
     }
 
-    /** Passes a verdict on the acquired offsets below this one that were not read. */
-    private void settle(long offset, BiFunction<Place, Long, Verdict> verdict) {
+    /** Hands over the acquired offsets below this one that were not read, a stretch at a time. */
+    private void settle(long offset, ObjLongConsumer<Place> unread) {
         for (; range < ranges.size(); range++) {
             long first = Math.max(nextOffset, ranges.get(range).firstOffset());
             long last = Math.min(offset - 1, ranges.get(range).lastOffset());
             if (first <= last) {
-                verdicts.accept(verdict.apply(new Place(partition, first), last));
+                unread.accept(new Place(partition, first), last);
                 nextOffset = last + 1;
             }
             if (offset <= ranges.get(range).lastOffset()) {
@@ -100,8 +131,9 @@ final class AcquiredRecords implements AutoCloseable {
 
     @Override
     public void close() {
-        inBatch.close();
+        CloseableIterator<Record> open = inBatch;
         inBatch = CloseableIterator.wrap(Collections.emptyIterator());
+        open.close();
     }
 
     private ConsumerRecord<byte[], byte[]> copy(RecordBatch batch, Record record, short deliveryCount) {

@@ -73,18 +73,19 @@ final class Fetched implements AutoCloseable {
     }
 
     private @Nullable ConsumerRecord<byte[], byte[]> read(AcquiredRecords records) {
-        try {
-            return records.next();
-        } catch (KafkaException unreadable) {
-            log.warn(
-                    "share group {} cannot read a batch of {}-{}: {}",
-                    member.queue().group(),
-                    member.queue().topic(),
-                    records.partition,
-                    unreadable.getMessage());
-            failures.add("partition " + records.partition + ": " + unreadable.getMessage());
-            // The locks expire, and at the delivery limit the records count as failed.
-            return null;
+        while (true) {
+            try {
+                return records.next();
+            } catch (KafkaException unreadable) {
+                // The batch's locks expire, and at the delivery limit its records count as failed.
+                log.warn(
+                        "share group {} cannot read a batch of {}-{}: {}",
+                        member.queue().group(),
+                        member.queue().topic(),
+                        records.partition,
+                        unreadable.getMessage());
+                failures.add("partition " + records.partition + ": " + unreadable.getMessage());
+            }
         }
     }
 

@@ -10,12 +10,14 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
@@ -54,21 +56,54 @@ class AcquiredRecordsTest {
     }
 
     @Test
-    void doesNotDecompressAHugeRecord() {
-        try (AcquiredRecords acquired = acquired(range(0, 0, 1), 17 << 20, 0)) {
+    void doesNotDecompressAHugeRecordAndGoesOnWithTheNextBatch() {
+        ByteBuffer batches = ByteBuffer.allocate(1 << 20)
+                .put(batch(17 << 20, 0, 1).buffer())
+                .put(batch(1, 2, 4).buffer());
+        var answer = new ShareFetchResponseData.PartitionData()
+                .setRecords(MemoryRecords.readableRecords(batches.flip()))
+                .setAcquiredRecords(List.of(range(0, 4, 1)));
+
+        try (AcquiredRecords acquired = new AcquiredRecords("t", answer, verdicts::add)) {
             assertThatThrownBy(acquired::next).isInstanceOf(KafkaException.class);
+
+            assertThat(Stream.generate(acquired::next)
+                            .takeWhile(Objects::nonNull)
+                            .map(ConsumerRecord::offset))
+                    .containsExactly(2L, 4L);
+            assertThat(judged()).as("unread records are no gaps").containsExactly("3-3");
+        }
+    }
+
+    @Test
+    void endsAfterABatchWithADamagedLength() {
+        MemoryRecords damaged = batch(1, 0);
+        damaged.buffer().putInt(Records.SIZE_OFFSET, 1);
+        var answer = new ShareFetchResponseData.PartitionData()
+                .setRecords(damaged)
+                .setAcquiredRecords(List.of(range(0, 0, 1)));
+
+        try (AcquiredRecords acquired = new AcquiredRecords("t", answer, verdicts::add)) {
+            assertThatThrownBy(acquired::next).isInstanceOf(KafkaException.class);
+
+            assertThat(acquired.next()).isNull();
+            assertThat(judged()).isEmpty();
         }
     }
 
     private AcquiredRecords acquired(ShareFetchResponseData.AcquiredRecords range, int valueBytes, long... offsets) {
-        MemoryRecordsBuilder batch = MemoryRecords.builder(
-                ByteBuffer.allocate(1024), Compression.lz4().build(), TimestampType.CREATE_TIME, 0);
-        LongStream.of(offsets)
-                .forEach(offset -> batch.appendWithOffset(offset, new SimpleRecord(1, new byte[valueBytes])));
         var answer = new ShareFetchResponseData.PartitionData()
-                .setRecords(batch.build())
+                .setRecords(batch(valueBytes, offsets))
                 .setAcquiredRecords(List.of(range));
         return new AcquiredRecords("t", answer, verdicts::add);
+    }
+
+    private static MemoryRecords batch(int valueBytes, long... offsets) {
+        MemoryRecordsBuilder batch = MemoryRecords.builder(
+                ByteBuffer.allocate(1024), Compression.lz4().build(), TimestampType.CREATE_TIME, offsets[0]);
+        LongStream.of(offsets)
+                .forEach(offset -> batch.appendWithOffset(offset, new SimpleRecord(1, new byte[valueBytes])));
+        return batch.build();
     }
 
     private Stream<String> judged() {
