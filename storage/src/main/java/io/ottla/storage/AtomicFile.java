@@ -19,7 +19,11 @@ final class AtomicFile {
 
     /** Replaces the content and returns when neither a crash nor a power failure can undo it. */
     static void replaceDurably(Disk disk, Path directory, String name, String content) throws IOException {
-        replace(disk, directory.resolve(name), ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8)), true);
+        replaceDurably(disk, directory, directory.resolve(name), StandardCharsets.UTF_8.encode(content));
+    }
+
+    static void replaceDurably(Disk disk, Path directory, Path file, ByteBuffer content) throws IOException {
+        replace(disk, file, content, true);
         disk.syncDirectory(directory);
     }
 

@@ -131,6 +131,14 @@ final class BatchCursor {
         return crc.getValue() == stored;
     }
 
+    /** Adds all bytes of the current batch to a checksum. */
+    void addTo(CRC32C checksum) throws IOException {
+        int batchEnd = position + sizeInBytes();
+        for (int at = position; at < batchEnd; at += Math.min(SCAN_WINDOW, batchEnd - at)) {
+            checksum.update(slice(at, Math.min(SCAN_WINDOW, batchEnd - at)));
+        }
+    }
+
     /** The base offset of the batch behind the current one; empty at the end of the range. */
     OptionalLong peekNextBaseOffset() throws IOException {
         return end - next < BatchHeader.BYTES

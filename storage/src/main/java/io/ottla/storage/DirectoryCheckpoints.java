@@ -48,7 +48,7 @@ final class DirectoryCheckpoints {
         for (PartitionLog log : logs) {
             LogView view = log.view();
             recoveryPoints.put(log.partition(), log.recoveryPoint());
-            logStarts.put(log.partition(), view.logStartOffset());
+            logStarts.put(log.partition(), view.localStartOffset());
             highWatermarks.put(log.partition(), view.highWatermark());
         }
         writeFiles();

@@ -49,8 +49,7 @@ final class FollowerAppend {
         log.publish();
         return full && bytes == 0
                 ? PartitionLog.noSpace(log.directory)
-                : new Appended(
-                        firstOffset, log.endOffset - 1, BatchHeader.NONE, log.startOffset, false, bytes, records);
+                : new Appended(firstOffset, log.endOffset - 1, BatchHeader.NONE, log.logStart(), false, bytes, records);
     }
 
     /** An epoch in which this replica led without writing must not claim the older records that follow. */

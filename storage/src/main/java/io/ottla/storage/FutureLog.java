@@ -47,7 +47,7 @@ public final class FutureLog {
      * @throws StorageException if the log that is copied cannot be read
      */
     public Optional<ByteBuffer> read(LogView source, int maxBytes) {
-        long from = Math.max(log.view().logEndOffset(), source.logStartOffset());
+        long from = Math.max(log.view().logEndOffset(), source.localStartOffset());
         if (!(source.read(from, maxBytes, source.logEndOffset(), true) instanceof ReadResult.Read read)) {
             return Optional.empty();
         }
@@ -80,8 +80,16 @@ public final class FutureLog {
      * @throws StorageException if the copy's disk fails
      */
     public void follow(LogView source) {
-        if (log.view().logEndOffset() < source.logStartOffset()) {
-            log.truncateFullyAndStartAt(source.logStartOffset());
+        long start = source.localStartOffset();
+        LogView copied = log.view();
+        boolean blank = copied.logEndOffset() == start && copied.latestEpoch().isEmpty();
+        Optional<Handover> handover = source.tiered()
+                .filter(tiered -> start > source.logStartOffset() && (blank || copied.logEndOffset() < start))
+                .flatMap(TieredView::handoverAtLocalStart);
+        if (handover.isPresent()) {
+            log.tiering().rebuild(handover.get());
+        } else if (copied.logEndOffset() < start) {
+            log.truncateFullyAndStartAt(start);
         }
     }
 

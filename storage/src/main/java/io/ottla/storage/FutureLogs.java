@@ -56,7 +56,7 @@ public final class FutureLogs {
         } catch (IOException failure) {
             throw new StorageException(folder + ": the folder of a copy cannot be created", failure);
         }
-        return open(partition, topicId, folder, source.logStartOffset(), false, config, nowMs);
+        return open(partition, topicId, folder, source.localStartOffset(), false, config, nowMs);
     }
 
     /** Goes on with a copy that was found; one that is not whole is begun anew. */
@@ -67,7 +67,8 @@ public final class FutureLogs {
             return create(partition, future.topicId(), config, source, nowMs);
         }
         found.remove(future);
-        FutureLog log = open(partition, future.topicId(), future.path(), source.logStartOffset(), true, config, nowMs);
+        FutureLog log =
+                open(partition, future.topicId(), future.path(), source.localStartOffset(), true, config, nowMs);
         log.cutTo(source.logEndOffset());
         return log;
     }
@@ -123,7 +124,7 @@ public final class FutureLogs {
                 log.topicId(),
                 folder,
                 log.recoveryPoint(),
-                copied.logStartOffset(),
+                copied.localStartOffset(),
                 copied.highWatermark(),
                 true);
         PartitionLog opened = PartitionLog.open(context, opening, current.config(), nowMs);

@@ -31,6 +31,11 @@ final class LeaderEpochFile {
         AtomicFile.replace(disk, file, CheckpointText.format(lines));
     }
 
+    /** Without the file, the epochs are read from the batches. */
+    void delete() throws IOException {
+        disk.delete(file);
+    }
+
     /** Empty when the file is missing or damaged, so that the epochs have to be read from the batches. */
     Optional<LeaderEpochs> read() throws IOException {
         try {

@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -15,6 +16,20 @@ final class LeaderEpochs {
     private LeaderEpochs(int[] epochs, long[] starts) {
         this.epochs = epochs;
         this.starts = starts;
+    }
+
+    static LeaderEpochs of(List<EpochStart> starts) {
+        LeaderEpochs result = EMPTY;
+        for (EpochStart start : starts) {
+            result = result.assign(start.epoch(), start.offset());
+        }
+        return result;
+    }
+
+    List<EpochStart> starts() {
+        return IntStream.range(0, epochs.length)
+                .mapToObj(i -> new EpochStart(epochs[i], starts[i]))
+                .toList();
     }
 
     int size() {

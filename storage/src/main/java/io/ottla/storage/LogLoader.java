@@ -70,10 +70,13 @@ final class LogLoader {
     /** Whether the checkpoint found holds the epochs of the log from its start on, so that it need not be written. */
     boolean isCheckpointed(LoadedLog log) {
         // No file and no epochs say the same: a new log need not write one.
-        return epochsFound
-                .orElse(LeaderEpochs.EMPTY)
-                .truncateFromStart(log.startOffset())
+        return fromStart(epochsFound.orElse(LeaderEpochs.EMPTY), log.startOffset())
                 .equals(log.epochs());
+    }
+
+    /** A tiered log keeps the epochs of the records that have left its disk. */
+    private LeaderEpochs fromStart(LeaderEpochs epochs, long localStart) {
+        return config.tier().enabled() ? epochs : epochs.truncateFromStart(localStart);
     }
 
     private LoadedLog believe(SegmentList segments, long endOffset) throws IOException {
@@ -100,6 +103,9 @@ final class LogLoader {
         boolean intact = true;
         int index = first;
         for (; index < segments.size() && intact && follows(segments.get(index), endOffset, flushedTo); index++) {
+            if (index > first && config.tier().enabled()) {
+                keepProducers(producers, segments.get(index).baseOffset());
+            }
             intact = recovery.recover(segments.get(index), endOffset, segments.nextOffset(index, Long.MAX_VALUE));
             endOffset = recovery.endOffset();
             tellProgress(segments, first, index);
@@ -113,6 +119,17 @@ final class LogLoader {
                 segments.firstOffset(),
                 endOffset,
                 wasForced ? from : Long.MAX_VALUE);
+    }
+
+    /** Any segment of a tiered log may soon be its first, and then only its snapshot tells of the earlier producers. */
+    private void keepProducers(ProducerStates producers, long offset) throws IOException {
+        try {
+            replay.writeSnapshot(producers, offset);
+        } catch (IOException failure) {
+            if (!DiskErrors.isOutOfSpace(failure)) {
+                throw failure;
+            }
+        }
     }
 
     /** Most often little is checked, which takes no time worth telling. */
@@ -190,7 +207,7 @@ final class LogLoader {
         long start = Math.max(checkpointedStart, log.startOffset());
         return new LoadedLog(
                 log.segments(),
-                log.epochs().truncateFromStart(start),
+                fromStart(log.epochs(), start),
                 log.producers(),
                 start,
                 log.endOffset(),
@@ -206,6 +223,9 @@ final class LogLoader {
 
     private LoadedLog startAt(long offset) throws IOException {
         // Whatever they tell of is gone.
+        if (config.tier().enabled()) {
+            epochFile.delete();
+        }
         replay.deleteSnapshotsAfter(-1);
         Segment first = Segment.create(context.handles(), directory, offset, nowMs);
         return new LoadedLog(

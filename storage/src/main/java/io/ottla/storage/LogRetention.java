@@ -21,6 +21,26 @@ final class LogRetention {
             // Deleting the sealed segments makes room to roll the active one next time.
             count--;
         }
+        return removeFirst(count, log.config.fileDeleteDelayMs());
+    }
+
+    /** Takes out the sealed segments that lie wholly below the offset and in tiered storage (safety rule T5). Their files may go at once. */
+    List<Deletion> trim(long belowOffset) throws IOException {
+        long limit = log.view()
+                .tiered()
+                .filter(tiered -> tiered.range().hasRecords() && tiered.agrees())
+                .map(tiered -> Math.min(belowOffset, tiered.range().end()))
+                .orElse(0L);
+        int count = log.segments.floorIndex(limit);
+        if (count > 0) {
+            // Only committed records are in the store.
+            log.highWatermark =
+                    Math.max(log.highWatermark, log.segments.get(count).baseOffset());
+        }
+        return removeFirst(count, 0);
+    }
+
+    private List<Deletion> removeFirst(int count, long delayMs) throws IOException {
         if (count == 0) {
             return List.of();
         }
@@ -28,7 +48,7 @@ final class LogRetention {
         log.advanceStart(log.segments.firstOffset());
         log.flush.namesChanged();
         log.publish();
-        return List.of(SegmentDeletion.of(log.context.disk(), log.directory, removed, log.config.fileDeleteDelayMs()));
+        return List.of(SegmentDeletion.of(log.context.disk(), log.directory, removed, delayMs));
     }
 
     private List<Retention.Candidate> candidates() throws IOException {
@@ -42,12 +62,12 @@ final class LogRetention {
     }
 
     /** Returns false if the disk is full. */
-    private boolean tryRoll(long nowMs) {
+    boolean tryRoll(long nowMs) {
         try {
             writer.roll(nowMs);
             return true;
         } catch (IOException failure) {
-            log.failUnlessOutOfSpace("rolling an expired segment", failure);
+            log.failUnlessOutOfSpace("rolling a segment", failure);
             return false;
         }
     }

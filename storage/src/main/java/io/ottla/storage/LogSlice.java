@@ -1,8 +1,10 @@
 package io.ottla.storage;
 
+import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -23,9 +25,17 @@ public final class LogSlice {
     private final int length;
     private final SegmentView segment;
     private final @Nullable LogView view;
+    private final @Nullable List<AbortedTransaction> abortedInTier;
     private final AtomicBoolean released = new AtomicBoolean();
 
-    LogSlice(@Nullable OpenFile file, long position, int length, SegmentView segment, @Nullable LogView view) {
+    LogSlice(
+            @Nullable OpenFile file,
+            long position,
+            int length,
+            SegmentView segment,
+            @Nullable LogView view,
+            @Nullable List<AbortedTransaction> abortedInTier) {
+        this.abortedInTier = abortedInTier;
         this.view = view;
         this.file = file;
         this.position = position;
@@ -34,7 +44,7 @@ public final class LogSlice {
     }
 
     static LogSlice empty(SegmentView segment, long position) {
-        return new LogSlice(null, position, 0, segment, null);
+        return new LogSlice(null, position, 0, segment, null, null);
     }
 
     /** Whether there is nothing to read. */
@@ -176,7 +186,19 @@ public final class LogSlice {
     public LogSlice narrow(int from, int to) {
         Objects.checkFromToIndex(from, to, length);
         markReleased();
-        return new LogSlice(file, position + from, to - from, segment, view);
+        return new LogSlice(file, position + from, to - from, segment, view, abortedInTier);
+    }
+
+    /** The same range, known to come from tiered storage with these aborted transactions. This slice counts as released. */
+    LogSlice fromTier(List<AbortedTransaction> aborted) {
+        markReleased();
+        return new LogSlice(file, position, length, segment, null, aborted);
+    }
+
+    /** Null for a slice of a local segment, whose log knows its aborted transactions. */
+    @Nullable
+    List<AbortedTransaction> abortedInTier() {
+        return abortedInTier;
     }
 
     /** Gives the file back; to be called exactly once, when the last byte has been sent. */

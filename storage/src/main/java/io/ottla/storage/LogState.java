@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The mutable state of a log, and the view that readers see. Changed by the log's single writer only, which publishes a
@@ -23,13 +24,17 @@ final class LogState {
     // Written by the log's single writer, read by whoever plans a compaction.
     volatile LogConfig config;
     ProducerStates producers;
+
+    /** The local start. */
     long startOffset;
+
     long highWatermark;
     long endOffset;
     long timesDiskWasFull;
 
     private final LeaderEpochFile epochFile;
     private LeaderEpochs epochs;
+    private TieredView.@Nullable Link tier;
     private boolean epochsUnwritten;
     private long replacements;
     private volatile LogView view;
@@ -75,12 +80,30 @@ final class LogState {
     }
 
     /**
-     * Moves the log's start forward. The epoch checkpoint keeps its older entries, which loading drops: replacing the file
+     * Moves the local start forward. The epoch checkpoint keeps its older entries, which loading drops: replacing the file
      * would make the next append wait for the disk.
      */
     void advanceStart(long offset) {
         startOffset = Math.max(startOffset, offset);
-        epochs = epochs.truncateFromStart(startOffset);
+        epochs = epochs.truncateFromStart(logStart());
+    }
+
+    /** The first offset that may be read, from the disk or from tiered storage. */
+    long logStart() {
+        return LogView.logStart(startOffset, tier);
+    }
+
+    /** Takes in what tiered storage holds; null for a log without it. */
+    void setTier(@Nullable TieredRange range) {
+        tier = range == null ? null : new TieredView.Link(range, config, context.disk(), replay);
+        advanceStart(range == null ? startOffset : Math.min(range.start(), highWatermark));
+    }
+
+    /** Deletes the checkpoint, and puts these epochs in force. */
+    void replaceEpochs(LeaderEpochs next) throws IOException {
+        epochFile.delete();
+        epochs = next;
+        epochsUnwritten = true;
     }
 
     /** Writes the checkpoint where it differs from these epochs or from those in force, and puts them in force. */
@@ -138,6 +161,6 @@ final class LogState {
     private LogView newView(SegmentView[] sealed, SegmentView active) {
         OptionalLong unstable = producers.firstUnstableOffset(highWatermark);
         long stable = Math.min(highWatermark, Math.max(startOffset, unstable.orElse(highWatermark)));
-        return new LogView(startOffset, highWatermark, stable, endOffset, sealed, active, epochs, truncations);
+        return new LogView(startOffset, highWatermark, stable, endOffset, sealed, active, epochs, truncations, tier);
     }
 }

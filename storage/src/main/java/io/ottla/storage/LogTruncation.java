@@ -1,10 +1,12 @@
 package io.ottla.storage;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Truncates a log in a crash-safe order: publish the shorter view, lower the checkpoints, then truncate the files. Used
@@ -32,17 +34,47 @@ final class LogTruncation {
 
     /** Leaves nothing at all; the log goes on at this offset. */
     void restartAt(long offset) throws IOException {
-        log.startOffset = offset;
-        begin(offset, offset, new SegmentView[0], log.segments.active().view().cutTo(0));
-        List<Segment> doomed = new ArrayList<>();
-        for (int index = 0; index < log.segments.size(); index++) {
-            doomed.add(log.segments.get(index));
+        if (log.config.tier().enabled()) {
+            // They would pass for the epochs of the records in the store.
+            log.replaceEpochs(LeaderEpochs.EMPTY);
         }
+        List<Segment> doomed = beginEmpty(offset);
         // They tell of producers and transactions of which nothing is left here.
         log.replay.deleteSnapshotsAfter(-1);
         deleteNewestFirst(doomed);
         log.segments.replaceFrom(0, Segment.create(log.context.handles(), log.directory, offset, 0));
         finish();
+    }
+
+    /**
+     * Replaces the log by an empty one that knows the epochs and producers before it (safety rule T9). The epochs are written last,
+     * so a crash leaves the old log, perhaps shorter, or an empty log that has either everything or no epochs.
+     */
+    void rebuild(Handover handover) throws IOException {
+        Disk disk = log.context.disk();
+        long offset = handover.offset();
+        log.replaceEpochs(LeaderEpochs.EMPTY);
+        disk.syncDirectory(log.directory);
+        deleteNewestFirst(beginEmpty(offset));
+        log.replay.deleteSnapshotsAfter(-1);
+        disk.syncDirectory(log.directory);
+        Path snapshot = SegmentFiles.path(log.directory, offset, SegmentFiles.SNAPSHOT);
+        AtomicFile.replaceDurably(
+                disk, log.directory, snapshot, handover.producers().duplicate());
+        log.segments.replaceFrom(0, Segment.create(log.context.handles(), log.directory, offset, 0));
+        disk.syncDirectory(log.directory);
+        log.changeEpochs(LeaderEpochs.of(handover.epochs()).truncateFromEnd(offset));
+        log.highWatermark = offset;
+        finish();
+    }
+
+    /** Shows readers an empty log at this offset. Returns the segments to delete. */
+    private List<Segment> beginEmpty(long offset) throws IOException {
+        log.startOffset = offset;
+        begin(offset, offset, new SegmentView[0], log.segments.active().view().cutTo(0));
+        return IntStream.range(0, log.segments.size())
+                .mapToObj(log.segments::get)
+                .toList();
     }
 
     /** Where a segment is to be cut, and where the log ends then. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable snapshot of a partition's log, published by the log's single writer and readable from any thread. It
@@ -16,7 +17,7 @@ import java.util.OptionalInt;
  * {@link ReadResult.SegmentGone}.
  */
 public final class LogView {
-    private final long logStartOffset;
+    private final long localStartOffset;
     private final long highWatermark;
     private final long lastStableOffset;
     private final long logEndOffset;
@@ -25,17 +26,20 @@ public final class LogView {
     private final LeaderEpochs epochs;
     private final Truncations truncationsNow;
     private final long truncations;
+    private final TieredView.@Nullable Link tier;
 
     LogView(
-            long logStartOffset,
+            long localStartOffset,
             long highWatermark,
             long lastStableOffset,
             long logEndOffset,
             SegmentView[] sealed,
             SegmentView active,
             LeaderEpochs epochs,
-            Truncations truncations) {
-        this.logStartOffset = logStartOffset;
+            Truncations truncations,
+            TieredView.@Nullable Link tier) {
+        this.localStartOffset = localStartOffset;
+        this.tier = tier;
         this.highWatermark = highWatermark;
         this.lastStableOffset = lastStableOffset;
         this.logEndOffset = logEndOffset;
@@ -48,7 +52,21 @@ public final class LogView {
 
     /** First offset that may be read. */
     public long logStartOffset() {
-        return logStartOffset;
+        return logStart(localStartOffset, tier);
+    }
+
+    static long logStart(long localStart, TieredView.@Nullable Link tier) {
+        return tier != null && tier.range().hasRecords() ? Math.min(tier.range().start(), localStart) : localStart;
+    }
+
+    /** First offset that may be read from the disk. The records between the log start and this are in tiered storage. */
+    public long localStartOffset() {
+        return localStartOffset;
+    }
+
+    /** Present if the log's topic is tiered. */
+    public Optional<TieredView> tiered() {
+        return tier == null ? Optional.empty() : Optional.of(new TieredView(this, tier));
     }
 
     /** Everything below is replicated as far as it must be. */
@@ -71,7 +89,7 @@ public final class LogView {
         return truncations;
     }
 
-    /** Bytes of all segments. */
+    /** Bytes of all local segments. */
     public long sizeInBytes() {
         long bytes = active.size();
         for (SegmentView segment : sealed) {
@@ -107,8 +125,11 @@ public final class LogView {
      * @param minOneBatch whether the first batch is returned even when it is larger than {@code maxBytes}
      */
     public ReadResult read(long offset, int maxBytes, long maxOffsetExclusive, boolean minOneBatch) {
-        if (offset < logStartOffset || offset > logEndOffset) {
-            return new ReadResult.OutOfRange(logStartOffset, logEndOffset);
+        if (offset < logStartOffset() || offset > logEndOffset) {
+            return new ReadResult.OutOfRange(logStartOffset(), logEndOffset);
+        }
+        if (offset < localStartOffset && offset < maxOffsetExclusive) {
+            return tiered().orElseThrow().read(offset, maxBytes, maxOffsetExclusive, minOneBatch);
         }
         try {
             int index = floorIndex(offset);
@@ -142,14 +163,14 @@ public final class LogView {
     }
 
     /**
-     * The first record whose timestamp is at or past this one; empty when there is none. The caller decides whether its offset may be told yet (below
+     * The first local record whose timestamp is at or past this one; empty when there is none. The caller decides whether its offset may be told yet (below
      * the high watermark, or last stable offset). Reads the disk.
      */
     public Optional<OffsetAndTimestamp> offsetForTimestamp(long timestampMs) {
         return new TimestampLookup(this).first(timestampMs);
     }
 
-    /** The first record with the largest timestamp of all; empty when no record has one. Reads the disk. */
+    /** The first local record with the largest timestamp of all; empty when no record has one. Reads the disk. */
     public Optional<OffsetAndTimestamp> maxTimestamp() {
         return new TimestampLookup(this).max();
     }
@@ -195,6 +216,13 @@ public final class LogView {
      * @param maxOffsetExclusive where reading ended at the latest
      */
     public Optional<List<AbortedTransaction>> abortedTransactions(long from, LogSlice slice, long maxOffsetExclusive) {
+        List<AbortedTransaction> loaded = slice.abortedInTier();
+        if (loaded != null) {
+            long end = loaded.isEmpty() ? from : Math.min(maxOffsetExclusive, boundAbove(slice, Long.MAX_VALUE));
+            return Optional.of(loaded.stream()
+                    .filter(transaction -> transaction.lastOffset() >= from && transaction.firstOffset() < end)
+                    .toList());
+        }
         // Finding the slice's end reads the index, which most logs can do without.
         long to = hasAbortedTransactionsFrom(from) ? Math.min(maxOffsetExclusive, endOf(slice)) : maxOffsetExclusive;
         return abortedTransactions(from, to);
@@ -210,8 +238,10 @@ public final class LogView {
     }
 
     private long endOf(LogSlice slice) {
-        int index = floorIndex(slice.segmentBaseOffset());
-        long next = index == sealed.length ? logEndOffset : segment(index + 1).baseOffset();
+        return boundAbove(slice, nextOffset(floorIndex(slice.segmentBaseOffset())));
+    }
+
+    private long boundAbove(LogSlice slice, long next) {
         try {
             return Math.min(next, slice.boundAbove());
         } catch (IOException failure) {
@@ -270,6 +300,15 @@ public final class LogView {
         return index == sealed.length ? active : sealed[index];
     }
 
+    /** The first offset behind a segment. */
+    long nextOffset(int index) {
+        return index == sealed.length ? logEndOffset : segment(index + 1).baseOffset();
+    }
+
+    LeaderEpochs epochs() {
+        return epochs;
+    }
+
     /** The last segment that starts at or before the offset, the first one if none does. */
     int floorIndex(long offset) {
         if (offset >= active.baseOffset()) {
@@ -308,7 +347,7 @@ public final class LogView {
                 return LogSlice.empty(segment, start);
             }
             handedOver = true;
-            return new LogSlice(file, start, length, segment, this);
+            return new LogSlice(file, start, length, segment, this, null);
         } finally {
             if (!handedOver) {
                 file.release();
@@ -317,9 +356,9 @@ public final class LogView {
     }
 
     private int endPosition(SegmentView segment, int index, OpenFile file, long maxOffsetExclusive) throws IOException {
-        long nextBase =
-                index == sealed.length ? logEndOffset : segment(index + 1).baseOffset();
-        return maxOffsetExclusive >= nextBase ? segment.size() : segment.positionOf(file.channel(), maxOffsetExclusive);
+        return maxOffsetExclusive >= nextOffset(index)
+                ? segment.size()
+                : segment.positionOf(file.channel(), maxOffsetExclusive);
     }
 
     /** A slice too short for its first batch is of no use: it gets longer where one batch is due, else empty. */

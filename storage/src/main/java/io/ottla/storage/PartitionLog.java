@@ -87,6 +87,12 @@ public final class PartitionLog implements AutoCloseable {
         return log.directory;
     }
 
+    /** The changes that tiered storage makes. */
+    public LogTiering tiering() {
+        requireOpen();
+        return new LogTiering(log, writer);
+    }
+
     /** The settings in force. */
     public LogConfig config() {
         return log.config;
@@ -150,7 +156,7 @@ public final class PartitionLog implements AutoCloseable {
                 chunk.baseOffset(),
                 chunk.lastOffset(),
                 logAppendTime ? append.nowMs() : BatchHeader.NONE,
-                log.startOffset,
+                log.logStart(),
                 false,
                 bytes.remaining(),
                 chunk.records());
@@ -198,7 +204,8 @@ public final class PartitionLog implements AutoCloseable {
         if (offset >= log.endOffset) {
             return;
         }
-        if (offset <= log.segments.firstOffset()) {
+        // A tiered log keeps the snapshot at its first offset, which tells of the producers in the store.
+        if (offset < log.segments.firstOffset() + (log.config.tier().enabled() ? 0 : 1)) {
             truncateFullyAndStartAt(offset);
             return;
         }
@@ -220,7 +227,7 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Moves the log's start forward; files that are below it as a whole go with the next {@link #deleteExpired}. Returns whether it moved: not when
+     * Moves the local start forward; files that are below it as a whole go with the next {@link #deleteExpired}. Returns whether it moved: not when
      * the offset is below the present start or above the high watermark.
      */
     public boolean advanceLogStart(long offset) {

@@ -30,7 +30,7 @@ final class ProducerGate {
             return Optional.of(new Rejected(refused.reason(), refused.message()));
         }
         if (check instanceof SequenceCheck.Repeated repeated) {
-            return Optional.of(new AppendResult.Repeated(repeated.below(), log.startOffset));
+            return Optional.of(new AppendResult.Repeated(repeated.below(), log.logStart()));
         }
         return check instanceof SequenceCheck.Duplicate first ? Optional.of(again(first, log)) : Optional.empty();
     }
@@ -41,7 +41,7 @@ final class ProducerGate {
                 first.baseOffset(),
                 first.lastOffset(),
                 logAppendTime ? first.timestampMs() : BatchHeader.NONE,
-                log.startOffset,
+                log.logStart(),
                 true,
                 0,
                 (int) (first.lastOffset() - first.baseOffset()) + 1);

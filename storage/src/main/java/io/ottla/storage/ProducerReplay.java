@@ -6,6 +6,7 @@ import io.ottla.storage.producer.SequencedBatch;
 import io.ottla.storage.producer.TransactionMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,6 +41,27 @@ final class ProducerReplay {
             }
         }
         return producers;
+    }
+
+    /** The content of a snapshot at this offset; from any thread. Empty if the log has changed meanwhile. */
+    Optional<ByteBuffer> snapshotAt(LogView view, long offset) throws IOException {
+        try {
+            ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
+            long from = view.segment(0).baseOffset();
+            for (long snapshot : snapshots()) {
+                Path file = SegmentFiles.path(directory, snapshot, SegmentFiles.SNAPSHOT);
+                if (snapshot >= from && snapshot <= offset && producers.restore(Io.readFile(context.disk(), file))) {
+                    from = snapshot;
+                    break;
+                }
+            }
+            for (int index = view.floorIndex(from); from < offset && index <= view.floorIndex(offset - 1); index++) {
+                replay(view.segment(index), from, offset, producers);
+            }
+            return view.isOutdated() ? Optional.empty() : Optional.of(producers.snapshot());
+        } catch (NoSuchFileException | SegmentGoneException meanwhile) {
+            return Optional.empty();
+        }
     }
 
     /** Deletes the snapshots behind this offset: what they tell of may be gone. */

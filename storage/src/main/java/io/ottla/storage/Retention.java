@@ -20,13 +20,13 @@ final class Retention {
     static int expired(
             List<Candidate> segments, LogConfig config, long logStartOffset, long highWatermark, long nowMs) {
         long surplusBytes = segments.stream().mapToLong(Candidate::bytes).sum() - config.retentionBytes();
+        // The leader of a tiered log applies the limits to the store and the disk together, and moves the log start.
+        boolean limited = config.isDeleted() && !config.tier().enabled();
         int count = 0;
         for (Candidate segment : segments) {
             boolean beforeStart = segment.nextOffset() <= logStartOffset;
-            boolean tooOld = config.isDeleted()
-                    && config.retentionMs() >= 0
-                    && nowMs - segment.newestMs() > config.retentionMs();
-            boolean tooMuch = config.isDeleted() && config.retentionBytes() >= 0 && surplusBytes - segment.bytes() >= 0;
+            boolean tooOld = limited && config.retentionMs() >= 0 && nowMs - segment.newestMs() > config.retentionMs();
+            boolean tooMuch = limited && config.retentionBytes() >= 0 && surplusBytes - segment.bytes() >= 0;
             if (segment.nextOffset() > highWatermark || segment.bytes() == 0 || !(beforeStart || tooOld || tooMuch)) {
                 break;
             }

@@ -26,7 +26,7 @@ final class Segment {
     private final TransactionIndex aborted;
     private final PageCacheEstimate pageCache;
     private PositionHints hints = new PositionHints();
-    private long createdMs;
+    private volatile long createdMs;
     private volatile long writtenMs;
     private int size;
     private int bytesSinceIndexEntry;
@@ -87,6 +87,11 @@ final class Segment {
 
     long baseOffset() {
         return baseOffset;
+    }
+
+    /** When it was written first; of a segment that was found, when it was written last. Any thread. */
+    long createdMs() {
+        return createdMs;
     }
 
     /** When it was written last, as far as is known; any thread. */

@@ -1,17 +1,8 @@
 package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
-import io.ottla.storage.batch.ClaimedSizes;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.Iterator;
 import java.util.Optional;
-import java.util.function.Function;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /** Finds records by timestamp: segment by its largest, position by the time index, then batch by batch, and record by record in the one batch. */
 final class TimestampLookup {
@@ -86,17 +77,9 @@ final class TimestampLookup {
         if (cursor.lastOffset() < view.logStartOffset() || BatchHeader.recordCount(cursor.headerBytes(), 0) == 0) {
             return -1;
         }
-        if (cursor.baseOffset() >= view.logStartOffset()) {
-            return cursor.maxTimestamp();
-        }
-        return walk(cursor, records -> {
-            long max = -1;
-            while (records.hasNext()) {
-                Record record = records.next();
-                max = record.offset() >= view.logStartOffset() ? Math.max(max, record.timestamp()) : max;
-            }
-            return max;
-        });
+        return cursor.baseOffset() >= view.logStartOffset()
+                ? cursor.maxTimestamp()
+                : RecordTimes.largest(cursor.batchBytes(), view.logStartOffset());
     }
 
     private long maxOf(SegmentView segment) {
@@ -138,7 +121,8 @@ final class TimestampLookup {
         BatchCursor cursor = segment.cursorNear(file.channel(), start);
         while (cursor.next()) {
             if (cursor.lastOffset() >= start && cursor.maxTimestamp() >= timestampMs) {
-                Optional<OffsetAndTimestamp> found = inBatch(cursor, timestampMs);
+                Optional<OffsetAndTimestamp> found =
+                        RecordTimes.first(cursor.batchBytes(), timestampMs, view.logStartOffset());
                 if (found.isPresent()) {
                     return found;
                 }
@@ -146,38 +130,5 @@ final class TimestampLookup {
         }
         segment.requireIntact(cursor);
         return Optional.empty();
-    }
-
-    private Optional<OffsetAndTimestamp> inBatch(BatchCursor cursor, long timestampMs) throws IOException {
-        int epoch = cursor.leaderEpoch();
-        return walk(cursor, records -> {
-            while (records.hasNext()) {
-                Record record = records.next();
-                if (record.timestamp() >= timestampMs && record.offset() >= view.logStartOffset()) {
-                    return Optional.of(new OffsetAndTimestamp(record.offset(), record.timestamp(), epoch));
-                }
-            }
-            return Optional.empty();
-        });
-    }
-
-    /** Offsets and timestamps only: a compressed batch of 1 MB can hold more than the heap does. */
-    private static <T> T walk(BatchCursor cursor, Function<Iterator<Record>, T> reader) throws IOException {
-        ByteBuffer bytes = cursor.batchBytes();
-        try {
-            ClaimedSizes.checkBlocks(bytes);
-            MutableRecordBatch batch =
-                    MemoryRecords.readableRecords(bytes).batches().iterator().next();
-            CloseableIterator<Record> records = batch.skipKeyValueIterator(BufferSupplier.NO_CACHING);
-            try {
-                return reader.apply(records);
-            } finally {
-                records.close();
-            }
-        } catch (RuntimeException malformed) {
-            // Without the cause: a decompressor's IOException would count against the disk.
-            throw new StorageException(
-                    "the batch at offset " + cursor.baseOffset() + " has malformed records: " + malformed);
-        }
     }
 }

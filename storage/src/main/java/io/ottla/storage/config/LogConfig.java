@@ -32,6 +32,7 @@ import org.apache.kafka.common.record.TimestampType;
  * @param maxCompactionLagMs age after which a record is due for compaction
  * @param minCleanableDirtyRatio share of uncompacted bytes at which compaction is due
  * @param compactionVersions how many of the newest records of every key compaction keeps, at least 1
+ * @param tier the settings for tiered storage
  */
 public record LogConfig(
         int segmentBytes,
@@ -58,7 +59,8 @@ public record LogConfig(
         long minCompactionLagMs,
         long maxCompactionLagMs,
         double minCleanableDirtyRatio,
-        int compactionVersions) {
+        int compactionVersions,
+        TierConfig tier) {
 
     /** Value of {@link #compressionType} that leaves batches as the producer sent them. */
     public static final String PRODUCER_COMPRESSION = "producer";

@@ -30,6 +30,7 @@ public final class LogConfigBuilder {
     private long maxCompactionLagMs = Long.MAX_VALUE;
     private double minCleanableDirtyRatio = 0.5;
     private int compactionVersions = 1;
+    private TierConfig tier = TierConfig.OFF;
 
     LogConfigBuilder() {}
 
@@ -59,6 +60,7 @@ public final class LogConfigBuilder {
         maxCompactionLagMs = from.maxCompactionLagMs();
         minCleanableDirtyRatio = from.minCleanableDirtyRatio();
         compactionVersions = from.compactionVersions();
+        tier = from.tier();
     }
 
     /** The settings. */
@@ -88,7 +90,8 @@ public final class LogConfigBuilder {
                 minCompactionLagMs,
                 maxCompactionLagMs,
                 minCleanableDirtyRatio,
-                compactionVersions);
+                compactionVersions,
+                tier);
     }
 
     /** Sets {@link LogConfig#segmentBytes}. */
@@ -238,6 +241,12 @@ public final class LogConfigBuilder {
     /** Sets {@link LogConfig#compactionVersions}. */
     public LogConfigBuilder compactionVersions(int value) {
         compactionVersions = value;
+        return this;
+    }
+
+    /** Sets {@link LogConfig#tier}. */
+    public LogConfigBuilder tier(TierConfig value) {
+        tier = value;
         return this;
     }
 }

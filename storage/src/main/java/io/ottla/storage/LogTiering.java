@@ -1,0 +1,49 @@
+package io.ottla.storage;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The changes that tiered storage makes to a log. Used by the log's single writer. A failing disk is a {@link StorageException}. */
+public final class LogTiering {
+    private final LogState log;
+    private final LogWriter writer;
+
+    LogTiering(LogState log, LogWriter writer) {
+        this.log = log;
+        this.writer = writer;
+    }
+
+    /** Shows readers what the store holds; null if the topic is not tiered. The local start follows the log start, up to the high watermark. */
+    public void attach(@Nullable TieredRange range) {
+        log.setTier(range);
+        log.publish();
+    }
+
+    /** Takes the segments below this offset out of the log, as far as the store holds them. Returns the deletion of their files. */
+    public List<Deletion> trim(long belowOffset) {
+        try {
+            return new LogRetention(log, writer).trim(belowOffset);
+        } catch (IOException failure) {
+            log.failUnlessOutOfSpace("deleting segments that are in tiered storage", failure);
+            return List.of();
+        }
+    }
+
+    /** Seals the active segment if it has records and begins at this offset, so that it can be copied or trimmed. */
+    public void roll(long baseOffset, long nowMs) {
+        Segment active = log.segments.active();
+        if (active.baseOffset() == baseOffset && active.size() > 0 && new LogRetention(log, writer).tryRoll(nowMs)) {
+            log.publish();
+        }
+    }
+
+    /** Deletes every local record, and goes on where the handover was taken. */
+    public void rebuild(Handover handover) {
+        try {
+            new LogTruncation(log).rebuild(handover);
+        } catch (IOException failure) {
+            throw log.failed("rebuilding at offset " + handover.offset(), failure);
+        }
+    }
+}

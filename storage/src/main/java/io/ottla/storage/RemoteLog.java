@@ -1,0 +1,20 @@
+package io.ottla.storage;
+
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Reads the records of one partition in tiered storage, from the log start up to the first local segment. No method waits for the store. */
+public interface RemoteLog {
+    /**
+     * Reads as {@link LogView#read} does, or begins to load the records.
+     *
+     * @param localStart where the local log begins, and reading ahead ends
+     */
+    ReadResult read(long offset, int maxBytes, long maxOffsetExclusive, boolean minOneBatch, long localStart);
+
+    /** The first record whose timestamp is at or past this one. Records from {@code localStart} on may be left out. */
+    CompletionStage<Optional<OffsetAndTimestamp>> offsetForTimestamp(long timestampMs, long localStart);
+
+    /** The first record with the largest timestamp, unless that is below {@code leastMs}. */
+    CompletionStage<Optional<OffsetAndTimestamp>> maxTimestamp(long leastMs, long localStart);
+}

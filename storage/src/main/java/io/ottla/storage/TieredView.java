@@ -1,0 +1,133 @@
+package io.ottla.storage;
+
+import io.ottla.storage.config.LogConfig;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The side of a {@link LogView} that concerns tiered storage. Immutable; any thread. */
+public final class TieredView {
+    private final LogView view;
+    private final Link link;
+
+    /** What the views of a tiered log share. */
+    record Link(TieredRange range, LogConfig config, Disk disk, ProducerReplay replay) {}
+
+    TieredView(LogView view, Link link) {
+        this.view = view;
+        this.link = link;
+    }
+
+    /** What the store holds. */
+    public TieredRange range() {
+        return link.range();
+    }
+
+    /** The log's settings. */
+    public LogConfig config() {
+        return link.config();
+    }
+
+    /** Whether the log has had the store's last record, so that it continues the store (safety rule T7). */
+    public boolean agrees() {
+        TieredRange range = link.range();
+        if (!range.hasRecords()) {
+            return true;
+        }
+        if (view.logEndOffset() < range.end()) {
+            return false;
+        }
+        OptionalInt epoch = view.epochOf(range.end() - 1);
+        long localStart = view.localStartOffset();
+        if (epoch.isPresent() || localStart < range.end()) {
+            return epoch.orElse(-1) == range.lastEpoch();
+        }
+        // The older epochs are lost. An empty log without them is left by a rebuild that a crash has interrupted.
+        return localStart == view.logEndOffset()
+                ? localStart > range.end()
+                : view.epochOf(localStart).orElse(Integer.MAX_VALUE) >= range.lastEpoch();
+    }
+
+    /** The local segments, the active one last. Empty if one was deleted meanwhile. Reads an index once for each older segment. */
+    public Optional<List<LocalSegment>> segments() {
+        List<LocalSegment> segments = new ArrayList<>(view.segmentCount());
+        try {
+            for (int index = 0; index < view.segmentCount(); index++) {
+                SegmentView one = view.segment(index);
+                segments.add(new LocalSegment(
+                        one.baseOffset(),
+                        view.nextOffset(index),
+                        one.size(),
+                        one.newestMs(),
+                        one.segment().createdMs(),
+                        one.segment().writtenMs()));
+            }
+            return Optional.of(segments);
+        } catch (SegmentGoneException meanwhile) {
+            return Optional.empty();
+        } catch (IOException failure) {
+            throw view.failed("reading the timestamps of segments", failure);
+        }
+    }
+
+    /**
+     * Opens the sealed segment that holds this offset, from the offset's batch on. Waits for the disk.
+     *
+     * @return empty if the log has lost that segment or was cut
+     */
+    public Optional<SegmentExport> export(long offset) throws IOException {
+        int index = view.floorIndex(offset);
+        if (offset < view.localStartOffset() || index == view.segmentCount() - 1) {
+            throw new IllegalArgumentException("offset " + offset + " lies in no sealed segment");
+        }
+        return SegmentExport.open(view, index, offset, link);
+    }
+
+    /** The leader epochs of the records in {@code [from, to)}. */
+    public List<EpochStart> epochs(long from, long to) {
+        return view.epochs().truncateFromEnd(to).truncateFromStart(from).starts();
+    }
+
+    /** What a copy of the local segments must know of the records before them. Empty if the log has changed meanwhile. */
+    Optional<Handover> handoverAtLocalStart() {
+        long start = view.localStartOffset();
+        try {
+            return link.replay()
+                    .snapshotAt(view, start)
+                    .map(producers -> new Handover(start, epochs(0, start), producers, List.of()));
+        } catch (IOException failure) {
+            throw view.failed("reading the producers at offset " + start, failure);
+        }
+    }
+
+    /**
+     * Searches the store as {@link LogView#offsetForTimestamp} searches the disk. Its result comes before the disk's. The disk must be
+     * searched first, in this view or an older one, so that no segment moves from one search to the other unseen.
+     */
+    public CompletionStage<Optional<OffsetAndTimestamp>> offsetForTimestamp(long timestampMs) {
+        return view.localStartOffset() == view.logStartOffset()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : range().records().offsetForTimestamp(timestampMs, view.localStartOffset());
+    }
+
+    /** The same for {@link LogView#maxTimestamp}. It finds nothing below {@code leastMs}, the largest timestamp on the disk. */
+    public CompletionStage<Optional<OffsetAndTimestamp>> maxTimestamp(long leastMs) {
+        return view.localStartOffset() == view.logStartOffset()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : range().records().maxTimestamp(leastMs, view.localStartOffset());
+    }
+
+    /** Reads an offset between the two starts. */
+    ReadResult read(long offset, int maxBytes, long maxOffsetExclusive, boolean minOneBatch) {
+        TieredRange range = link.range();
+        long localStart = view.localStartOffset();
+        return offset < range.end()
+                ? range.records().read(offset, maxBytes, maxOffsetExclusive, minOneBatch, localStart)
+                : new ReadResult.Unavailable("the store ends at offset " + range.end()
+                        + ", and the local log begins at offset " + localStart);
+    }
+}
