@@ -119,7 +119,9 @@ public final class ConfigAlteration {
         Map<String, Optional<String>> changes = changes(current, wanted);
         Optional<AlterationResult.Refused> fault =
                 switch (resource.type()) {
-                    case TOPIC -> invalid(TopicSettings.findFault(wanted));
+                    case TOPIC ->
+                        invalid(TopicSettings.findFault(wanted)
+                                .or(() -> TierSettings.findFault(current, wanted, broker)));
                     case GROUP -> invalid(GroupSettings.findFault(wanted, broker));
                     case CLIENT_METRICS ->
                         ClientMetricsSettings.findFault(wanted)

@@ -33,10 +33,6 @@ public final class TopicSettings {
     }
 
     private static Optional<String> contradiction(SettingValues values) {
-        if (values.getBoolean("remote.storage.enable")) {
-            return Optional.of("Tiered Storage functionality is disabled in the broker."
-                    + " Topic cannot be configured with remote log storage.");
-        }
         long minLag = values.getLong("min.compaction.lag.ms");
         long maxLag = values.getLong("max.compaction.lag.ms");
         return minLag <= maxLag
@@ -74,6 +70,7 @@ public final class TopicSettings {
                 .maxCompactionLagMs(values.getLong("max.compaction.lag.ms"))
                 .minCleanableDirtyRatio(values.getDouble("min.cleanable.dirty.ratio"))
                 .compactionVersions(values.getInt("ottla.compaction.versions"))
+                .tier(TierSettings.toTierConfig(values))
                 .build();
     }
 
@@ -112,6 +109,10 @@ public final class TopicSettings {
         Set<CleanupPolicy> policies = EnumSet.noneOf(CleanupPolicy.class);
         values.getList("cleanup.policy")
                 .forEach(name -> policies.add(CleanupPolicy.valueOf(name.toUpperCase(Locale.ROOT))));
+        if (values.getBoolean(TierSettings.ENABLE)) {
+            // The broker's default policy may have changed since the topic was tiered.
+            policies.remove(CleanupPolicy.COMPACT);
+        }
         return policies;
     }
 }

@@ -32,6 +32,9 @@ public final class Controller {
         void refuse(Errors error, String why);
     }
 
+    /** The request of tiered storage. */
+    public sealed interface TierRequest extends Request permits AlterTiers {}
+
     /** What is told the controller without waiting for an answer; whoever needs the effect tells it again. */
     public sealed interface Notice extends Command, ControlMessage {}
 

@@ -14,6 +14,7 @@ public final class ReplicaWork {
     private final WorkWatch flush = new WorkWatch();
     private final WorkWatch retention = new WorkWatch();
     private final WorkWatch compaction = new WorkWatch();
+    private final WorkWatch rebuild = new WorkWatch();
 
     /** Watches the fsyncs of the log. */
     public WorkWatch flush() {
@@ -28,6 +29,11 @@ public final class ReplicaWork {
     /** Watches compaction. */
     public WorkWatch compaction() {
         return compaction;
+    }
+
+    /** Watches the rebuilding of the log from tiered storage. */
+    public WorkWatch rebuild() {
+        return rebuild;
     }
 
     /** The log is open. A retention check that came while it was closed was dropped. */
@@ -45,6 +51,7 @@ public final class ReplicaWork {
     /** Reports the jobs that are in trouble, as a {@link WarningSource} does. */
     public void look(TopicPartition partition, long nowMs, Consumer<Finding> found) {
         opening.finding(WarningKind.OFFLINE_REPLICA, partition, nowMs).ifPresent(found);
+        rebuild.finding(WarningKind.TIERED_STORAGE, partition, nowMs).ifPresent(found);
         flush.finding(WarningKind.FLUSH, partition, nowMs).ifPresent(found);
         retention.finding(WarningKind.RETENTION, partition, nowMs).ifPresent(found);
         compaction.finding(WarningKind.COMPACTION, partition, nowMs).ifPresent(found);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.ottla.actors.metadata.security.SecurityEvent;
+import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +37,8 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = MetadataEvent.LeaderEpochsSkipped.class, name = "epochs-skipped"),
     @JsonSubTypes.Type(value = MetadataEvent.ConfigChanged.class, name = "config"),
     @JsonSubTypes.Type(value = MetadataEvent.SecurityChanged.class, name = "security"),
+    @JsonSubTypes.Type(value = MetadataEvent.TiersChanged.class, name = "tiers"),
+    @JsonSubTypes.Type(value = MetadataEvent.LeaderEpochRaised.class, name = "epoch-raised"),
     @JsonSubTypes.Type(value = MetadataEvent.ProducerIdsAllocated.class, name = "producer-ids")
 })
 public sealed interface MetadataEvent {
@@ -192,6 +195,12 @@ public sealed interface MetadataEvent {
 
     /** A user, a token, a quota or an ACL has changed. Written only at level 2. */
     record SecurityChanged(SecurityEvent change) implements MetadataEvent {}
+
+    /** The metadata of tiered storage has changed. Partition epochs stay as they are. Written only at level 3. */
+    record TiersChanged(List<TierEvent> changes) implements MetadataEvent {}
+
+    /** The partitions of a topic that are listed get this leader epoch, which is above theirs. Written only at level 3. */
+    record LeaderEpochRaised(Uuid topicId, List<Integer> partitions, int leaderEpoch) implements MetadataEvent {}
 
     /** All producer ids below this one have been handed out. */
     record ProducerIdsAllocated(long nextProducerId) implements MetadataEvent {}

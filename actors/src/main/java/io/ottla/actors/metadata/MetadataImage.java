@@ -1,6 +1,7 @@
 package io.ottla.actors.metadata;
 
 import io.ottla.actors.metadata.security.SecurityImage;
+import io.ottla.actors.metadata.tier.TiersImage;
 import java.util.Map;
 import java.util.Optional;
 import org.pcollections.HashTreePMap;
@@ -20,6 +21,7 @@ import org.pcollections.PMap;
  * @param nextProducerId the first producer id not yet handed out
  * @param features the levels that were set for features of the cluster, by name; others are at their default
  * @param security users, delegation tokens, client quotas and ACLs
+ * @param tiers the store and the pointers of tiered storage
  */
 public record MetadataImage(
         long sequenceNr,
@@ -31,7 +33,8 @@ public record MetadataImage(
         PMap<ConfigResource, PMap<String, String>> configs,
         long nextProducerId,
         PMap<String, Integer> features,
-        SecurityImage security) {
+        SecurityImage security,
+        TiersImage tiers) {
 
     /** Before the first event. */
     public static final MetadataImage EMPTY = new MetadataImage(
@@ -44,7 +47,8 @@ public record MetadataImage(
             HashTreePMap.empty(),
             0,
             HashTreePMap.empty(),
-            SecurityImage.EMPTY);
+            SecurityImage.EMPTY,
+            TiersImage.EMPTY);
 
     /** A broker that is registered and not fenced. */
     public Optional<BrokerImage> liveBroker(int id) {
@@ -69,6 +73,15 @@ public record MetadataImage(
     /** One of the {@link #nodes} that is not fenced. */
     public Optional<BrokerImage> liveNode(int id) {
         return node(id).filter(node -> !node.fenced());
+    }
+
+    /** Whether this image shares its brokers, topics, settings and levels with an earlier one, so that no event has touched them. */
+    @SuppressWarnings("ReferenceEquality") // comparing the contents would cost what the caller wants to save
+    public boolean hasPlacementOf(MetadataImage earlier) {
+        return brokers == earlier.brokers
+                && topics == earlier.topics
+                && configs == earlier.configs
+                && features == earlier.features;
     }
 
     /** The dynamic settings of a resource, empty when it has none. */

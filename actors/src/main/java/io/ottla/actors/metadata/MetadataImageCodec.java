@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.metadata.security.SecurityReplay;
+import io.ottla.actors.metadata.tier.TierEvent;
+import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.remote.Cbor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,7 +43,10 @@ public final class MetadataImageCodec {
             List<SecurityEvent> security,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
-            List<BrokerlessNode> brokerless) {}
+            List<BrokerlessNode> brokerless,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            List<TierEvent> tiers) {}
 
     private record Settings(ConfigResource resource, Map<String, String> values) {}
 
@@ -60,7 +65,8 @@ public final class MetadataImageCodec {
                 image.nextProducerId(),
                 image.features(),
                 SecurityReplay.snapshot(image.security()),
-                List.copyOf(image.brokerless().values()));
+                List.copyOf(image.brokerless().values()),
+                image.tiers().snapshot());
         try {
             return MAPPER.writeValueAsBytes(stored);
         } catch (JacksonException e) {
@@ -124,6 +130,7 @@ public final class MetadataImageCodec {
                 configs,
                 stored.nextProducerId(),
                 HashTreePMap.from(stored.features()),
-                SecurityReplay.restore(Objects.requireNonNullElse(stored.security(), List.of())));
+                SecurityReplay.restore(Objects.requireNonNullElse(stored.security(), List.of())),
+                TiersImage.EMPTY.after(Objects.requireNonNullElse(stored.tiers(), List.of())));
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.actors.metadata;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.SecurityReplay;
+import io.ottla.actors.metadata.tier.TiersImage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class MetadataReplay {
             draft.broker(leaving.id(), BrokerImage::leaving);
         } else if (event instanceof MetadataEvent.BrokerUnregistered unregistered) {
             draft.unregister(unregistered.id());
+            draft.tiers = draft.tiers.withoutBroker(unregistered.id());
         } else if (event instanceof MetadataEvent.TopicCreated created) {
             draft.topics = draft.topics.with(created(created));
         } else if (event instanceof MetadataEvent.TopicDeleted deleted) {
@@ -72,6 +74,10 @@ public final class MetadataReplay {
             draft.configure(changed);
         } else if (event instanceof MetadataEvent.SecurityChanged changed) {
             draft.security = SecurityReplay.replay(draft.security, changed.change());
+        } else if (event instanceof MetadataEvent.TiersChanged changed) {
+            draft.tiers = draft.tiers.after(changed.changes());
+        } else if (event instanceof MetadataEvent.LeaderEpochRaised raised) {
+            draft.change(raised.topicId(), topic -> topic.withLeaderEpoch(raised.partitions(), raised.leaderEpoch()));
         } else if (event instanceof MetadataEvent.ProducerIdsAllocated allocated) {
             draft.nextProducerId = allocated.nextProducerId();
         } else {
@@ -122,6 +128,7 @@ public final class MetadataReplay {
         long nextProducerId;
         PMap<String, Integer> features;
         SecurityImage security;
+        TiersImage tiers;
 
         Draft(MetadataImage before) {
             sequenceNr = before.sequenceNr() + 1;
@@ -134,6 +141,7 @@ public final class MetadataReplay {
             nextProducerId = before.nextProducerId();
             features = before.features();
             security = before.security();
+            tiers = before.tiers();
         }
 
         void register(MetadataEvent.BrokerRegistered event) {
@@ -166,6 +174,7 @@ public final class MetadataReplay {
         void delete(Uuid topicId) {
             topics.topic(topicId).ifPresent(topic -> {
                 topics = topics.without(topicId);
+                tiers = tiers.withoutTopic(topicId);
                 configs = configs.minus(ConfigResource.topic(topic.name()));
             });
         }
@@ -194,7 +203,8 @@ public final class MetadataReplay {
                     configs,
                     nextProducerId,
                     features,
-                    security);
+                    security,
+                    tiers);
         }
     }
 }

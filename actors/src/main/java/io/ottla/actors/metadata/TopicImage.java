@@ -80,6 +80,15 @@ public record TopicImage(
         return new TopicImage(name, id, partitions, changed, mirror);
     }
 
+    TopicImage withLeaderEpoch(List<Integer> numbers, int leaderEpoch) {
+        List<PartitionImage> all = new ArrayList<>(partitions);
+        for (int number : numbers) {
+            PartitionImage before = all.get(number);
+            all.set(number, before.skipLeaderEpochs(leaderEpoch - before.leaderEpoch()));
+        }
+        return new TopicImage(name, id, all, replicationFactor, mirror);
+    }
+
     TopicImage skipLeaderEpochs(int count) {
         return new TopicImage(
                 name,

@@ -24,6 +24,7 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.partition.MirrorReporter;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.Replication;
+import io.ottla.actors.partition.Tiering;
 import io.ottla.actors.producer.ProducerIdBlocks;
 import io.ottla.actors.remote.DroppedMessages;
 import io.ottla.actors.remote.NodeAddress;
@@ -81,6 +82,7 @@ public final class BrokerNode<C extends Coordination> {
      * @param membership the node's membership, which has admitted it
      * @param outbound makes its streams to other nodes
      * @param coordination makes its coordinators
+     * @param tiers makes its way to tiered storage
      */
     public static <C extends Coordination> BrokerNode<C> start(
             ActorSystem<?> system,
@@ -91,6 +93,7 @@ public final class BrokerNode<C extends Coordination> {
             Membership membership,
             OutboundFactory outbound,
             Function<CoordinationContext, C> coordination,
+            Function<CoordinationContext, Tiering> tiers,
             Clock clock) {
         DroppedMessages.log(system);
         voterRules(started).warning().ifPresent(LoggerFactory.getLogger(BrokerNode.class)::warn);
@@ -122,8 +125,10 @@ public final class BrokerNode<C extends Coordination> {
                 membership.peers()::connectionLost,
                 partitions.moveRates(),
                 Uptime::ms);
-        C coordinators = coordination.apply(new CoordinationContext(context, partitions, client, disks.reads(), clock));
-        Replication replication = replication(system, identity, metadata, controller, outbound.create(context));
+        CoordinationContext shared = new CoordinationContext(context, partitions, client, disks.reads(), clock);
+        C coordinators = coordination.apply(shared);
+        Replication replication =
+                replication(system, identity, metadata, controller, outbound.create(context), tiers.apply(shared));
         BrokerParts parts = new BrokerParts(
                 metadata,
                 partitions,
@@ -172,13 +177,14 @@ public final class BrokerNode<C extends Coordination> {
                 settings::silenceMs);
     }
 
-    /** Connects the node's replicas to their leaders, their sources and the controller. */
+    /** Connects the node's replicas to their leaders, their sources, the controller and tiered storage. */
     private static Replication replication(
             ActorSystem<?> system,
             NodeIdentity identity,
             MetadataCache metadata,
             ActorRef<Controller.Command> controller,
-            OutboundStreams streams) {
+            OutboundStreams streams,
+            Tiering tiering) {
         ActorRef<IsrProposer.Command> proposer = system.systemActorOf(
                 IsrProposer.create(identity.nodeId(), metadata, controller),
                 VitalActor.ISR_PROPOSER.path(),
@@ -188,7 +194,8 @@ public final class BrokerNode<C extends Coordination> {
                 (partition, change) -> proposer.tell(new IsrProposer.Propose(partition, change)),
                 new KnownBrokers(metadata),
                 streams.sources(),
-                new MirrorReporter(system, controller)::report);
+                new MirrorReporter(system, controller)::report,
+                tiering);
     }
 
     /** The node ends when one of these actors does. */

@@ -6,7 +6,7 @@ import java.time.Clock;
 import java.util.concurrent.Executor;
 
 /**
- * What a node's coordinators are made of.
+ * What a node's coordinators and its tiered storage are made of.
  *
  * @param node the node, as its streams to other nodes see it
  * @param diskReads runs reads that may wait for a disk

@@ -14,6 +14,8 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataUpdate;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierEvent;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.PartitionHandle;
@@ -71,6 +73,7 @@ final class LocalReplicas {
         final boolean withoutLog;
         int toldPartitionEpoch = -1;
         boolean mirrored;
+        TierPointer tier = TierPointer.NONE;
 
         Replica(PartitionHandle handle, boolean withoutLog) {
             this.handle = handle;
@@ -191,6 +194,10 @@ final class LocalReplicas {
                 touched.add(added.topicId());
             } else if (event instanceof MetadataEvent.MirrorChanged changed) {
                 touched.add(changed.topicId());
+            } else if (event instanceof MetadataEvent.LeaderEpochRaised raised) {
+                touched.add(raised.topicId());
+            } else if (event instanceof MetadataEvent.TiersChanged changed) {
+                touched.addAll(movedHere(changed));
             } else if (event instanceof MetadataEvent.PartitionsChanged changed) {
                 changed.changes().forEach(change -> touched.add(change.topicId()));
             } else if (event instanceof MetadataEvent.ConfigChanged changed
@@ -205,6 +212,18 @@ final class LocalReplicas {
         } else {
             configured.forEach(name -> image.topics().topic(name).ifPresent(topic -> configure(image, topic)));
         }
+    }
+
+    /** The topics of which a replica on this node has another pointer. */
+    private List<Uuid> movedHere(MetadataEvent.TiersChanged changed) {
+        List<Uuid> topics = new ArrayList<>();
+        for (TierEvent event : changed.changes()) {
+            if (event instanceof TierEvent.PointerMoved moved
+                    && byTopic.getOrDefault(moved.topicId(), Map.of()).containsKey(moved.partition())) {
+                topics.add(moved.topicId());
+            }
+        }
+        return topics;
     }
 
     /** Must follow every {@link #update}. Creates the new logs, and lets followers on unfenced brokers join the ISR. */
@@ -309,15 +328,18 @@ final class LocalReplicas {
                     delete(replica, true);
                     replica = null;
                 }
+                TierPointer tier = image.tiers().topic(topic.id()).pointer(partition.partition());
                 if (replica == null) {
                     // The same for all replicas of the topic, and what is dearest about a new one.
                     settings = settings == null ? settings(image, topic) : settings;
-                    replica = spawn(topic, partition, settings);
+                    replica = spawn(topic, partition, with(settings, tier));
                     ofTopic.put(partition.partition(), replica);
-                } else if (replica.mirrored != mirrored) {
+                } else if (replica.mirrored != mirrored || !replica.tier.equals(tier)) {
+                    // Before the role: a new leader must know all that its predecessors have committed.
                     settings = settings == null ? settings(image, topic) : settings;
-                    replica.handle.tell(new Partition.Configure(settings));
+                    replica.handle.tell(new Partition.Configure(with(settings, tier)));
                 }
+                replica.tier = tier;
                 replica.mirrored = mirrored;
                 tellRole(replica, topic, partition);
             } else {
@@ -381,7 +403,11 @@ final class LocalReplicas {
         PartitionActor.Settings settings = settings(image, topic);
         byTopic.getOrDefault(topic.id(), Map.of())
                 .values()
-                .forEach(replica -> replica.handle.tell(new Partition.Configure(settings)));
+                .forEach(replica -> replica.handle.tell(new Partition.Configure(with(settings, replica.tier))));
+    }
+
+    private static PartitionActor.Settings with(PartitionActor.Settings ofTopic, TierPointer tier) {
+        return new PartitionActor.Settings(ofTopic.log(), ofTopic.rules(), tier);
     }
 
     private PartitionActor.Settings settings(MetadataImage image, TopicImage topic) {

@@ -5,10 +5,13 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.ReceiveBuilder;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.FollowerLogView;
 import io.ottla.actors.partition.state.FollowerState;
 import io.ottla.actors.partition.state.FollowerState.Remedy;
+import io.ottla.actors.partition.state.TierAlignment;
+import io.ottla.actors.partition.state.TierAlignment.Need;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogView;
@@ -26,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class Following extends OnlineReplica {
     private int leaderEpoch;
     private LeaderFeed feed = LeaderFeed.NONE;
+
+    /** The role that the feed serves; null without a feed. */
+    private Partition.@Nullable Follow role;
 
     /** Whether the leader waits for this replica to say where to go on, and that waits for the disk. */
     private boolean owesFetch;
@@ -50,10 +56,11 @@ final class Following extends OnlineReplica {
                 .onMessage(Partition.Maintain.class, this::onMaintain)
                 .onMessage(ReplicaMove.Arrived.class, this::onArrived)
                 .onMessage(ReplicaLog.Forced.class, this::onForced);
-        return offlineOnFailure(withLogCommands(role).onAnyMessage(this::onDataCommand));
+        return offlineOnFailure(withLogCommands(role).onAnyMessage(this::refuseAsFollower));
     }
 
-    private Behavior<Partition.Command> onLead(Partition.Lead lead) {
+    /** Leads from now on, if the epoch is new. */
+    Behavior<Partition.Command> onLead(Partition.Lead lead) {
         if (lead.partition().leaderEpoch() <= leaderEpoch) {
             return this;
         }
@@ -69,8 +76,17 @@ final class Following extends OnlineReplica {
         }
         closeFeed();
         leaderEpoch = partition.leaderEpoch();
+        return partition.hasLeader() && log.isTiered()
+                ? Rebuilding.beforeFollowing(getContext(), replica, log, follow, Rebuilding.UNTOLD)
+                : fetchFrom(follow);
+    }
+
+    /** Opens the feed from the leader of the present epoch, if there is one. */
+    Behavior<Partition.Command> fetchFrom(Partition.Follow follow) {
+        PartitionImage partition = follow.partition();
         publish();
         if (partition.hasLeader()) {
+            role = follow;
             feed = replica.replication().leaders().open(partition.leader(), leaderEpoch, replica.handle());
             replica.handle().setFollowerStatus(new FollowerStatus(partition.leader(), feed, null));
             return guarded(this::fetchOnceSafe);
@@ -78,7 +94,14 @@ final class Following extends OnlineReplica {
         return this;
     }
 
+    private Behavior<Partition.Command> rebuild(long toldLeast) {
+        Partition.Follow follow = Objects.requireNonNull(role, "only a follower with a feed rebuilds");
+        closeFeed();
+        return Rebuilding.beforeFollowing(getContext(), replica, log, follow, toldLeast);
+    }
+
     private void closeFeed() {
+        role = null;
         replica.handle().setFollowerLag(0);
         replica.handle().setFollowerStatus(null);
         feed.close();
@@ -91,16 +114,32 @@ final class Following extends OnlineReplica {
             return this;
         }
         feed.answerReceived();
-        return guarded(() -> {
-            EpochEndOffset diverging = answer.diverging();
-            if (diverging != null) {
-                heal(FollowerState.onDivergence(ownLog(), diverging));
-            } else if (answer.error() == Errors.OFFSET_OUT_OF_RANGE) {
-                heal(FollowerState.onOutOfRange(ownLog(), answer.logStartOffset(), answer.highWatermark()));
-            } else {
-                take(answer);
-            }
-        });
+        EpochEndOffset diverging = answer.diverging();
+        if (diverging != null) {
+            return align(FollowerState.onDivergence(ownLog(), diverging));
+        } else if (answer.error() == Errors.OFFSET_OUT_OF_RANGE) {
+            return align(FollowerState.onOutOfRange(ownLog(), answer.logStartOffset(), answer.highWatermark()));
+        } else if (answer.error() == Errors.OFFSET_MOVED_TO_TIERED_STORAGE) {
+            return onMoved(answer.logStartOffset());
+        }
+        return guarded(() -> take(answer));
+    }
+
+    private Behavior<Partition.Command> onMoved(long leaderLocalStart) {
+        TierPointer tier = log.tier();
+        if (tier.hasRecords() && tier.end() >= leaderLocalStart) {
+            return rebuild(leaderLocalStart);
+        }
+        // This node's metadata is older than the leader's.
+        noteTrouble("the leader's first local offset is " + leaderLocalStart + ", and the store ends before it");
+        feed.fetchLater(position());
+        return this;
+    }
+
+    private Behavior<Partition.Command> align(Remedy remedy) {
+        return TierAlignment.replaces(remedy, log.view(), log.tier())
+                ? rebuild(log.tier().end())
+                : guarded(() -> heal(remedy));
     }
 
     /** Undoes what the leader does not have; what is left may be less than was committed, where the leader's election was unclean. */
@@ -144,7 +183,7 @@ final class Following extends OnlineReplica {
         boolean hasRecords = answer.records().sizeInBytes() > 0;
         boolean usable = !hasRecords || (replica.hasRoom() && append(answer));
         log.updateHighWatermark(answer.highWatermark());
-        log.advanceLogStart(answer.logStartOffset());
+        log.followLogStart(answer.logStartOffset());
         publish();
         replica.handle().countFetched(answer.records().sizeInBytes());
         long lag = Math.max(0, answer.highWatermark() - log.view().logEndOffset());
@@ -153,6 +192,9 @@ final class Following extends OnlineReplica {
             noteTrouble("cannot append: the disk is full");
         } else {
             noteTrouble(usable ? null : "cannot append: " + Objects.requireNonNullElse(rejection, "no usable batch"));
+        }
+        if (usable && replica.handle().work().rebuild().isFailing()) {
+            replica.handle().work().rebuild().succeeded();
         }
         if (!usable) {
             feed.fetchLater(position());
@@ -207,12 +249,15 @@ final class Following extends OnlineReplica {
     }
 
     private Behavior<Partition.Command> onConfigure(Partition.Configure configure) {
-        return guarded(() -> {
-            log.configure(configure.settings());
-            if (owesFetch) {
-                fetchOnceSafe();
-            }
-        });
+        long startBefore = log.view().logStartOffset();
+        log.configure(configure.settings());
+        Need need = log.needToFollow();
+        if (role != null && need != Need.NOTHING && need != Need.SHORTCUT) {
+            return rebuild(Rebuilding.UNTOLD);
+        }
+        publish();
+        // A deletion of records waits until the leader has heard of the new log start.
+        return owesFetch || log.view().logStartOffset() != startBefore ? guarded(this::fetchOnceSafe) : this;
     }
 
     private Behavior<Partition.Command> onMaintain(Partition.Maintain maintain) {
@@ -232,15 +277,6 @@ final class Following extends OnlineReplica {
                 fetchOnceSafe();
             }
         });
-    }
-
-    private Behavior<Partition.Command> onDataCommand(Partition.Command command) {
-        if (command instanceof Partition.Append append) {
-            log.refuseForNow(append, AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
-        } else {
-            ErrorReplies.notLeader(command);
-        }
-        return this;
     }
 
     @Override

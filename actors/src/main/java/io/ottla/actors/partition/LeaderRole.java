@@ -3,6 +3,7 @@ package io.ottla.actors.partition;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.ReceiveBuilder;
+import io.ottla.actors.partition.state.TierAlignment;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
@@ -22,8 +23,17 @@ abstract class LeaderRole extends OnlineReplica {
         this.leadership = new Leadership(context, replica, log, lead);
     }
 
-    /** Starts the role that the metadata asks for. */
+    /** Starts the role that the metadata asks for, once the log continues tiered storage (safety rule T7). */
     static Behavior<Partition.Command> start(
+            ActorContext<Partition.Command> context, Replica replica, ReplicaLog log, Partition.Lead lead) {
+        return log.isTiered()
+                ? Offline.ifDiskFails(
+                        context, replica, log, () -> Rebuilding.beforeLeading(context, replica, log, lead))
+                : startAligned(context, replica, log, lead);
+    }
+
+    /** Starts the role at once. */
+    static Behavior<Partition.Command> startAligned(
             ActorContext<Partition.Command> context, Replica replica, ReplicaLog log, Partition.Lead lead) {
         return Offline.ifDiskFails(
                 context,
@@ -50,11 +60,13 @@ abstract class LeaderRole extends OnlineReplica {
                 .onMessage(Partition.CheckFollowers.class, check -> step(leadership::check))
                 .onMessage(Partition.RoomChanged.class, changed -> step(leadership::check))
                 .onMessage(Partition.IsrAnswered.class, answered -> step(() -> leadership.answered(answered)))
-                .onMessage(Partition.Configure.class, configure -> step(() -> leadership.configured(configure)))
+                .onMessage(Partition.Configure.class, this::onConfigure)
                 .onMessage(Retry.class, retry -> step(() -> retryScheduled = false))
                 .onMessage(Partition.Lead.class, this::onLead)
                 .onMessage(Partition.Follow.class, this::onFollow)
                 .onMessage(Partition.StopLeading.class, this::onStopLeading)
+                .onMessage(Rebuilding.HandedOver.class, ofAnEarlierRole -> this)
+                .onMessage(Rebuilding.Resume.class, ofAnEarlierRole -> this)
                 .onMessage(Partition.FromLeader.class, ofAnEarlierRole -> this)
                 .onMessage(Partition.FromSource.class, ofAnEarlierRole -> this)
                 .onMessage(Partition.Maintain.class, this::onMaintain)
@@ -85,7 +97,8 @@ abstract class LeaderRole extends OnlineReplica {
         if (epoch < leadership.leaderEpoch()) {
             return this;
         }
-        if (epoch > leadership.leaderEpoch() && !continuesInEpochOf(lead)) {
+        if (epoch > leadership.leaderEpoch()
+                && (!continuesInEpochOf(lead) || log.needToLead(lead) != TierAlignment.Need.NOTHING)) {
             resign(Errors.NOT_LEADER_OR_FOLLOWER);
             return start(getContext(), replica, log, lead);
         }
@@ -93,6 +106,14 @@ abstract class LeaderRole extends OnlineReplica {
             leadership.decided(lead.partition());
             decided(lead);
         });
+    }
+
+    /** A pointer that the log does not continue comes with a newer leader epoch, whose role follows. */
+    private Behavior<Partition.Command> onConfigure(Partition.Configure configure) {
+        log.configure(configure.settings());
+        return TierAlignment.ofLeader(log.view(), log.tier(), List.of()) == TierAlignment.Need.NOTHING
+                ? step(leadership::configured)
+                : stepDown();
     }
 
     private Behavior<Partition.Command> onFollow(Partition.Follow follow) {

@@ -87,11 +87,11 @@ final class Leadership {
         inSyncChanged();
     }
 
-    /** The settings have changed. */
-    void configured(Partition.Configure configure) {
-        log.configure(configure.settings());
+    /** The log has new settings, or a new pointer into tiered storage. */
+    void configured() {
         state.configured(log.rules(), Uptime.ms());
         inSyncChanged();
+        deletions.complete(lowWatermark());
     }
 
     private void inSyncChanged() {

@@ -31,6 +31,7 @@ abstract class OnlineReplica extends AbstractBehavior<Partition.Command> {
                 .onMessage(Partition.DescribeProducers.class, this::onDescribeProducers)
                 .onMessage(Partition.ExpireProducers.class, this::onExpireProducers)
                 .onMessage(Partition.Compaction.class, this::onCompaction)
+                .onMessage(Partition.Trim.class, this::onTrim)
                 .onMessage(Partition.Move.class, this::onMove)
                 .onMessage(Partition.FailDisk.class, this::onFailDisk)
                 .onMessage(Partition.Delete.class, this::onDelete)
@@ -68,6 +69,24 @@ abstract class OnlineReplica extends AbstractBehavior<Partition.Command> {
             ErrorReplies.refuse(step, Errors.KAFKA_STORAGE_ERROR);
         }
         return after;
+    }
+
+    private Behavior<Partition.Command> onTrim(Partition.Trim trim) {
+        return guarded(() -> {
+            log.trim(trim);
+            publish();
+            log.forceIfDue(getContext());
+        });
+    }
+
+    /** Answers a command that only a leader carries out. */
+    final Behavior<Partition.Command> refuseAsFollower(Partition.Command command) {
+        if (command instanceof Partition.Append append) {
+            log.refuseForNow(append, AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
+        } else {
+            ErrorReplies.notLeader(command);
+        }
+        return this;
     }
 
     private Behavior<Partition.Command> onMove(Partition.Move move) {

@@ -22,7 +22,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocol of one partition replica. The replica is {@link Opening}, {@link Leading}, {@link Following} or {@link
+ * The protocol of one partition replica. The replica is {@link Opening}, {@link Leading}, {@link Following}, {@link Rebuilding} or {@link
  * Offline}; it alone writes its log, so the actor is the lock.
  */
 public final class Partition {
@@ -49,6 +49,7 @@ public final class Partition {
                     Delete,
                     Close,
                     Maintain,
+                    Trim,
                     ExpireProducers,
                     Compaction,
                     Move,
@@ -64,6 +65,8 @@ public final class Partition {
                     TransactionVerified,
                     Deletions.Overdue,
                     LeaderRole.Retry,
+                    Rebuilding.HandedOver,
+                    Rebuilding.Resume,
                     Offline.OpenAgain,
                     RemovedReplica.Quiet {}
 
@@ -191,11 +194,11 @@ public final class Partition {
      * What the leader answered to this replica's fetch.
      *
      * @param feed the feed it came by; whatever comes by an earlier one is void
-     * @param error NONE or OFFSET_OUT_OF_RANGE
+     * @param error NONE, OFFSET_OUT_OF_RANGE or OFFSET_MOVED_TO_TIERED_STORAGE
      * @param diverging where the leader's log parts from this one, null where it does not
      * @param records batches to append; their memory may be used until the feed is told where to go on
      * @param highWatermark the leader's
-     * @param logStartOffset the leader's
+     * @param logStartOffset the leader's; its local start where the offset has moved to tiered storage
      */
     public record FromLeader(
             LeaderFeed feed,
@@ -244,6 +247,14 @@ public final class Partition {
 
     /** Runs what is due: retention, rolling by time, flushing by time. Sent by the node's one timer wheel (safety R8). */
     public record Maintain(long nowMs) implements Command {}
+
+    /**
+     * Frees the disk of a tiered replica. Segments that the store does not hold stay, whatever is asked.
+     *
+     * @param belowOffset the sealed segments wholly below it are deleted
+     * @param rollAt the active segment is sealed if it begins at this offset; -1 for none
+     */
+    public record Trim(long belowOffset, long rollAt) implements Command {}
 
     /** Forgets idempotent producers that have been silent for so long. */
     public record ExpireProducers(long nowMs, long silenceMs) implements Command {}

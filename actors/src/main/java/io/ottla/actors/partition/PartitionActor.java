@@ -2,6 +2,7 @@ package io.ottla.actors.partition;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.StorageException;
@@ -20,7 +21,9 @@ import java.util.concurrent.Executor;
  *      '------error-----> Offline &lt;-------- error --------'
  * </pre>
  *
- * Runs on its log directory's dispatcher, where appending to the page cache is allowed (safety rule R5). A replica that is moved to another
+ * A replica of a tiered topic passes through {@link Rebuilding} on its way to either role.
+ *
+ * <p>Runs on its log directory's dispatcher, where appending to the page cache is allowed (safety rule R5). A replica that is moved to another
  * directory stays on its dispatcher until the node starts again: an actor that were made anew would forget what it has proposed as leader.
  */
 public final class PartitionActor {
@@ -78,8 +81,13 @@ public final class PartitionActor {
         return Behaviors.setup(context -> new Offline(context, replica, cause, -1));
     }
 
-    /** The settings of a topic and its brokers, as far as a replica needs them. */
-    public record Settings(LogConfig log, ReplicationRules rules) {}
+    /** The settings of a topic and its brokers, as far as a replica needs them, and the partition's pointer into tiered storage. */
+    public record Settings(LogConfig log, ReplicationRules rules, TierPointer tier) {
+        /** Of a partition that has nothing in tiered storage. */
+        public Settings(LogConfig log, ReplicationRules rules) {
+            this(log, rules, TierPointer.NONE);
+        }
+    }
 
     /**
      * The threads of a log directory for what waits for its disk.

@@ -2,8 +2,12 @@ package io.ottla.actors.partition;
 
 import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.health.WorkWatch;
+import io.ottla.actors.marker.MarkerBatch;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
+import io.ottla.actors.partition.state.TierAlignment;
+import io.ottla.actors.partition.state.TierAlignment.Need;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.mirror.MirrorLog;
 import io.ottla.actors.time.Uptime;
@@ -11,10 +15,13 @@ import io.ottla.storage.Deletion;
 import io.ottla.storage.FlushTicket;
 import io.ottla.storage.FoundLog;
 import io.ottla.storage.FutureLogs;
+import io.ottla.storage.Handover;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
+import io.ottla.storage.RemoteLog;
 import io.ottla.storage.StorageException;
+import io.ottla.storage.TieredRange;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.AppendResult;
@@ -52,6 +59,7 @@ final class ReplicaLog implements MirrorLog {
         this.log = log;
         this.settings = settings;
         replica.handle().offerForCompaction(log);
+        attachTier();
     }
 
     /** An fsync has ended, of the log as it was in this place. */
@@ -190,7 +198,80 @@ final class ReplicaLog implements MirrorLog {
 
     @Override
     public void advanceLogStart(long offset) {
+        PartitionView shown = replica.handle().view();
+        if (!isTiered()) {
+            log.advanceLogStart(offset);
+        } else if (shown != null && offset > log.view().logStartOffset()) {
+            // It must last under every leader, so the controller commits it (safety rule T6).
+            replica.replication().tiering().advance(replica.handle().id(), shown.leaderEpoch(), offset);
+        }
+    }
+
+    /** Moves the local start up to the leader's log start. */
+    void followLogStart(long offset) {
         log.advanceLogStart(offset);
+    }
+
+    boolean isTiered() {
+        return settings.log().tier().enabled();
+    }
+
+    TierPointer tier() {
+        return settings.tier();
+    }
+
+    private void attachTier() {
+        TierPointer tier = tier();
+        RemoteLog records = isTiered()
+                ? replica.replication().tiering().records(replica.handle().id(), tier)
+                : null;
+        log.tiering()
+                .attach(records == null ? null : new TieredRange(tier.start(), tier.end(), tier.lastEpoch(), records));
+    }
+
+    Need needToLead(Partition.Lead lead) {
+        boolean endsTransactions = isTiered() && endsTransactions(lead);
+        return TierAlignment.ofLeader(log.view(), tier(), endsTransactions ? producers() : List.of());
+    }
+
+    Need needToFollow() {
+        return TierAlignment.ofFollower(
+                log.view(),
+                tier(),
+                isTiered() && replica.replication().tiering().skipsToTail());
+    }
+
+    /** A mirror gets its markers from its source, until it fails over. */
+    private static boolean endsTransactions(Partition.Lead lead) {
+        return lead.mirror().filter(mirror -> mirror.state().linked()).isEmpty();
+    }
+
+    void rebuild(Handover handover) {
+        log.tiering().rebuild(handover);
+        ReplicaMove under = move;
+        if (under != null) {
+            under.cutTo(0);
+        }
+    }
+
+    /** Appends the markers that the store knows of and the log has lost. Returns false if the disk is full. */
+    boolean endTieredTransactions(Partition.Lead lead, Handover atEnd) {
+        int epoch = lead.partition().leaderEpoch();
+        return !endsTransactions(lead)
+                || TierAlignment.markers(producers(), atEnd).stream()
+                        .allMatch(end -> appendMarker(MarkerBatch.of(end, replica.nowMs()), epoch)
+                                instanceof AppendResult.Appended);
+    }
+
+    /** Raises a new leader's high watermark, and so its log start, to what the pointer shows as committed. */
+    void commitTiered() {
+        log.updateHighWatermark(tier().next());
+        attachTier();
+    }
+
+    void trim(Partition.Trim trim) {
+        discard(log.tiering().trim(trim.belowOffset()));
+        log.tiering().roll(trim.rollAt(), replica.nowMs());
     }
 
     boolean inTransaction(long producerId, short epoch) {
@@ -203,13 +284,18 @@ final class ReplicaLog implements MirrorLog {
     }
 
     void configure(PartitionActor.Settings changed) {
+        boolean advanced = changed.tier().start() > tier().start();
         settings = changed;
         log.updateConfig(changed.log());
+        attachTier();
+        if (advanced) {
+            maintain(replica.nowMs());
+        }
     }
 
     /** Rolls and deletes what is due. Returns whether the view has changed. */
     boolean maintain(long nowMs) {
-        long startBefore = log.view().logStartOffset();
+        LogView before = log.view();
         long fullBefore = log.timesDiskWasFull();
         WorkWatch watch = replica.handle().work().retention();
         discard(watch.step(() -> log.deleteExpired(nowMs)));
@@ -218,7 +304,7 @@ final class ReplicaLog implements MirrorLog {
         } else {
             watch.succeeded();
         }
-        return log.view().logStartOffset() != startBefore;
+        return log.view() != before;
     }
 
     boolean knowsProducer(long producerId) {
@@ -314,6 +400,7 @@ final class ReplicaLog implements MirrorLog {
         PartitionLog old = log;
         ReplicaLocation from = replica.home();
         log = moved;
+        attachTier();
         forcing = false;
         replica.moveTo(target);
         moveEnded();

@@ -12,13 +12,15 @@ import java.util.function.Consumer;
  * @param brokers what is known of the brokers that its followers are on
  * @param sources to the clusters that mirrors copy
  * @param reports to the controller, of the state of mirrors
+ * @param tiering to tiered storage
  */
 public record Replication(
         LeaderFeeds leaders,
         IsrProposals proposals,
         Brokers brokers,
         SourceFeeds sources,
-        Consumer<MirrorReport> reports) {
+        Consumer<MirrorReport> reports,
+        Tiering tiering) {
     /** Of a node that is alone. */
     public static final Replication ALONE = new Replication(LeaderFeeds.NONE, IsrProposals.NONE, new Brokers() {
         @Override
@@ -32,8 +34,8 @@ public record Replication(
         }
     });
 
-    /** For a node without mirrors. */
+    /** For a node without mirrors and tiered topics. */
     public Replication(LeaderFeeds leaders, IsrProposals proposals, Brokers brokers) {
-        this(leaders, proposals, brokers, SourceFeeds.NONE, report -> {});
+        this(leaders, proposals, brokers, SourceFeeds.NONE, report -> {}, Tiering.NONE);
     }
 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Wanted {
     private static final int MOST_FAILURES = 10;
     private static final Backoff BACKOFF = new Backoff(500, 60_000);
+    private static final Backoff REBUILD_BACKOFF = new Backoff(250, 10_000);
 
     /** What worked for so long has no failures behind it. */
     private static final long FORGIVEN_AFTER_MS = 3_600_000;
@@ -21,6 +22,7 @@ final class Wanted {
     private int failures;
     private long pauseMs;
     private long failedAtMs;
+    private long rebuildPauseMs;
 
     /** Takes note of settings, and of roles. */
     void note(Partition.Command command) {
@@ -43,6 +45,16 @@ final class Wanted {
     /** The newest {@link Partition.Lead} or {@link Partition.Follow}. */
     Optional<Partition.Command> role() {
         return Optional.ofNullable(role);
+    }
+
+    /** The pause after one more failure to rebuild from tiered storage. */
+    long nextRebuildPauseMs() {
+        rebuildPauseMs = REBUILD_BACKOFF.nextMs(rebuildPauseMs);
+        return rebuildPauseMs;
+    }
+
+    void rebuilt() {
+        rebuildPauseMs = 0;
     }
 
     /**

@@ -130,7 +130,7 @@ class BrokerSettingsTest {
     void tellsWhatHasNoEffect() {
         BrokerSettings settings = BrokerSettings.of(Map.of(
                 "num.partitions", "3",
-                "remote.log.storage.system.enable", "true",
+                "remote.log.storage.manager.class.name", "com.example.Plugin",
                 "listener.name.plaintext.ssl.protocol", "TLS",
                 "controller.quorum.voters", "1@localhost:9093",
                 "zookeeper.connect", "localhost:2181",
@@ -138,7 +138,7 @@ class BrokerSettingsTest {
                 "super.users", "User:admin"));
 
         assertThat(settings.noEffect())
-                .containsOnlyKeys("remote.log.storage.system.enable", "listener.name.plaintext.ssl.protocol")
+                .containsOnlyKeys("remote.log.storage.manager.class.name", "listener.name.plaintext.ssl.protocol")
                 .allSatisfy((name, reason) -> assertThat(reason).endsWith("."));
         assertThat(settings.ignored())
                 .containsOnlyKeys("controller.quorum.voters", "zookeeper.connect", "inter.broker.protocol.version")

@@ -10,8 +10,9 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.Test;
 
 class CatalogueTest {
-    /** Kafka demands a value for these; Ottla can do without. */
-    private static final Set<String> WITH_OWN_DEFAULT = Set.of("node.id", "process.roles", "controller.listener.names");
+    /** Kafka demands a value for the first three; Ottla can do without. With the last, healing copies only the local tail. */
+    private static final Set<String> WITH_OWN_DEFAULT =
+            Set.of("node.id", "process.roles", "controller.listener.names", "follower.fetch.last.tiered.offset.enable");
 
     @Test
     void knowsEveryBrokerSettingAsKafkaDoes() {
@@ -65,6 +66,20 @@ class CatalogueTest {
                         "ottla.log.file.bytes",
                         "ottla.log.format",
                         "ottla.shutdown.drain.ms",
+                        "ottla.tier.cache.bytes",
+                        "ottla.tier.cache.dir",
+                        "ottla.tier.disk.percent",
+                        "ottla.tier.request.timeout.ms",
+                        "ottla.tier.roll.ms",
+                        "ottla.tier.roll.ms",
+                        "ottla.tier.s3.access.key",
+                        "ottla.tier.s3.ca.file",
+                        "ottla.tier.s3.credentials",
+                        "ottla.tier.s3.endpoint",
+                        "ottla.tier.s3.path.style",
+                        "ottla.tier.s3.region",
+                        "ottla.tier.s3.secret.key",
+                        "ottla.tier.url",
                         "ottla.topic.rules.exempt",
                         "ottla.topic.rules.names",
                         "ottla.topic.rules.partitions.max",

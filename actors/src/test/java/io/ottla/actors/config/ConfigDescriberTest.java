@@ -154,6 +154,10 @@ class ConfigDescriberTest {
 
     private static String withoutOwnDefault(String line) {
         String name = line.substring(0, line.indexOf('\t'));
+        if (name.equals("follower.fetch.last.tiered.offset.enable")) {
+            // Ottla's default is true, so that healing copies only the local tail.
+            return line.replace("true", "false");
+        }
         return WITH_OWN_DEFAULT.contains(name) ? line.replaceAll("; [^ ]+@DEFAULT;$", ";") : line;
     }
 

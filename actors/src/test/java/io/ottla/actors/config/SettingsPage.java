@@ -26,7 +26,8 @@ final class SettingsPage {
     private static final String INTRODUCTION = """
             # Settings
 
-            Names, types, defaults and meanings are those of Apache Kafka 4.4; what begins with `ottla.` is Ottla's own. A node reads them from
+            Names, types, defaults and meanings are those of Apache Kafka 4.4; what begins with `ottla.` is Ottla's own. One default differs:
+            `follower.fetch.last.tiered.offset.enable` is `true`. A node reads them from
             `--config FILE` (`*.properties` as Kafka reads `server.properties`, `*.conf` as HOCON) and from `--set key=value`; a name nobody knows is refused
             with the nearest known one.
 

@@ -101,8 +101,6 @@ class TopicSettingsTest {
                 "leader.replication.throttled.replicas | zz | Invalid value [zz] for configuration"
                         + " leader.replication.throttled.replicas: leader.replication.throttled.replicas must be the literal '*'"
                         + " or a list of replicas in the following format: [partitionId]:[brokerId],[partitionId]:[brokerId],...",
-                "remote.storage.enable | true | Tiered Storage functionality is disabled in the broker. Topic cannot be"
-                        + " configured with remote log storage.",
                 "ottla.compaction.versions | 0 | Invalid value 0 for configuration ottla.compaction.versions: Value must be at"
                         + " least 1",
             })

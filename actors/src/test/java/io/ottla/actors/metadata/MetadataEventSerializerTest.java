@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.metadata.MirroredPartition.End;
 import io.ottla.actors.metadata.security.SecurityEvent;
+import io.ottla.actors.metadata.tier.ManifestName;
+import io.ottla.actors.metadata.tier.TierEvent;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TierTotals;
 import io.ottla.actors.remote.Cbor;
 import io.ottla.actors.remote.NodeAddress;
 import java.io.IOException;
@@ -92,6 +96,28 @@ class MetadataEventSerializerTest {
                 new MetadataEvent.SecurityChanged(new SecurityEvent.FirstUserNamed("admin")),
                 new MetadataEvent.ConfigChanged(resource, "retention.ms", Optional.of("5")),
                 new MetadataEvent.ConfigChanged(resource, "retention.ms", Optional.empty()),
+                new MetadataEvent.TiersChanged(List.of(
+                        new TierEvent.StoreBound("00ff"),
+                        new TierEvent.StoreReported(3, true),
+                        new TierEvent.TopicSwitched(new Uuid(1, 2), true),
+                        new TierEvent.FoldersAdopted(new Uuid(1, 2), List.of("old/topic")),
+                        new TierEvent.PointerMoved(new Uuid(1, 2), 4, TierPointer.NONE),
+                        new TierEvent.PointerMoved(
+                                new Uuid(1, 2),
+                                5,
+                                new TierPointer(
+                                        7,
+                                        1,
+                                        Optional.of(new ManifestName("c/t/5/m/7", -3, 10, 99)),
+                                        12,
+                                        1L << 40,
+                                        65_536,
+                                        new TierTotals(2, 1L << 33, 5, 20, 100, 4),
+                                        Optional.of(15L),
+                                        1L << 41)),
+                        new TierEvent.TombstoneLeft(new Uuid(3, 4), List.of()),
+                        new TierEvent.TombstoneRemoved(new Uuid(3, 4)))),
+                new MetadataEvent.LeaderEpochRaised(new Uuid(1, 2), List.of(0, 1), 65_536),
                 new MetadataEvent.ProducerIdsAllocated(Long.MAX_VALUE));
     }
 

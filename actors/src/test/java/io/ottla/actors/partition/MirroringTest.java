@@ -59,7 +59,8 @@ class MirroringTest {
                         .state()
                         .end()
                         .or(report.change().state().frozen()::end)
-                        .ifPresent(ends::add));
+                        .ifPresent(ends::add),
+                Tiering.NONE);
         handle.bind(kit.spawn(PartitionActor.create(
                 1,
                 handle,

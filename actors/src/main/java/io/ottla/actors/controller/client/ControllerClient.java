@@ -3,9 +3,11 @@ package io.ottla.actors.controller.client;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
+import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.RequestParts;
+import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.actors.controller.state.ElectionDecisions;
 import io.ottla.actors.metadata.MetadataCache;
@@ -94,6 +96,13 @@ public final class ControllerClient {
                         last(answers, Controller.SecurityAltered::sequenceNr),
                         joined(answers, Controller.SecurityAltered::results),
                         timeout));
+    }
+
+    /** Changes the metadata of tiered storage, for this process of a broker. At most 200 changes fit into one request. */
+    public CompletionStage<List<AlterTiers.Result>> alterTiers(
+            int brokerId, long brokerEpoch, List<TierChange> changes, Duration timeout) {
+        return this.<AlterTiers.Altered>ask(replyTo -> new AlterTiers(brokerId, brokerEpoch, changes, replyTo), timeout)
+                .thenCompose(altered -> shown(altered.sequenceNr(), altered.results(), timeout));
     }
 
     /** Completes without an error once this node's metadata has everything that was committed before the call. */

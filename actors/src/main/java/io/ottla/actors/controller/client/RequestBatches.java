@@ -1,6 +1,8 @@
 package io.ottla.actors.controller.client;
 
+import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataEventsCodec;
 import io.ottla.actors.metadata.security.SecurityEvent;
@@ -98,6 +100,8 @@ final class RequestBatches {
                     > MAX_BYTES;
         } else if (request instanceof Controller.AlterPartitions alter) {
             return alter.proposals().size() > MAX_ITEMS;
+        } else if (request instanceof AlterTiers alter) {
+            return alter.changes().stream().anyMatch(TierChange.Restore.class::isInstance);
         } else if (request instanceof Controller.ReassignPartitions reassign) {
             return reassign.partitions().size() > MAX_ITEMS;
         } else if (request instanceof Controller.ElectLeaders elect) {

@@ -58,7 +58,7 @@ public final class ClusterLevel {
     }
 
     /** Whether the cluster is new and still waits for its first nodes. */
-    static boolean undecided(MetadataImage image) {
+    public static boolean undecided(MetadataImage image) {
         return firstNodes(image) > 0;
     }
 

@@ -41,6 +41,13 @@ public final class ConfigDecisions {
                 events.add(new MetadataEvent.ConfigChanged(resource, name, value));
             }
         });
+        try {
+            if (resource.type() == ConfigResource.Type.TOPIC) {
+                events.addAll(TierSwitch.ofSettings(MetadataReplay.replay(image, events), resource.name()));
+            }
+        } catch (CommandRejectedException refusal) {
+            return new Decision<>(List.of(), new ConfigResult(resource, refusal.error(), refusal.words()));
+        }
         if (change.values().keySet().stream().anyMatch(PartitionRules::readsSetting)) {
             events.addAll(followUps(image, MetadataReplay.replay(image, events)));
         }

@@ -1,5 +1,6 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.metadata.ConfigResource;
@@ -25,6 +26,7 @@ public final class ControllerDecisions {
 
     private final TopicDecisions topics;
     private final ConfigDecisions configs;
+    private final TierDecisions tiers;
     private final BrokerDecisions brokers;
     private final RegistrationDecisions registrations;
     private final IsrDecisions isrs;
@@ -57,6 +59,7 @@ public final class ControllerDecisions {
         PartitionRules rules = defaults.rules();
         topics = new TopicDecisions(defaults, random, loads);
         configs = new ConfigDecisions(rules);
+        tiers = new TierDecisions(topics);
         brokers = new BrokerDecisions(rules);
         registrations = new RegistrationDecisions(brokers);
         isrs = new IsrDecisions(rules);
@@ -135,6 +138,13 @@ public final class ControllerDecisions {
         } else if (command instanceof Controller.AlterPartitions alter) {
             Decision<Controller.PartitionsAltered> decision = isrs.alter(image, alter);
             return new Verdict(decision.events(), sequenceNr -> alter.replyTo().tell(decision.answer()));
+        } else if (command instanceof AlterTiers alter) {
+            return each(
+                    image,
+                    alter.changes(),
+                    (draft, change) -> tiers.alter(draft, alter, change),
+                    false,
+                    (results, sequenceNr) -> alter.replyTo().tell(new AlterTiers.Altered(results, sequenceNr)));
         } else if (command instanceof Controller.ElectLeaders elect) {
             Decision<List<Controller.PartitionResult>> decision = elections.elect(image, elect);
             return new Verdict(

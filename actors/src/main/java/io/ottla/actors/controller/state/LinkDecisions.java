@@ -45,7 +45,7 @@ final class LinkDecisions {
         LinkArguments arguments = new LinkArguments(change.values());
         Optional<String> topic = Links.child(Links.MIRRORS, path);
         if (topic.isPresent()) {
-            return new MirrorDecisions(image, topics, topic.get(), arguments).decide();
+            return TierSwitch.withCuts(image, new MirrorDecisions(image, topics, topic.get(), arguments).decide());
         }
         String link = Links.child(Links.LINKS, path)
                 .filter(NAME.asMatchPredicate())

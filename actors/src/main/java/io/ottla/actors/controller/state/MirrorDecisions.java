@@ -13,6 +13,7 @@ import io.ottla.actors.metadata.MirroredPartition.Cut;
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierPointer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -173,9 +174,21 @@ final class MirrorDecisions {
             Cut cut = new Cut(Cut.Kind.REVERSE, arguments.offset(partition.partition() + ".end.offset"), 0);
             String synced = partition.partition() + ".synced.at.ms";
             long syncedAtMs = arguments.find(synced).isPresent() ? arguments.offset(synced) : 0;
-            draft.change(partition, 1, MirroredPartition.NEW.withCut(cut).withSyncedAt(syncedAtMs));
+            draft.change(partition, 1, reversed(topic, partition, cut).withSyncedAt(syncedAtMs));
         }
         return draft.events(State.MIRRORING);
+    }
+
+    /** A cut into tiered storage drops whole entries, which the source may no longer have. So an operator must accept it. */
+    private MirroredPartition reversed(TopicImage topic, PartitionImage partition, Cut cut) {
+        TierPointer tier = image.tiers().topic(topic.id()).pointer(partition.partition());
+        if (!tier.hasRecords() || cut.offset() >= tier.end()) {
+            return MirroredPartition.NEW.withCut(cut);
+        }
+        String reason = "The source lacks the records from offset " + cut.offset()
+                + " on, and some of them are in tiered storage. Accept the loss to drop them, or fail over.";
+        return MirroredPartition.NEW.withTrouble(
+                Optional.of(new Trouble(Trouble.Kind.DIVERGED, reason, -1, Optional.of(cut))));
     }
 
     private TopicImage linked() {

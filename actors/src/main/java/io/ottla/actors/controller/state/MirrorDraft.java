@@ -54,10 +54,15 @@ final class MirrorDraft {
 
     List<MetadataEvent> failOver() {
         for (PartitionImage partition : topic.partitions()) {
-            int epochs = FAILOVER_EPOCH_STEP - (partition.leaderEpoch() % FAILOVER_EPOCH_STEP);
+            int epochs = epochFarAbove(partition.leaderEpoch()) - partition.leaderEpoch();
             change(partition, epochs, stateOf(partition).closingIn(partition.leaderEpoch() + epochs));
         }
         return events(State.CLOSING);
+    }
+
+    /** A leader epoch that another cluster, now at this one, will not reach. */
+    static int epochFarAbove(int epoch) {
+        return Math.addExact(epoch, FAILOVER_EPOCH_STEP - (epoch % FAILOVER_EPOCH_STEP));
     }
 
     /** The event; none if no partition changed. */

@@ -27,7 +27,7 @@ final class MirrorReportDecisions {
         List<MetadataEvent> events = new ArrayList<>();
         byTopic.forEach((id, ofTopic) ->
                 image.topics().topic(id).ifPresent(topic -> events.addAll(decideTopic(topic, ofTopic))));
-        return events;
+        return TierSwitch.withCuts(image, events);
     }
 
     private static List<MetadataEvent> decideTopic(TopicImage topic, List<MirrorReport> reports) {

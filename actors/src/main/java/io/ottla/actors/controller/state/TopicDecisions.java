@@ -100,7 +100,9 @@ public final class TopicDecisions {
         wanted.configs()
                 .forEach((name, value) -> events.add(new MetadataEvent.ConfigChanged(
                         ConfigResource.topic(wanted.name()), name, Optional.of(value))));
-        events.addAll(withoutSleepers(MetadataReplay.replay(image, events), id, 0));
+        MetadataImage created = MetadataReplay.replay(image, events);
+        events.addAll(TierSwitch.ofSettings(created, wanted.name()));
+        events.addAll(withoutSleepers(created, id, 0));
         if (!wanted.assignments().isEmpty()) {
             events.addAll(pinned(MetadataReplay.replay(image, events), id, 0));
         }

@@ -28,7 +28,13 @@ final class Upkeep {
     private Optional<String> blockedDecommission = Optional.empty();
 
     /** What healing was decided on: the same once more gives nothing new. */
-    private record Look(long sequenceNr, Brokers brokers, KnownDisks disks) {}
+    private record Look(MetadataImage image, Brokers brokers, KnownDisks disks) {
+        boolean repeats(Look earlier) {
+            return image.hasPlacementOf(earlier.image)
+                    && brokers.equals(earlier.brokers)
+                    && disks.equals(earlier.disks);
+        }
+    }
 
     Upkeep(UpkeepSettings settings, PartitionRules defaults, BrokerLoads loads) {
         this.loads = loads;
@@ -70,8 +76,8 @@ final class Upkeep {
         boolean healsLost = afterMs > 0 && !absences.isPaused();
         Brokers brokers = new Brokers(
                 healsLost ? absences.goneFor(afterMs) : Set.of(), healsLost ? absences.backFor(afterMs) : Set.of());
-        Look look = new Look(image.sequenceNr(), brokers, loads.disks());
-        if (lastHealing.equals(Optional.of(look))) {
+        Look look = new Look(image, brokers, loads.disks());
+        if (lastHealing.filter(look::repeats).isPresent()) {
             return List.of();
         }
         lastHealing = Optional.of(look);

@@ -84,7 +84,8 @@ record Sabotage(BalancedCluster cluster, Set<BalanceRule> broken) {
                 image.configs(),
                 image.nextProducerId(),
                 image.features(),
-                image.security());
+                image.security(),
+                image.tiers());
     }
 
     long changeTime(long nowMs) {

@@ -11,6 +11,7 @@ import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.FollowerLogView;
 import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
 import io.ottla.storage.LogView;
+import io.ottla.storage.TieredView;
 import io.ottla.storage.append.AppendResult;
 import java.util.HashSet;
 import java.util.List;
@@ -156,12 +157,22 @@ public final class MirrorLeader {
         Trouble found = lag.isCompacted(log.config()) ? Alignment.ofCompactedLog(mismatch) : mismatch;
         if (found.remedy().isEmpty()) {
             retry(found.kind(), found.reason(), nowMs);
-        } else if (mayCut) {
+        } else if (mayCut && !reachesIntoTier(found.remedy().get())) {
             wanted = wanted.withCut(found.remedy().get());
             wantedEpoch = Math.max(wantedEpoch, partition.leaderEpoch() + 1);
         } else {
             wanted = wanted.withTrouble(Optional.of(found));
         }
+    }
+
+    /** Such a cut drops whole entries from the store, which the source may no longer have. So an operator must accept it. */
+    private boolean reachesIntoTier(MirroredPartition.Cut due) {
+        return due.kind() != MirroredPartition.Cut.Kind.SKIP
+                && log.view()
+                        .tiered()
+                        .map(TieredView::range)
+                        .filter(range -> range.hasRecords() && due.offset() < range.end())
+                        .isPresent();
     }
 
     /** A source whose errors keep changing must not flood the journal, so a reason stays for a while. */

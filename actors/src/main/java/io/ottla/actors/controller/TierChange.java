@@ -1,0 +1,50 @@
+package io.ottla.actors.controller;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.ottla.actors.metadata.tier.TierPointer;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+
+/** A change of the metadata of tiered storage that a broker asks for. Asking again is harmless. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "@c")
+@JsonSubTypes({
+    @JsonSubTypes.Type(value = TierChange.Publish.class, name = "publish"),
+    @JsonSubTypes.Type(value = TierChange.Advance.class, name = "advance"),
+    @JsonSubTypes.Type(value = TierChange.BindStore.class, name = "bind"),
+    @JsonSubTypes.Type(value = TierChange.ReportStore.class, name = "report"),
+    @JsonSubTypes.Type(value = TierChange.RemoveTombstone.class, name = "purged"),
+    @JsonSubTypes.Type(value = TierChange.Restore.class, name = "restore"),
+    @JsonSubTypes.Type(value = TierChange.Adopt.class, name = "adopt")
+})
+public sealed interface TierChange {
+    /** Commits a leader's round, on top of the version before it (safety rule T1). */
+    record Publish(Uuid topicId, int partition, int leaderEpoch, TierPointer round) implements TierChange {}
+
+    /** Raises the log start, for a leader. */
+    record Advance(Uuid topicId, int partition, int leaderEpoch, long start) implements TierChange {}
+
+    /** Makes a store the cluster's, in the place of the one that the broker has seen named and not found. */
+    record BindStore(Optional<String> replaces, String storeId) implements TierChange {}
+
+    /** Says whether the broker's settings lead to this store. */
+    record ReportStore(String storeId, boolean found) implements TierChange {}
+
+    /** Says that the objects of a deleted topic are gone. */
+    record RemoveTombstone(Uuid topicId) implements TierChange {}
+
+    /**
+     * Creates a tiered topic from manifests of another cluster.
+     *
+     * @param pointers one for each partition
+     * @param highestEpoch the greatest leader epoch in the manifests
+     * @param adopted the topic folders to take over
+     */
+    record Restore(Controller.NewTopic topic, List<TierPointer> pointers, int highestEpoch, List<String> adopted)
+            implements TierChange {}
+
+    /** Moves a pointer from this version to a newer manifest that the store has (safety rule T13). */
+    record Adopt(Uuid topicId, int partition, long version, TierPointer found, int highestEpoch)
+            implements TierChange {}
+}

@@ -1,0 +1,157 @@
+package io.ottla.actors.controller.state;
+
+import io.ottla.actors.controller.AlterTiers;
+import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierEvent;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TiersImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Decides what brokers ask for in tiered storage. */
+final class TierDecisions {
+    private final TopicDecisions topics;
+
+    TierDecisions(TopicDecisions topics) {
+        this.topics = topics;
+    }
+
+    Decision<AlterTiers.Result> alter(MetadataImage image, AlterTiers request, TierChange change) {
+        try {
+            TierSwitch.requireLevel(image);
+            if (image.node(request.brokerId())
+                    .filter(broker -> broker.epoch() == request.brokerEpoch())
+                    .isEmpty()) {
+                throw new CommandRejectedException(Errors.STALE_BROKER_EPOCH, "Another process has this broker's id.");
+            }
+            return new Decision<>(events(image, request.brokerId(), change), new AlterTiers.Result(Errors.NONE, ""));
+        } catch (CommandRejectedException refusal) {
+            return new Decision<>(List.of(), new AlterTiers.Result(refusal.error(), refusal.words()));
+        }
+    }
+
+    private List<MetadataEvent> events(MetadataImage image, int broker, TierChange change) {
+        TiersImage tiers = image.tiers();
+        if (change instanceof TierChange.Publish publish) {
+            return publish(image, broker, publish);
+        } else if (change instanceof TierChange.Advance advance) {
+            requireLeader(image, broker, advance.topicId(), advance.partition(), advance.leaderEpoch());
+            TierPointer stored = tiers.topic(advance.topicId()).pointer(advance.partition());
+            return advance.start() <= stored.start() || stored.cut().isPresent()
+                    ? List.of()
+                    : moved(advance.topicId(), advance.partition(), stored.advancedTo(advance.start()));
+        } else if (change instanceof TierChange.BindStore bind) {
+            return bind(image, broker, bind);
+        } else if (change instanceof TierChange.ReportStore report) {
+            boolean news = tiers.storeId().equals(Optional.of(report.storeId()))
+                    && tiers.reachedBy().contains(broker) != report.found();
+            return news ? changed(new TierEvent.StoreReported(broker, report.found())) : List.of();
+        } else if (change instanceof TierChange.RemoveTombstone remove) {
+            return tiers.tombstones().containsKey(remove.topicId())
+                    ? changed(new TierEvent.TombstoneRemoved(remove.topicId()))
+                    : List.of();
+        } else if (change instanceof TierChange.Restore restore) {
+            return restore(image, restore);
+        }
+        return adopt(image, (TierChange.Adopt) change);
+    }
+
+    /** Safety rules T1 and T6. */
+    private static List<MetadataEvent> publish(MetadataImage image, int broker, TierChange.Publish publish) {
+        TierPointer stored = image.tiers().topic(publish.topicId()).pointer(publish.partition());
+        TierPointer round = publish.round();
+        if (stored.version() == round.version() && stored.manifest().equals(round.manifest())) {
+            return List.of();
+        }
+        requireLeader(image, broker, publish.topicId(), publish.partition(), publish.leaderEpoch());
+        boolean endFits = stored.cut().map(cut -> round.end() <= cut).orElse(round.end() >= stored.end());
+        if (round.version() != stored.version() + 1 || !endFits) {
+            throw outdated(stored);
+        }
+        return moved(publish.topicId(), publish.partition(), stored.published(round));
+    }
+
+    private static CommandRejectedException outdated(TierPointer stored) {
+        return new CommandRejectedException(
+                Errors.INVALID_UPDATE_VERSION,
+                "The partition has version " + stored.version() + " and end " + stored.end() + " by now.");
+    }
+
+    private static void requireLeader(MetadataImage image, int broker, Uuid topicId, int number, int leaderEpoch) {
+        PartitionImage partition = tiered(image, topicId, number);
+        if (partition.leader() != broker || partition.leaderEpoch() != leaderEpoch) {
+            throw new CommandRejectedException(Errors.FENCED_LEADER_EPOCH, "The partition has a newer leader epoch.");
+        }
+    }
+
+    private static PartitionImage tiered(MetadataImage image, Uuid topicId, int number) {
+        return image.topics()
+                .topic(topicId)
+                .filter(topic -> image.tiers().topic(topicId).enabled())
+                .flatMap(topic -> topic.partition(number))
+                .orElseThrow(() -> new CommandRejectedException(
+                        Errors.UNKNOWN_TOPIC_OR_PARTITION, "The partition is deleted, or not tiered."));
+    }
+
+    /** Safety rule T12. A store is replaced only while nothing needs it. */
+    private static List<MetadataEvent> bind(MetadataImage image, int broker, TierChange.BindStore bind) {
+        if (!image.tiers().storeId().equals(bind.replaces()) || !TierSwitch.mayBind(image, broker)) {
+            return List.of();
+        }
+        return changed(new TierEvent.StoreBound(bind.storeId()), new TierEvent.StoreReported(broker, true));
+    }
+
+    private List<MetadataEvent> restore(MetadataImage image, TierChange.Restore restore) {
+        List<MetadataEvent> events = new ArrayList<>(topics.creation(image, restore.topic(), true));
+        MetadataImage created = MetadataReplay.replay(image, events);
+        TopicImage topic = created.topics().topic(restore.topic().name()).orElseThrow();
+        if (!created.tiers().topic(topic.id()).enabled()
+                || topic.partitions().size() != restore.pointers().size()) {
+            throw new CommandRejectedException(Errors.INVALID_REQUEST, "The manifests describe no tiered topic.");
+        }
+        List<TierEvent> changes = new ArrayList<>();
+        changes.add(new TierEvent.FoldersAdopted(topic.id(), restore.adopted()));
+        for (int number = 0; number < restore.pointers().size(); number++) {
+            TierPointer pointer = TierPointer.NONE.adopted(restore.pointers().get(number));
+            changes.add(new TierEvent.PointerMoved(topic.id(), number, pointer));
+        }
+        events.add(new MetadataEvent.TiersChanged(changes));
+        events.add(new MetadataEvent.LeaderEpochRaised(
+                topic.id(),
+                topic.partitions().stream().map(PartitionImage::partition).toList(),
+                MirrorDraft.epochFarAbove(restore.highestEpoch())));
+        return events;
+    }
+
+    /** The new leader epoch makes the leader compare its log with the store. */
+    private static List<MetadataEvent> adopt(MetadataImage image, TierChange.Adopt adopt) {
+        PartitionImage partition = tiered(image, adopt.topicId(), adopt.partition());
+        TierPointer stored = image.tiers().topic(adopt.topicId()).pointer(adopt.partition());
+        if (stored.version() != adopt.version() || adopt.found().version() <= stored.version()) {
+            throw outdated(stored);
+        }
+        return List.of(
+                changed(new TierEvent.PointerMoved(adopt.topicId(), adopt.partition(), stored.adopted(adopt.found())))
+                        .get(0),
+                new MetadataEvent.LeaderEpochRaised(
+                        adopt.topicId(),
+                        List.of(adopt.partition()),
+                        MirrorDraft.epochFarAbove(Math.max(adopt.highestEpoch(), partition.leaderEpoch()))));
+    }
+
+    private static List<MetadataEvent> moved(Uuid topicId, int partition, TierPointer pointer) {
+        return changed(new TierEvent.PointerMoved(topicId, partition, pointer));
+    }
+
+    private static List<MetadataEvent> changed(TierEvent... changes) {
+        return List.of(new MetadataEvent.TiersChanged(List.of(changes)));
+    }
+}

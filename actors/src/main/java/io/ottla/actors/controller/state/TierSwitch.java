@@ -1,0 +1,127 @@
+package io.ottla.actors.controller.state;
+
+import io.ottla.actors.config.TierSettings;
+import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.Feature;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataEvent.MirrorPartitionChange;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierEvent;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TieredTopic;
+import io.ottla.actors.metadata.tier.TiersImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Decides what a topic's settings and a mirror's cuts mean for tiered storage. */
+public final class TierSwitch {
+    /** Why a cluster below level 3 tiers nothing, and the way out. */
+    public static final String LEVEL_TOO_LOW = "Tiered storage needs level " + TiersImage.LEVEL
+            + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
+
+    private TierSwitch() {}
+
+    /** Whether a broker that does not find the cluster's store may make its own the cluster's. */
+    public static boolean mayBind(MetadataImage image, int broker) {
+        TiersImage tiers = image.tiers();
+        return !tiers.isInUse()
+                && tiers.reachedBy().stream()
+                        .noneMatch(other ->
+                                other != broker && image.liveBroker(other).isPresent());
+    }
+
+    /**
+     * The events that follow from a change of a topic's settings.
+     *
+     * @param image the metadata with the new settings
+     * @throws CommandRejectedException if tiering cannot be switched so
+     */
+    static List<MetadataEvent> ofSettings(MetadataImage image, String name) {
+        TopicImage topic = image.topics().topic(name).orElseThrow();
+        Map<String, String> settings = image.config(ConfigResource.topic(name));
+        TieredTopic before = image.tiers().topic(topic.id());
+        TierSettings.findConflict(before.enabled(), settings).ifPresent(fault -> {
+            throw invalid(fault);
+        });
+        boolean enabled = TierSettings.isEnabled(settings);
+        if (enabled == before.enabled()) {
+            return List.of();
+        }
+        List<TierEvent> changes = new ArrayList<>(List.of(new TierEvent.TopicSwitched(topic.id(), enabled)));
+        if (enabled) {
+            requireStore(image, name);
+        } else {
+            for (int number = 0; number < topic.partitions().size(); number++) {
+                changes.add(new TierEvent.PointerMoved(
+                        topic.id(), number, before.pointer(number).emptiedAt(0)));
+            }
+        }
+        return List.of(new MetadataEvent.TiersChanged(changes));
+    }
+
+    private static void requireStore(MetadataImage image, String topic) {
+        if (Topic.isInternal(topic) || topic.startsWith("_ottla_")) {
+            throw invalid("Topic '" + topic + "' is internal and cannot be tiered.");
+        }
+        requireLevel(image);
+        List<Integer> without = image.brokers().values().stream()
+                .filter(broker -> !broker.fenced() && !image.tiers().reachedBy().contains(broker.id()))
+                .map(BrokerImage::id)
+                .sorted()
+                .toList();
+        if (!without.isEmpty()) {
+            throw invalid((without.size() == 1 ? "Broker " + without.get(0) + " has" : "Brokers " + without + " have")
+                    + " not found the store. Every broker needs remote.log.storage.system.enable=true and the same"
+                    + " ottla.tier.url. 'ottla tier status' shows what fails.");
+        }
+    }
+
+    /** Safety rule T15. */
+    static void requireLevel(MetadataImage image) {
+        if (Feature.OTTLA_VERSION.level(image) < TiersImage.LEVEL) {
+            throw invalid(LEVEL_TOO_LOW);
+        }
+    }
+
+    /** These events, and after them what the new cuts among them do to the store (safety rule T6). */
+    static List<MetadataEvent> withCuts(MetadataImage before, List<MetadataEvent> events) {
+        List<TierEvent> changes = new ArrayList<>();
+        for (MetadataEvent event : events) {
+            if (event instanceof MetadataEvent.MirrorChanged changed
+                    && before.tiers().topic(changed.topicId()).enabled()) {
+                changed.changes()
+                        .forEach(one -> cut(before, changed.topicId(), one).ifPresent(changes::add));
+            }
+        }
+        if (changes.isEmpty()) {
+            return events;
+        }
+        List<MetadataEvent> all = new ArrayList<>(events);
+        all.add(new MetadataEvent.TiersChanged(changes));
+        return all;
+    }
+
+    private static Optional<TierEvent> cut(MetadataImage before, Uuid topicId, MirrorPartitionChange change) {
+        TierPointer stored = before.tiers().topic(topicId).pointer(change.partition());
+        return change.state()
+                .cut()
+                .map(cut -> switch (cut.kind()) {
+                    case SKIP -> stored.advancedTo(cut.offset());
+                    case REBUILD -> stored.cutAt(0);
+                    case TRUNCATE, REVERSE -> stored.cutAt(cut.offset());
+                })
+                .filter(pointer -> !pointer.equals(stored))
+                .map(pointer -> new TierEvent.PointerMoved(topicId, change.partition(), pointer));
+    }
+
+    private static CommandRejectedException invalid(String message) {
+        return new CommandRejectedException(Errors.INVALID_CONFIG, message);
+    }
+}

@@ -1,0 +1,40 @@
+package io.ottla.actors.metadata.tier;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+import org.apache.kafka.common.Uuid;
+
+/** A change of the {@link TiersImage}. Events are stored, so their names and fields never change meaning. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "@t")
+@JsonSubTypes({
+    @JsonSubTypes.Type(value = TierEvent.StoreBound.class, name = "store"),
+    @JsonSubTypes.Type(value = TierEvent.StoreReported.class, name = "reported"),
+    @JsonSubTypes.Type(value = TierEvent.TopicSwitched.class, name = "topic"),
+    @JsonSubTypes.Type(value = TierEvent.FoldersAdopted.class, name = "adopted"),
+    @JsonSubTypes.Type(value = TierEvent.PointerMoved.class, name = "pointer"),
+    @JsonSubTypes.Type(value = TierEvent.TombstoneLeft.class, name = "tombstone"),
+    @JsonSubTypes.Type(value = TierEvent.TombstoneRemoved.class, name = "purged")
+})
+public sealed interface TierEvent {
+    /** The cluster uses the store that has this id (safety rule T12). No broker has reported it yet. */
+    record StoreBound(String storeId) implements TierEvent {}
+
+    /** A broker has found the cluster's store, or has found that its settings lead elsewhere. */
+    record StoreReported(int brokerId, boolean found) implements TierEvent {}
+
+    /** Tiering is switched on or off for a topic. */
+    record TopicSwitched(Uuid topicId, boolean enabled) implements TierEvent {}
+
+    /** A restored topic owns these topic folders of other clusters, and deletes from them. */
+    record FoldersAdopted(Uuid topicId, List<String> folders) implements TierEvent {}
+
+    /** A partition has another pointer. */
+    record PointerMoved(Uuid topicId, int partition, TierPointer pointer) implements TierEvent {}
+
+    /** A deleted topic may have objects in its own folder and in these. Only snapshots hold this event. */
+    record TombstoneLeft(Uuid topicId, List<String> adopted) implements TierEvent {}
+
+    /** The objects of a deleted topic are gone. */
+    record TombstoneRemoved(Uuid topicId) implements TierEvent {}
+}

@@ -1,0 +1,105 @@
+package io.ottla.actors.metadata.tier;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.pcollections.HashTreePMap;
+import org.pcollections.HashTreePSet;
+import org.pcollections.PMap;
+import org.pcollections.PSet;
+
+/**
+ * The metadata of tiered storage. Immutable.
+ *
+ * @param storeId empty until a node has reached a store
+ * @param reachedBy the brokers that have found that store
+ * @param tombstones the deleted topics whose objects may remain, with their adopted folders
+ */
+public record TiersImage(
+        Optional<String> storeId,
+        PSet<Integer> reachedBy,
+        PMap<Uuid, TieredTopic> topics,
+        PMap<Uuid, List<String>> tombstones) {
+    /** The cluster level that tiered storage needs (safety rule T15). */
+    public static final int LEVEL = 3;
+
+    /** Of a cluster without a store. */
+    public static final TiersImage EMPTY =
+            new TiersImage(Optional.empty(), HashTreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+
+    /** A topic's part; one that was never tiered is off and has no pointers. */
+    public TieredTopic topic(Uuid id) {
+        return topics.getOrDefault(id, TieredTopic.NEVER);
+    }
+
+    /** Whether any topic needs the store. */
+    public boolean isInUse() {
+        return topics.values().stream().anyMatch(TieredTopic::enabled);
+    }
+
+    /** The image after these events. */
+    public TiersImage after(List<TierEvent> events) {
+        TiersImage image = this;
+        for (TierEvent event : events) {
+            image = image.after(event);
+        }
+        return image;
+    }
+
+    private TiersImage after(TierEvent event) {
+        if (event instanceof TierEvent.PointerMoved moved) {
+            TieredTopic was = topic(moved.topicId());
+            PMap<Integer, TierPointer> pointers = was.pointers().plus(moved.partition(), moved.pointer());
+            return with(moved.topicId(), new TieredTopic(was.enabled(), was.adopted(), pointers));
+        } else if (event instanceof TierEvent.TopicSwitched switched) {
+            TieredTopic was = topic(switched.topicId());
+            return with(switched.topicId(), new TieredTopic(switched.enabled(), was.adopted(), was.pointers()));
+        } else if (event instanceof TierEvent.FoldersAdopted adopted) {
+            TieredTopic was = topic(adopted.topicId());
+            return with(adopted.topicId(), new TieredTopic(was.enabled(), adopted.folders(), was.pointers()));
+        } else if (event instanceof TierEvent.StoreBound bound) {
+            return new TiersImage(Optional.of(bound.storeId()), HashTreePSet.empty(), topics, tombstones);
+        } else if (event instanceof TierEvent.StoreReported reported) {
+            int id = reported.brokerId();
+            return new TiersImage(
+                    storeId, reported.found() ? reachedBy.plus(id) : reachedBy.minus(id), topics, tombstones);
+        } else if (event instanceof TierEvent.TombstoneLeft left) {
+            return new TiersImage(
+                    storeId, reachedBy, topics.minus(left.topicId()), tombstones.plus(left.topicId(), left.adopted()));
+        } else if (event instanceof TierEvent.TombstoneRemoved removed) {
+            return new TiersImage(storeId, reachedBy, topics, tombstones.minus(removed.topicId()));
+        }
+        throw new IllegalStateException("no replay rule for " + event);
+    }
+
+    private TiersImage with(Uuid id, TieredTopic topic) {
+        return new TiersImage(storeId, reachedBy, topics.plus(id, topic), tombstones);
+    }
+
+    /** The image after a topic's deletion, which leaves a tombstone if the topic was ever tiered. */
+    public TiersImage withoutTopic(Uuid id) {
+        return topics.containsKey(id)
+                ? after(new TierEvent.TombstoneLeft(id, topic(id).adopted()))
+                : this;
+    }
+
+    /** The image after a broker has left the cluster. */
+    public TiersImage withoutBroker(int id) {
+        return reachedBy.contains(id) ? after(new TierEvent.StoreReported(id, false)) : this;
+    }
+
+    /** The events that build this image from the empty one. */
+    public List<TierEvent> snapshot() {
+        List<TierEvent> events = new ArrayList<>();
+        storeId.ifPresent(id -> events.add(new TierEvent.StoreBound(id)));
+        reachedBy.forEach(broker -> events.add(new TierEvent.StoreReported(broker, true)));
+        topics.forEach((id, topic) -> {
+            events.add(new TierEvent.TopicSwitched(id, topic.enabled()));
+            events.add(new TierEvent.FoldersAdopted(id, topic.adopted()));
+            topic.pointers().forEach((number, pointer) -> events.add(new TierEvent.PointerMoved(id, number, pointer)));
+        });
+        tombstones.forEach((id, adopted) -> events.add(new TierEvent.TombstoneLeft(id, adopted)));
+        return events;
+    }
+}

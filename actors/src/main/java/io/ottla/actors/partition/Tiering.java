@@ -1,0 +1,45 @@
+package io.ottla.actors.partition;
+
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.storage.Handover;
+import io.ottla.storage.RemoteLog;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicIdPartition;
+
+/** How a replica reaches tiered storage, which another module implements. No method blocks. */
+public interface Tiering {
+    /** For a node whose topics are not tiered. */
+    Tiering NONE = new Tiering() {
+        @Override
+        public RemoteLog records(TopicIdPartition partition, TierPointer pointer) {
+            throw new IllegalStateException(partition + " is tiered on a node without tiered storage");
+        }
+
+        @Override
+        public CompletableFuture<Handover> handover(TopicIdPartition partition, TierPointer pointer, long leastOffset) {
+            return CompletableFuture.failedFuture(new IllegalStateException("this node has no tiered storage"));
+        }
+
+        @Override
+        public void advance(TopicIdPartition partition, int leaderEpoch, long start) {
+            // No partition has a pointer.
+        }
+
+        @Override
+        public boolean skipsToTail() {
+            return false;
+        }
+    };
+
+    /** Reads the records that this pointer commits. */
+    RemoteLog records(TopicIdPartition partition, TierPointer pointer);
+
+    /** Loads the handover at the first end of an entry that is at or above this offset. Completing the future gives the attempt up. */
+    CompletableFuture<Handover> handover(TopicIdPartition partition, TierPointer pointer, long leastOffset);
+
+    /** Has the controller raise the log start, for as long as this node leads in the epoch. The new pointer comes with the metadata. */
+    void advance(TopicIdPartition partition, int leaderEpoch, long start);
+
+    /** Whether a new follower begins at the store's end, and not at the leader's first local segment (KIP-1023). */
+    boolean skipsToTail();
+}

@@ -1,0 +1,114 @@
+package io.ottla.actors.partition.state;
+
+import io.ottla.actors.marker.TransactionEnd;
+import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.partition.state.FollowerState.Remedy;
+import io.ottla.storage.Handover;
+import io.ottla.storage.LogView;
+import io.ottla.storage.TieredView;
+import io.ottla.storage.producer.ProducerStateSummary;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides what a replica must do to its log so that it continues tiered storage (safety rules T7 to T9). Pure, and without memory. */
+public final class TierAlignment {
+    private TierAlignment() {}
+
+    /** What must happen before the replica takes its role. */
+    public enum Need {
+        NOTHING,
+        /** A mirror's cut has yet to reach the store. */
+        WAIT,
+        /** The log begins anew at the pointer's start. */
+        RESTART,
+        /** The log is replaced by an empty one at the store's end. */
+        REBUILD,
+        /** The log has lost markers of transactions that have records in the store. */
+        MARKERS,
+        /** A rebuild would save a follower from copying what the store has. */
+        SHORTCUT
+    }
+
+    /**
+     * What a new leader needs.
+     *
+     * @param producers those of the log; none for a mirror, which gets its markers from its source
+     */
+    public static Need ofLeader(LogView log, TierPointer tier, List<ProducerStateSummary> producers) {
+        Optional<TieredView> tiered = log.tiered();
+        if (tiered.isEmpty()) {
+            return Need.NOTHING;
+        }
+        Need afterCut = afterCut(log, tier);
+        if (afterCut != Need.NOTHING) {
+            return afterCut;
+        }
+        if (!tier.hasRecords()) {
+            return log.logEndOffset() < tier.start() ? Need.RESTART : Need.NOTHING;
+        }
+        if (!tiered.get().agrees()) {
+            return Need.REBUILD;
+        }
+        return producers.stream().anyMatch(one -> isOpenBelow(one, tier.end())) ? Need.MARKERS : Need.NOTHING;
+    }
+
+    /** What a follower needs before it fetches. The leader's answers show every other mismatch. */
+    public static Need ofFollower(LogView log, TierPointer tier, boolean skipsToTail) {
+        if (log.tiered().isEmpty()) {
+            return Need.NOTHING;
+        }
+        Need afterCut = afterCut(log, tier);
+        long end = log.logEndOffset();
+        if (afterCut != Need.NOTHING || !tier.hasRecords() || end > tier.end()) {
+            return afterCut;
+        }
+        if (end <= tier.start()) {
+            return skipsToTail ? Need.SHORTCUT : Need.NOTHING;
+        }
+        // An empty log without epochs knows nothing of the producers before it.
+        boolean blank = end == log.localStartOffset() && log.epochOf(end - 1).isEmpty() && tier.lastEpoch() >= 0;
+        return blank ? Need.REBUILD : Need.NOTHING;
+    }
+
+    /** A replica that has trimmed records which a cut has dropped from the store lacks them. */
+    private static Need afterCut(LogView log, TierPointer tier) {
+        if (tier.cut().isPresent()) {
+            return Need.WAIT;
+        }
+        long localStart = log.localStartOffset();
+        if (localStart <= tier.next() || localStart > tier.highestEnd()) {
+            return Need.NOTHING;
+        }
+        return tier.hasRecords() ? Need.REBUILD : Need.RESTART;
+    }
+
+    /** Whether the remedy would leave a follower without the producers that the store knows, so that it rebuilds instead. */
+    public static boolean replaces(Remedy remedy, LogView log, TierPointer tier) {
+        long offset = -1;
+        if (remedy instanceof Remedy.RestartAt restart) {
+            offset = restart.offset();
+        } else if (remedy instanceof Remedy.CutTo cut && cut.offset() < log.localStartOffset()) {
+            offset = cut.offset();
+        }
+        return log.tiered().isPresent() && offset > tier.start() && offset <= tier.end();
+    }
+
+    /** The markers that end the log's open transactions as they ended in the store (safety rule T8). */
+    public static List<TransactionEnd> markers(List<ProducerStateSummary> producers, Handover atEnd) {
+        return producers.stream()
+                .filter(one -> isOpenBelow(one, atEnd.offset()))
+                .map(one -> new TransactionEnd(
+                        new TransactionalProducer(one.producerId(), one.producerEpoch()),
+                        Math.max(0, one.coordinatorEpoch()),
+                        atEnd.aborted().stream()
+                                .noneMatch(aborted -> aborted.producerId() == one.producerId()
+                                        && aborted.lastOffset() >= atEnd.offset()),
+                        false))
+                .toList();
+    }
+
+    private static boolean isOpenBelow(ProducerStateSummary producer, long offset) {
+        return producer.transactionStartOffset() >= 0 && producer.transactionStartOffset() < offset;
+    }
+}
