@@ -88,7 +88,7 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
     }
 
     private static Optional<MemoryRecords> read(LogView log, long offset) {
-        if (!(log.read(offset, 1, log.logEndOffset(), true) instanceof ReadResult.Read read)) {
+        if (!(log.read(offset, 1, log.logEndOffset(), true).orThrow() instanceof ReadResult.Read read)) {
             return Optional.empty();
         }
         try {

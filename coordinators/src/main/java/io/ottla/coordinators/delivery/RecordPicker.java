@@ -14,7 +14,11 @@ import io.ottla.storage.producer.AbortedTransaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Fills a fetch from the log of one share partition. It waits for the disk. */
 final class RecordPicker {
@@ -23,6 +27,8 @@ final class RecordPicker {
     private final SharePartitionId id;
     private final SharePartition partition;
     private final ShareCounters counters;
+    private final Runnable wake;
+    private @Nullable CompletionStage<?> awaitedLoad;
 
     /** What came of an attempt. */
     enum Result {
@@ -34,23 +40,32 @@ final class RecordPicker {
         AGAIN
     }
 
-    RecordPicker(SharePartitionId id, SharePartition partition, ShareCounters counters) {
+    /** {@code wake} is called, on any thread, when records may have arrived from tiered storage. */
+    RecordPicker(SharePartitionId id, SharePartition partition, ShareCounters counters, Runnable wake) {
+        this.wake = wake;
         this.id = id;
         this.partition = partition;
         this.counters = counters;
     }
 
-    /** Where a group without a start offset begins. */
-    static long resetOffset(LogView log, DeliveryRules rules, long wallMs) {
+    /** Where a group without a start offset begins. The stage completes later only if tiered storage is searched. */
+    static CompletionStage<Long> resetOffset(Supplier<LogView> newest, DeliveryRules rules, long wallMs) {
+        LogView log = newest.get();
         long latest = readableEnd(log, rules);
         if (!rules.offsetReset().startsWith(BY_DURATION)) {
-            return rules.offsetReset().equals("earliest") ? log.logStartOffset() : latest;
+            return CompletableFuture.completedFuture(
+                    rules.offsetReset().equals("earliest") ? log.logStartOffset() : latest);
         }
         Duration age = Duration.parse(rules.offsetReset().substring(BY_DURATION.length()));
         long sinceMs = age.compareTo(Duration.ofMillis(wallMs)) >= 0 ? 0 : wallMs - age.toMillis();
-        return Math.min(
-                latest,
-                log.offsetForTimestamp(sinceMs).map(OffsetAndTimestamp::offset).orElse(latest));
+        Optional<OffsetAndTimestamp> local = log.offsetForTimestamp(sinceMs);
+        return newest.get()
+                .tiered()
+                .map(tiered -> tiered.offsetForTimestamp(sinceMs))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
+                .thenApply(tiered -> Math.min(
+                        latest,
+                        tiered.or(() -> local).map(OffsetAndTimestamp::offset).orElse(latest)));
     }
 
     private static long readableEnd(LogView log, DeliveryRules rules) {
@@ -68,8 +83,16 @@ final class RecordPicker {
         if (!budget.first()) {
             selection.accompany();
         }
-        if (!(log.read(selection.nextOffset(), budget.maxBytes(), end, budget.first())
-                instanceof ReadResult.Read read)) {
+        ReadResult result = log.read(selection.nextOffset(), budget.maxBytes(), end, budget.first())
+                .orThrow();
+        if (result instanceof ReadResult.Loading loading) {
+            if (!loading.ended().equals(awaitedLoad)) {
+                awaitedLoad = loading.ended();
+                awaitedLoad.thenRun(wake);
+            }
+            return Result.EXHAUSTED;
+        }
+        if (!(result instanceof ReadResult.Read read)) {
             return Result.AGAIN;
         }
         Pick pick = new Pick(selection, read.slice());

@@ -51,6 +51,7 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
     private long tickAtMs = Long.MAX_VALUE;
     private long answeredAtMs = startedMs;
     private long sessionsLeft;
+    private long resetOffset;
 
     private SharePartitionActor(
             ActorContext<Command> context,
@@ -65,7 +66,8 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         this.shared = shared;
         this.rules = shared.rules(handle.id.group());
         this.partition = new SharePartition(handle.id, handle.leaderEpoch, new Surroundings(), startedMs);
-        this.fetches = new WaitingFetches(handle, new RecordPicker(handle.id, partition, shared.counters()));
+        this.fetches = new WaitingFetches(
+                handle, new RecordPicker(handle.id, partition, shared.counters(), () -> handle.tell(Prompt.LOOK)));
         this.letters = new DeadLetterSender(handle, partition, shared);
         ActorRef<Command> self = context.getSelf();
         this.listener = () -> {
@@ -98,6 +100,9 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
 
     private record StateAnswered(StateCall call, StateAnswer answer) implements Command {}
 
+    /** The state that was read has no start offset, and this is where the reset policy begins. */
+    private record ResetFound(StateAnswered read, long offset) implements Command {}
+
     private enum Prompt implements Command {
         /** The log or the leadership has changed. */
         LOOK,
@@ -112,7 +117,8 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
                 .onMessage(Confirm.class, message -> step(nowMs -> partition.confirm(message.reply(), nowMs)))
                 .onMessage(Leave.class, message -> step(nowMs -> leave(message, nowMs)))
                 .onMessage(LettersAnswered.class, message -> step(nowMs -> letters.answered(message, nowMs)))
-                .onMessage(StateAnswered.class, message -> step(nowMs -> answered(message, nowMs)))
+                .onMessage(StateAnswered.class, message -> step(nowMs -> onStateAnswered(message, nowMs)))
+                .onMessage(ResetFound.class, message -> step(nowMs -> onResetFound(message, nowMs)))
                 .onMessage(
                         Prompt.class,
                         prompt -> step(nowMs -> tickAtMs = prompt == Prompt.TICK ? Long.MAX_VALUE : tickAtMs))
@@ -153,6 +159,34 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         sessionsLeft++;
         fetches.remove(leave.member());
         partition.release(leave.member(), nowMs);
+    }
+
+    private void onStateAnswered(StateAnswered message, long nowMs) {
+        PartitionView view = handle.view();
+        boolean unset = message.call().request() instanceof StateRequest.Read
+                && message.answer().error() == Errors.NONE
+                && message.answer().state().startOffset() < 0;
+        if (!unset) {
+            answered(message, nowMs);
+            return;
+        }
+        if (view == null) {
+            partition.end(Errors.NOT_LEADER_OR_FOLLOWER);
+            return;
+        }
+        RecordPicker.resetOffset(
+                        () -> Objects.requireNonNullElse(handle.view(), view).log(),
+                        rules.get(),
+                        shared.clock().millis())
+                .whenComplete((offset, failure) -> handle.tell(
+                        failure == null
+                                ? new ResetFound(message, offset)
+                                : new StateAnswered(message.call(), StateAnswer.of(Errors.KAFKA_STORAGE_ERROR))));
+    }
+
+    private void onResetFound(ResetFound found, long nowMs) {
+        resetOffset = found.offset();
+        answered(found.read(), nowMs);
     }
 
     private void answered(StateAnswered message, long nowMs) {
@@ -236,11 +270,7 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
 
         @Override
         public long resetOffset() {
-            return RecordPicker.resetOffset(
-                    Objects.requireNonNull(handle.view(), "the leader epoch has ended")
-                            .log(),
-                    rules(),
-                    shared.clock().millis());
+            return resetOffset;
         }
 
         @Override

@@ -4,16 +4,23 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.partition.Lookup;
 import io.ottla.protocol.partition.Replicas;
 import io.ottla.storage.StorageException;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
@@ -65,12 +72,13 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         if (readsDisk) {
             LaterReply.send(
                     ApiKeys.LIST_OFFSETS,
-                    CompletableFuture.supplyAsync(() -> answer(context, request), broker.diskReads()),
+                    CompletableFuture.completedFuture(request)
+                            .thenComposeAsync(asked -> search(context, asked), broker.diskReads()),
                     Function.identity(),
                     error -> refused(request, error),
                     reply);
         } else {
-            reply.complete(answer(context, request));
+            reply.complete(answer(context, request, new ArrayList<>()));
         }
     }
 
@@ -87,7 +95,16 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         return response;
     }
 
-    private ListOffsetsResponseData answer(RequestContext context, ListOffsetsRequestData request) {
+    private CompletionStage<ListOffsetsResponseData> search(RequestContext context, ListOffsetsRequestData request) {
+        List<CompletableFuture<?>> inStore = new ArrayList<>();
+        ListOffsetsResponseData response = answer(context, request, inStore);
+        return CompletableFuture.allOf(inStore.toArray(CompletableFuture[]::new))
+                .thenApply(done -> response);
+    }
+
+    /** The answers of partitions that search tiered storage are filled in when the stages added to {@code inStore} complete. */
+    private ListOffsetsResponseData answer(
+            RequestContext context, ListOffsetsRequestData request, List<CompletableFuture<?>> inStore) {
         MetadataImage image = broker.metadata().image();
         Set<TopicPartition> duplicates = duplicates(request);
         ListOffsetsResponseData response = new ListOffsetsResponseData();
@@ -101,7 +118,12 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
                         .add(
                                 refusal != Errors.NONE || twice
                                         ? failed(partition, twice ? Errors.INVALID_REQUEST : refusal)
-                                        : find(context, request, image.topics().topic(topic.name()), partition));
+                                        : find(
+                                                context,
+                                                request,
+                                                image.topics().topic(topic.name()),
+                                                partition,
+                                                inStore));
             }
             answer.partitions()
                     .forEach(found -> WrongLeader.report(
@@ -124,7 +146,8 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
             RequestContext context,
             ListOffsetsRequestData request,
             Optional<TopicImage> topic,
-            ListOffsetsPartition partition) {
+            ListOffsetsPartition partition,
+            List<CompletableFuture<?>> inStore) {
         if (!isKnown(partition.timestamp(), context.version())) {
             return failed(partition, Errors.UNSUPPORTED_VERSION);
         }
@@ -135,9 +158,24 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         if (found instanceof Lookup.Refused refused) {
             return failed(partition, refused.error());
         }
-        OffsetQuery query = OffsetQuery.of(((Lookup.Leader) found).view(), request);
+        Lookup.Leader leader = (Lookup.Leader) found;
+        OffsetQuery query = OffsetQuery.of(leader.view(), request);
         try {
-            return found(partition, query.find(partition.timestamp()), context.version());
+            OffsetQuery.Found local = query.find(partition.timestamp());
+            ListOffsetsPartitionResponse answer = found(partition, local, context.version());
+            PartitionView newest = Objects.requireNonNullElse(leader.handle().view(), leader.view());
+            newest.log()
+                    .tiered()
+                    .filter(tiered -> OffsetQuery.readsDisk(partition.timestamp()))
+                    .ifPresent(tiered -> inStore.add(query.withTier(partition.timestamp(), local, tiered)
+                            .toCompletableFuture()
+                            .orTimeout(storeTimeoutMs(request), TimeUnit.MILLISECONDS)
+                            .handle((whole, failure) -> overwrite(
+                                    answer,
+                                    failure == null
+                                            ? found(partition, whole, context.version())
+                                            : failed(partition, storeError(failure))))));
+            return answer;
         } catch (StorageException failure) {
             LOG.error(
                     "looking up an offset failed topic={} partition={}",
@@ -146,6 +184,25 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
                     failure);
             return failed(partition, Errors.KAFKA_STORAGE_ERROR);
         }
+    }
+
+    private long storeTimeoutMs(ListOffsetsRequestData request) {
+        return request.timeoutMs() > 0
+                ? request.timeoutMs()
+                : broker.settings().get().getLong("remote.list.offsets.request.timeout.ms");
+    }
+
+    /** Clients try both again. The node's warnings say what is wrong with the store. */
+    private static Errors storeError(Throwable failure) {
+        return failure instanceof TimeoutException ? Errors.REQUEST_TIMED_OUT : Errors.KAFKA_STORAGE_ERROR;
+    }
+
+    private static ListOffsetsPartitionResponse overwrite(
+            ListOffsetsPartitionResponse answer, ListOffsetsPartitionResponse result) {
+        return answer.setErrorCode(result.errorCode())
+                .setTimestamp(result.timestamp())
+                .setOffset(result.offset())
+                .setLeaderEpoch(result.leaderEpoch());
     }
 
     private static boolean isKnown(long timestamp, short version) {

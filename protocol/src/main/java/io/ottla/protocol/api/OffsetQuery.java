@@ -4,8 +4,10 @@ import io.ottla.actors.partition.PartitionView;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogView;
 import io.ottla.storage.OffsetAndTimestamp;
+import io.ottla.storage.TieredView;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.protocol.Errors;
@@ -61,16 +63,17 @@ record OffsetQuery(PartitionView view, long end, boolean forConsumer) {
         return timestamp >= 0 || timestamp == ListOffsetsRequest.MAX_TIMESTAMP;
     }
 
-    /** Looks up a time in milliseconds, or one of Kafka's special timestamps. */
+    /** Looks up a time in milliseconds, or one of Kafka's special timestamps. Times are looked for on the disk alone. */
     Found find(long timestamp) {
         LogView log = view.log();
         if (timestamp == ListOffsetsRequest.LATEST_TIMESTAMP) {
             return endIsUncertain() ? Found.NOT_AVAILABLE : offsetOnly(end, view.leaderEpoch());
         }
-        if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP
-                || timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP) {
-            OptionalInt epoch = log.epochOf(log.logStartOffset());
-            return offsetOnly(log.logStartOffset(), epoch.orElse(UNKNOWN));
+        if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
+            return at(log.logStartOffset());
+        }
+        if (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP) {
+            return at(log.localStartOffset());
         }
         if (timestamp == ListOffsetsRequest.MAX_TIMESTAMP) {
             return ifTellable(log.maxTimestamp());
@@ -78,8 +81,28 @@ record OffsetQuery(PartitionView view, long end, boolean forConsumer) {
         if (timestamp >= 0) {
             return ifTellable(log.offsetForTimestamp(timestamp));
         }
-        // The offsets of tiered storage: nothing is stored elsewhere.
-        return Found.NOTHING;
+        long tieredEnd = log.tiered().map(tiered -> tiered.range().end()).orElse(0L);
+        if (tieredEnd == 0) {
+            return Found.NOTHING;
+        }
+        return timestamp == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP
+                ? at(tieredEnd - 1)
+                : at(Math.max(tieredEnd, log.logStartOffset()));
+    }
+
+    /**
+     * Completes a look-up by time with tiered storage, whose records come first.
+     *
+     * @param local what {@link #find} has found on the disk
+     * @param newest a view taken after that, so that no segment has left the disk unseen
+     */
+    CompletionStage<Found> withTier(long timestamp, Found local, TieredView newest) {
+        return (timestamp >= 0 ? newest.offsetForTimestamp(timestamp) : newest.maxTimestamp(local.timestampMs()))
+                .thenApply(tiered -> tiered.isPresent() ? ifTellable(tiered) : local);
+    }
+
+    private Found at(long offset) {
+        return offsetOnly(offset, view.log().epochOf(offset).orElse(UNKNOWN));
     }
 
     private Found ifTellable(Optional<OffsetAndTimestamp> record) {

@@ -69,14 +69,24 @@ final class PendingFetch {
     /** Reads for the first time. */
     void start() {
         List<PartitionRead> reads = readAll();
-        if (limits.maxWaitMs() <= 0 || isEnough(reads)) {
+        int maxWaitMs = maxWaitMs(reads);
+        if (maxWaitMs <= 0 || isEnough(reads)) {
             answer(reads);
             return;
         }
-        timeout = context.connection().schedule(this::expire, limits.maxWaitMs());
+        timeout = context.connection().schedule(this::expire, maxWaitMs);
         positions.forEach(unused -> waiters.add(new Waiter()));
         await(reads);
         fetch.onSuperseded(() -> context.connection().eventLoop().execute(this::expire));
+    }
+
+    private int maxWaitMs(List<PartitionRead> reads) {
+        for (PartitionRead read : reads) {
+            if (read.isLoading()) {
+                return Math.max(limits.maxWaitMs(), broker.settings().get().getInt("remote.fetch.max.wait.ms"));
+            }
+        }
+        return limits.maxWaitMs();
     }
 
     private void expire() {
@@ -202,7 +212,11 @@ final class PendingFetch {
         void register(PartitionRead.Awaited awaited) {
             if (!registered) {
                 registered = true;
-                awaited.handle().await(new Partition.AwaitData(this, awaited.offset(), consumer.committedOnly()));
+                if (awaited.load().isPresent()) {
+                    awaited.load().get().thenRun(this::wake);
+                } else {
+                    awaited.handle().await(new Partition.AwaitData(this, awaited.offset(), consumer.committedOnly()));
+                }
             }
         }
 

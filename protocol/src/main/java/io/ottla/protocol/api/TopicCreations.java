@@ -2,6 +2,7 @@ package io.ottla.protocol.api;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
+import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.state.ControllerDefaults;
@@ -148,7 +149,9 @@ final class TopicCreations {
             }
             configs.put(config.name(), config.value());
         }
-        Optional<String> wrong = TopicSettings.findFault(configs);
+        Optional<String> wrong = TopicSettings.findFault(configs)
+                .or(() -> TierSettings.findFault(
+                        Map.of(), configs, cluster.broker().settings().get()));
         if (wrong.isPresent()) {
             refuse(wanted.name(), Errors.INVALID_CONFIG, wrong.get());
             return;

@@ -40,7 +40,8 @@ final class LogReader {
             ReadBudget budget) {
         String topic = handle.id().topic();
         FetchResponseData.PartitionData data = described(position.key().partition(), log);
-        PartitionRead.Awaited awaited = new PartitionRead.Awaited(handle, Math.max(position.offset(), limit));
+        PartitionRead.Awaited awaited =
+                new PartitionRead.Awaited(handle, Math.max(position.offset(), limit), Optional.empty());
         PartitionRead result = new PartitionRead(position.key(), topic, data, Optional.of(awaited));
         Errors history = compareHistory(handle, position, log, data);
         if (history != Errors.NONE) {
@@ -77,6 +78,14 @@ final class LogReader {
             }
             if (read instanceof ReadResult.OutOfRange) {
                 return Optional.of(failed(position.key(), result.topic(), Errors.OFFSET_OUT_OF_RANGE));
+            }
+            if (read instanceof ReadResult.Unavailable) {
+                // The node's warnings say why.
+                return Optional.of(failed(position.key(), result.topic(), Errors.KAFKA_STORAGE_ERROR));
+            }
+            if (read instanceof ReadResult.Loading loading) {
+                PartitionRead.Awaited load = new PartitionRead.Awaited(handle, limit, Optional.of(loading.ended()));
+                return Optional.of(new PartitionRead(position.key(), result.topic(), result.data(), Optional.of(load)));
             }
             LogSlice slice = ((ReadResult.Read) read).slice();
             SliceRecords records = new SliceRecords(slice);
@@ -130,7 +139,7 @@ final class LogReader {
     /** Whether the reader's last record is in this log, and the next may be. */
     static boolean agrees(FetchPosition position, LogView log) {
         int lastEpoch = position.lastFetchedEpoch();
-        if (position.offset() < log.logStartOffset() || position.offset() > log.logEndOffset()) {
+        if (position.offset() < log.localStartOffset() || position.offset() > log.logEndOffset()) {
             return false;
         }
         if (lastEpoch < 0) {

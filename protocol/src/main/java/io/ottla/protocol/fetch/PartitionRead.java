@@ -2,6 +2,7 @@ package io.ottla.protocol.fetch;
 
 import io.ottla.actors.partition.PartitionHandle;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -20,8 +21,14 @@ public record PartitionRead(
      *
      * @param handle the replica
      * @param offset there is something new once this offset can be read
+     * @param load if the records are on their way from tiered storage, it ends when they may be read again
      */
-    public record Awaited(PartitionHandle handle, long offset) {}
+    public record Awaited(PartitionHandle handle, long offset, Optional<CompletionStage<?>> load) {}
+
+    /** Whether its records are on their way from tiered storage. */
+    public boolean isLoading() {
+        return awaited.isPresent() && awaited.get().load().isPresent();
+    }
 
     /** Bytes of records. */
     public int bytes() {

@@ -145,8 +145,13 @@ public final class ReplicaReader {
     /** Empty when a segment went while it was read; the view that shows so is there already. */
     private static Optional<PartitionRead> read(
             PartitionHandle handle, LogView log, FetchPosition position, ReadBudget budget) {
-        long limit = position.maxBytes() == Follower.NO_ROOM ? position.offset() : log.logEndOffset();
+        boolean moved = position.offset() < log.localStartOffset();
+        long limit = moved || position.maxBytes() == Follower.NO_ROOM ? position.offset() : log.logEndOffset();
         Optional<PartitionRead> read = LogReader.read(handle, log, position, limit, false, budget);
+        read.filter(found -> moved && !found.isUrgent())
+                .ifPresent(found -> found.data()
+                        .setErrorCode(Errors.OFFSET_MOVED_TO_TIERED_STORAGE.code())
+                        .setLogStartOffset(log.localStartOffset()));
         // A follower outside of the log has to know where it is.
         read.filter(found -> found.data().errorCode() == Errors.OFFSET_OUT_OF_RANGE.code())
                 .ifPresent(found ->

@@ -285,7 +285,9 @@ final class FetchPlan {
             long nowMs,
             long longestPauseMs) {
         Errors error = Errors.forCode(data.errorCode());
-        if (error != Errors.NONE && error != Errors.OFFSET_OUT_OF_RANGE) {
+        if (error != Errors.NONE
+                && error != Errors.OFFSET_OUT_OF_RANGE
+                && error != Errors.OFFSET_MOVED_TO_TIERED_STORAGE) {
             lastRefusal = "the leader answers " + error;
             refused.add(place);
             place.refused(lastRefusal, nowMs);
