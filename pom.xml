@@ -27,6 +27,8 @@
     <module>storage</module>
     <module>actors</module>
     <module>coordinators</module>
+    <module>tier</module>
+    <module>s3</module>
     <module>protocol</module>
     <module>platform/clients</module>
     <module>platform/web</module>
@@ -74,7 +76,7 @@
       broker/ChangedAddressesTest, broker/LostFoldersTest, broker/VotersTest, broker/LoginReadinessTest,
       broker/ControlledShutdownTest, broker/ControllerFailoverTest, broker/FailedDiskTest, broker/MovingToAndFroTest,
       broker/QuorumTest, broker/RacksTest, broker/ReadinessTest, broker/ReplicaAdministrationTest, broker/ReplicationTest,
-      broker/VitalActorsTest, metrics/ClusterMetricsTest, metrics/ClusterWarningsTest, testkit/FailedStartTest,
+      broker/VitalActorsTest, tier/TieredReplicasTest, metrics/ClusterMetricsTest, metrics/ClusterWarningsTest, testkit/FailedStartTest,
       testkit/SecuredClusterTest, testkit/SecuringAClusterTest, testkit/SeveralBrokersTest, testkit/StoredStateTest,
       streamsnode/UnansweredInstancesTest
     </tests.faults>
@@ -86,7 +88,7 @@
       cli/*IT, clients/*IT, hostile/*IT, connect/ConnectorsIT, connect/ConvertersIT, connect/KafkasJarsIT, connect/DebeziumOnOneNodeIT,
       connect/ConnectFaultsIT, connect/ConnectTwinIT, connect/TakeOverIT, http/ConsoleAccessIT, http/SchemasOnApacheKafkaIT, http/ShareGroupsIT, link/LinkTourIT, link/MigrationIT, platform/FlowIT,
       platform/FlowTwinIT,
-      platform/StreamsRunIT, release/LibrariesIT, release/*ReleaseIT
+      platform/StreamsRunIT, release/LibrariesIT, release/*ReleaseIT, s3/*IT
     </tests.sideBySide>
     <tests.nested>**/*$*</tests.nested>
     <tests.included>${tests.all}</tests.included>
@@ -125,6 +127,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <json-schema.version>3.0.9</json-schema.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <aws.version>2.59.7</aws.version>
     <asm.version>9.10.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
     <junit.version>5.14.4</junit.version>
@@ -190,6 +193,16 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>coordinators</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>tier</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>s3</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

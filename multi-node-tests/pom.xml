@@ -50,6 +50,19 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The contract of stores, and the store that it tries against real S3 servers. -->
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>tier</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>s3</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

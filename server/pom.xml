@@ -60,6 +60,14 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>tier</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>s3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>connect</artifactId>
     </dependency>
     <dependency>
@@ -167,6 +175,8 @@
                     <exclude>META-INF/LICENSE*</exclude>
                     <exclude>META-INF/NOTICE*</exclude>
                     <exclude>META-INF/DEPENDENCIES</exclude>
+                    <exclude>META-INF/native-image/software.amazon.awssdk/**</exclude>
+                    <exclude>VersionInfo.java</exclude>
                     <exclude>LICENSE*</exclude>
                     <exclude>NOTICE*</exclude>
                     <exclude>module-info.class</exclude>

@@ -85,6 +85,9 @@ public final class Logging {
         logging.context.getLogger(CONNECTION_STREAMS).setLevel(verbose ? Level.INFO : Level.ERROR);
         // Akka HTTP warns of every answer that begins before its request has ended, which is what streaming produce is.
         logging.context.getLogger(HTTP_CONNECTIONS).setLevel(verbose ? Level.INFO : Level.ERROR);
+        // The store's failures become the node's warnings, and at DEBUG these would print every request.
+        logging.context.getLogger("software.amazon").setLevel(Level.OFF);
+        logging.context.getLogger("org.apache.hc").setLevel(Level.OFF);
         // The clients' warnings are about the clients of parts that run inside the node; their INFO is their whole
         // settings.
         logging.context.getLogger("org.apache.kafka").setLevel(Level.WARN);

@@ -35,6 +35,7 @@ final class NodeStartup {
     private final NodeOptions options;
     private final NodeSettings settings;
     private final NodeResources resources = new NodeResources();
+    private final NodeTiers tiers = new NodeTiers();
     private final RequestMetrics metrics = new RequestMetrics();
 
     /** Set by a stop when no other broker stays of whom leave could be taken. */
@@ -156,6 +157,9 @@ final class NodeStartup {
             security.start(Broker.of(broker));
         }
         KafkaPorts.serve(node.port(), broker, security, metrics);
+        if (!isBrokerless()) {
+            tiers.start();
+        }
         int httpPort = Awaits.done(started.front(), START_TIMEOUT_SECONDS).port();
         started.warnings().check();
         health.serving();
@@ -171,6 +175,7 @@ final class NodeStartup {
     }
 
     private BrokerNode<NodeCoordinators> startBroker(Admitted node, NodeIdentity identity) {
+        resources.add(tiers);
         resources.add(() -> {
             // Replicas may be following already, and must not write while the disks close.
             if (!brokerHasStopped.get()) {
@@ -186,6 +191,7 @@ final class NodeStartup {
                 node.membership(),
                 context -> TcpOutbound.create(context, node.port().sockets()),
                 TcpOutbound::coordinators,
+                context -> tiers.create(context, options.dataDir()),
                 Clock.systemUTC());
         resources.add(() -> stop(broker, node));
         return broker;
@@ -205,10 +211,11 @@ final class NodeStartup {
     }
 
     /** What a crash closes: the sockets first, then the actor system, then the disks. */
-    private static NodeResources crash(Admitted node, NodeResources http) {
+    private NodeResources crash(Admitted node, NodeResources http) {
         NodeResources crash = new NodeResources();
         crash.add(node.security());
         crash.add(node.disks());
+        crash.add(tiers);
         crash.add(() -> ActorSystems.end(node.system()));
         crash.add(http);
         crash.add(node.port());

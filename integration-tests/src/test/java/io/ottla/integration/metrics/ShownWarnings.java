@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The warnings of one node, as its readiness answer and its metrics show them. */
-record ShownWarnings(OttlaCluster cluster, int node) {
+public record ShownWarnings(OttlaCluster cluster, int node) {
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
     RestClient http() {
@@ -24,7 +24,7 @@ record ShownWarnings(OttlaCluster cluster, int node) {
     }
 
     /** Waits until the node is ready and shows this warning in both places. */
-    void awaitRaised(String kind, String subject, String reason) {
+    public void awaitRaised(String kind, String subject, String reason) {
         await().atMost(PATIENCE).untilAsserted(() -> {
             assertThat(details(kind)).anySatisfy(detail -> {
                 assertThat(detail.path("subject").asText()).isEqualTo(subject);
@@ -36,7 +36,7 @@ record ShownWarnings(OttlaCluster cluster, int node) {
     }
 
     /** Waits until the node is ready and shows no warning in either place. */
-    void awaitNone() {
+    public void awaitNone() {
         await().atMost(PATIENCE).untilAsserted(() -> {
             JsonNode ready = ready();
             assertThat(ready.findValuesAsText("name")).as("%s", ready).doesNotContain("warnings");

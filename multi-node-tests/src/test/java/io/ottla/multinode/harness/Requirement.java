@@ -30,11 +30,20 @@ public final class Requirement {
 
     /** conda-forge's packages for the programs that Debian lacks, or has too old. */
     private static final Map<String, String> CONDA_PACKAGES = Map.of(
-            "docker-compose", "docker-compose",
-            "etcd", "etcd",
-            "helm", "kubernetes-helm",
-            "kube-apiserver", "kubernetes-server",
-            "kube-controller-manager", "kubernetes-server");
+            "docker-compose",
+            "docker-compose",
+            "etcd",
+            "etcd",
+            "helm",
+            "kubernetes-helm",
+            "kube-apiserver",
+            "kubernetes-server",
+            "kube-controller-manager",
+            "kubernetes-server",
+            "minio",
+            "minio-server",
+            "rclone",
+            "rclone");
 
     private Requirement() {}
 

@@ -1,0 +1,138 @@
+package io.ottla.integration.tier;
+
+import static io.ottla.integration.tier.TieredTopic.PATIENCE;
+import static io.ottla.integration.tier.TieredTopic.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.testkit.OttlaCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.Node;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Replicas of tiered topics that are new, stale or elected uncleanly. */
+class TieredReplicasTest {
+    @TempDir
+    static Path store;
+
+    private static OttlaCluster cluster;
+    private static Admin admin;
+
+    @BeforeAll
+    static void start() {
+        cluster = TieredTopic.nodesWithStore(store)
+                .brokers(3)
+                .set("transaction.state.log.num.partitions", "1")
+                .start();
+        admin = Admin.create(Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()));
+    }
+
+    @AfterEach
+    void startAll() {
+        cluster.startAll();
+    }
+
+    @AfterAll
+    static void stop() {
+        admin.close();
+        cluster.close();
+    }
+
+    private static void assign(TieredTopic topic, Integer... replicas) throws Exception {
+        admin.alterPartitionReassignments(
+                        Map.of(topic.partition(), Optional.of(new NewPartitionReassignment(List.of(replicas)))))
+                .all()
+                .get();
+        awaitInSync(topic, replicas);
+    }
+
+    private static void awaitInSync(TieredTopic topic, Integer... replicas) {
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(
+                        () -> assertThat(topic.description().partitions().get(0).isr())
+                                .extracting(Node::id)
+                                .containsExactlyInAnyOrder(replicas));
+    }
+
+    @Test
+    void aNewReplicaCopiesOnlyTheTailAndKnowsTheProducers() throws Exception {
+        TieredTopic topic = TieredTopic.create(cluster, admin, "moved", List.of(1), "local.retention.bytes=-2");
+        topic.write(0, 10).write(10, 10_000);
+        await().atMost(PATIENCE).until(() -> topic.offset(OffsetSpec.latestTiered()) > 8_000);
+        var producers =
+                admin.describeProducers(List.of(topic.partition())).all().get();
+
+        assign(topic, 2);
+
+        assertThat(topic.localBytes(2)).isBetween(0L, 2L << 20);
+        assertThat(admin.describeProducers(List.of(topic.partition()))
+                        .all()
+                        .get()
+                        .get(topic.partition())
+                        .activeProducers())
+                .hasSize(2)
+                .containsExactlyInAnyOrderElementsOf(
+                        producers.get(topic.partition()).activeProducers());
+        assertThat(topic.write(10_000, 12_000).readFrom(0)).isEqualTo(numbers(0, 12_000));
+    }
+
+    @Test
+    void aFollowerThatWasAwayRebuildsAndDeletedRecordsStayDeleted() throws Exception {
+        TieredTopic topic =
+                TieredTopic.create(cluster, admin, "stale", List.of(1, 2)).write(0, 100);
+        cluster.stopBroker(2);
+        topic.write(100, 6_000).awaitTrimmedTo(4_000);
+        assertThat(topic.deleteBefore(700)).isEqualTo(700);
+
+        cluster.startBroker(2);
+        awaitInSync(topic, 1, 2);
+        assertThat(topic.deleteBefore(750)).isEqualTo(750);
+        cluster.killBroker(1);
+        awaitInSync(topic, 2);
+
+        assertThat(topic.offset(OffsetSpec.earliest())).isEqualTo(750);
+        assertThat(topic.write(6_000, 8_000).awaitTrimmedTo(6_000).readFrom(750))
+                .isEqualTo(numbers(750, 8_000));
+    }
+
+    @Test
+    void afterAnUncleanElectionTheStoreWinsAndATransactionKeepsItsOutcome() throws Exception {
+        TieredTopic topic =
+                TieredTopic.create(cluster, admin, "unclean", List.of(1, 2)).write(0, 100);
+        cluster.stopBroker(2);
+        try (Producer<String, String> producer = topic.producer(Map.of("transactional.id", "undone"))) {
+            producer.initTransactions();
+            topic.write(100, 1_500);
+            producer.beginTransaction();
+            topic.send(producer, 100_000, 101_700, number -> System.currentTimeMillis());
+            producer.abortTransaction();
+        }
+        topic.awaitTrimmedTo(2_500);
+        long tieredEnd = topic.offset(OffsetSpec.earliestPendingUpload());
+        assertThat(tieredEnd).as("the marker is not in the store").isLessThanOrEqualTo(3_200);
+
+        topic.set("unclean.leader.election.enable=true");
+        cluster.killBroker(1);
+        cluster.startBroker(2);
+        awaitInSync(topic, 2);
+
+        assertThat(topic.write(1_500, 1_600).readFrom(0)).isEqualTo(numbers(0, 1_600));
+        assertThat(topic.offset(OffsetSpec.latest())).isEqualTo(tieredEnd + 1 + 100);
+        cluster.startBroker(1);
+        awaitInSync(topic, 1, 2);
+        assign(topic, 1);
+        assertThat(topic.flushToStore().readFrom(0)).isEqualTo(numbers(0, 1_600));
+    }
+}

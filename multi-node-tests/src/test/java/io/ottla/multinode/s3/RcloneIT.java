@@ -1,0 +1,10 @@
+package io.ottla.multinode.s3;
+
+import io.ottla.multinode.harness.S3Server;
+
+class RcloneIT extends S3Contract {
+    @Override
+    S3Server.Program program() {
+        return S3Server.Program.RCLONE;
+    }
+}

@@ -1,0 +1,102 @@
+package io.ottla.tier;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.health.Warnings;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.node.CoordinationContext;
+import io.ottla.actors.time.Uptime;
+import io.ottla.storage.Disk;
+import io.ottla.storage.Handover;
+import io.ottla.tier.copy.Round;
+import io.ottla.tier.copy.Sizes;
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.read.CacheFolder;
+import io.ottla.tier.read.IndexCache;
+import io.ottla.tier.read.TierReader;
+import io.ottla.tier.store.Priority;
+import io.ottla.tier.store.Reasons;
+import io.ottla.tier.store.StoreGate;
+import io.ottla.tier.work.Lane;
+import io.ottla.tier.work.StoreBinding;
+import io.ottla.tier.work.TierWorker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** The running parts of tiered storage on one node. Any thread. */
+final class TierNode implements AutoCloseable {
+    private static final int SHARE_OF_HEAP = 32;
+
+    final NodeHost host;
+    final Lanes lanes;
+    final StoreGate gate;
+    final StoreBinding binding;
+    final TierReader reader;
+    final TierWorker worker;
+
+    TierNode(CoordinationContext node, StoreGate.Opener opener, Path dataDir) {
+        Supplier<BrokerSettings> settings = node.node().settings();
+        lanes = new Lanes(settings);
+        host = new NodeHost(node, lanes);
+        gate = new StoreGate(
+                opener,
+                () -> settings.get().getLong("remote.log.manager.copy.max.bytes.per.second"),
+                () -> settings.get().getLong("remote.log.manager.fetch.max.bytes.per.second"));
+        IndexCache indexes = new IndexCache(() -> Math.min(
+                settings.get().getLong("remote.log.index.file.cache.total.size.bytes"),
+                Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP));
+        binding = new StoreBinding(
+                gate::at, new Keys(node.node().clusterId()), node.node().metadata()::image, indexes);
+        CacheFolder folder = new CacheFolder(
+                Disk.real(),
+                settings.get()
+                        .findString("ottla.tier.cache.dir")
+                        .filter(name -> !name.isBlank())
+                        .map(Path::of)
+                        .orElse(dataDir.resolve("tier-cache")),
+                settings.get().getLong("ottla.tier.cache.bytes"));
+        reader = new TierReader(host.forReaders(binding), folder);
+        SecureRandom random = new SecureRandom();
+        worker = new TierWorker(
+                host,
+                binding,
+                new Round.Tools(Sizes.DEFAULT, job -> lanes.execute(Lane.PIECES, job), random::nextLong));
+        Runnable alongside = () -> {
+            lanes.resize();
+            reader.tend();
+            indexes.expire(Uptime.ms(), settings.get().getLong("remote.log.index.file.cache.ttl.ms"));
+        };
+        ActorSystem<?> system = node.node().system();
+        host.bind(system.systemActorOf(TierActor.create(worker, alongside), "tier", DispatcherSelector.blocking()));
+        lanes.execute(Lane.READ, folder::prepareOrWarn);
+        Warnings.of(system).add((nowMs, found) -> {
+            worker.status().look(nowMs, found);
+            reader.look(found);
+        });
+    }
+
+    CompletableFuture<Handover> handover(TierPointer pointer, long leastOffset) {
+        CompletableFuture<Handover> result = new CompletableFuture<>();
+        lanes.execute(Lane.REBUILD, () -> {
+            if (result.isDone()) {
+                return;
+            }
+            try {
+                result.complete(binding.forReads(Priority.REBUILD).handover(pointer, leastOffset));
+            } catch (IOException | RuntimeException failure) {
+                result.completeExceptionally(new IOException(Reasons.of(failure), failure));
+            }
+        });
+        return result;
+    }
+
+    @Override
+    public void close() {
+        gate.close();
+        lanes.close();
+    }
+}

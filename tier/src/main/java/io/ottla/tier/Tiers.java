@@ -1,0 +1,99 @@
+package io.ottla.tier;
+
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.node.CoordinationContext;
+import io.ottla.actors.partition.Tiering;
+import io.ottla.storage.Handover;
+import io.ottla.storage.RemoteLog;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Tiered storage on one node. It starts nothing unless the node's settings mention it or a topic needs it. Any thread. */
+public final class Tiers implements Tiering, AutoCloseable {
+    private final CoordinationContext node;
+    private final Path dataDir;
+    private final StoreUrl.S3 s3;
+    private volatile @Nullable TierNode running;
+    private boolean closed;
+
+    /** For a node whose cache lies in this folder unless its settings name another. */
+    public Tiers(CoordinationContext node, Path dataDir, StoreUrl.S3 s3) {
+        this.node = node;
+        this.dataDir = dataDir;
+        this.s3 = s3;
+    }
+
+    /**
+     * Begins the work of a broker that serves. A broker that has lost its settings tells the cluster so.
+     *
+     * @return completes when the cluster knows whether the broker has found the store
+     */
+    public CompletionStage<@Nullable Void> start() {
+        boolean reported = node.node()
+                .metadata()
+                .image()
+                .tiers()
+                .reachedBy()
+                .contains(node.node().nodeId());
+        return reported || StoreUrl.isMentioned(settings())
+                ? started().worker.firstCheck()
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private BrokerSettings settings() {
+        return node.node().settings().get();
+    }
+
+    private TierNode started() {
+        TierNode known = running;
+        return known != null ? known : startOnce();
+    }
+
+    private synchronized TierNode startOnce() {
+        TierNode parts = running;
+        if (parts == null) {
+            parts = new TierNode(node, () -> StoreUrl.open(settings(), s3), dataDir);
+            running = parts;
+            if (closed) {
+                parts.close();
+            }
+        }
+        return parts;
+    }
+
+    @Override
+    public RemoteLog records(TopicIdPartition partition, TierPointer pointer) {
+        return started().reader.records(partition, pointer);
+    }
+
+    @Override
+    public CompletableFuture<Handover> handover(TopicIdPartition partition, TierPointer pointer, long leastOffset) {
+        return started().handover(pointer, leastOffset);
+    }
+
+    @Override
+    public void advance(TopicIdPartition partition, int leaderEpoch, long start) {
+        started().host.tell(new TierActor.Advance(partition, leaderEpoch, start));
+    }
+
+    @Override
+    public boolean skipsToTail() {
+        return settings().getBoolean("follower.fetch.last.tiered.offset.enable");
+    }
+
+    /** What operators see and do; empty on a node without tiered storage. */
+    public Optional<TierAdmin> admin() {
+        return Optional.ofNullable(running).map(TierAdmin::new);
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        Optional.ofNullable(running).ifPresent(TierNode::close);
+    }
+}

@@ -1,0 +1,87 @@
+package io.ottla.tier.copy;
+
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.store.Content;
+import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.store.StoreException;
+import io.ottla.tier.store.StoredObject;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.kafka.common.Uuid;
+
+/** Empties the folders of deleted topics. */
+public final class Purge {
+    private static final int KEYS_AT_ONCE = 50_000;
+
+    private final ObjectStore store;
+
+    /** Deletes from this store. */
+    public Purge(ObjectStore store) {
+        this.store = store;
+    }
+
+    /** Marks the folders of a topic whose deletion is committed, and empties them. Returns the bytes deleted. */
+    public long ofTopic(List<String> folders) throws IOException {
+        for (String folder : folders) {
+            store.put(Keys.deleted(folder), Content.of("deleted\n".getBytes(StandardCharsets.UTF_8)));
+        }
+        long bytes = 0;
+        for (String folder : folders) {
+            bytes += empty(folder);
+        }
+        return bytes;
+    }
+
+    /**
+     * Deletes what rounds have put after their topic's deletion. Folders without the marker stay. Returns the bytes deleted.
+     *
+     * @param known whether the metadata has a topic or its tombstone; asked after the listing
+     */
+    public long ofLateWrites(Keys keys, Predicate<Uuid> known) throws IOException {
+        long bytes = 0;
+        for (String name : store.folders(keys.clusterId())) {
+            Optional<String> folder = Keys.topicId(name).filter(known.negate()).map(keys::topic);
+            if (folder.isPresent() && isMarked(store, folder.get())) {
+                bytes += empty(folder.get());
+            }
+        }
+        return bytes;
+    }
+
+    /** Whether a topic's folder has the marker of its deletion. */
+    public static boolean isMarked(ObjectStore store, String topicFolder) throws IOException {
+        try {
+            store.get(Keys.deleted(topicFolder), OutputStream.nullOutputStream());
+            return true;
+        } catch (StoreException failure) {
+            if (failure.kind() != StoreException.Kind.MISSING) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+
+    private long empty(String folder) throws IOException {
+        String marker = Keys.deleted(folder);
+        long bytes = 0;
+        List<StoredObject> some = new ArrayList<>();
+        do {
+            some.clear();
+            store.list(folder, object -> {
+                if (some.size() < KEYS_AT_ONCE && !object.key().equals(marker)) {
+                    some.add(object);
+                }
+            });
+            for (StoredObject object : some) {
+                store.delete(object.key());
+                bytes += object.bytes();
+            }
+        } while (some.size() == KEYS_AT_ONCE);
+        return bytes;
+    }
+}

@@ -1,0 +1,117 @@
+package io.ottla.tier.copy;
+
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.storage.LocalSegment;
+import io.ottla.storage.LogView;
+import io.ottla.storage.TieredView;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.tier.format.Entry;
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.format.Manifest;
+import io.ottla.tier.format.Page;
+import io.ottla.tier.format.PageName;
+import io.ottla.tier.format.Stamp;
+import io.ottla.tier.format.TierCodec;
+import io.ottla.tier.format.TopicFacts;
+import io.ottla.tier.read.Catalog;
+import io.ottla.tier.read.Indexes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/** One round of a leader: it puts new entries and then the next manifest. Only the controller's commit makes them count. */
+public final class Round {
+    private final Task task;
+    private final Indexes indexes;
+    private final Tools tools;
+    private final Uploads uploads;
+
+    /**
+     * What a round is to do.
+     *
+     * @param folder the partition's folder
+     * @param adopted the topic folders of other clusters that the topic owns
+     * @param log empty for the round that completes a mirror's cut
+     */
+    public record Task(
+            String folder,
+            int leaderEpoch,
+            TierPointer pointer,
+            TopicFacts topic,
+            List<String> adopted,
+            Optional<Source> log,
+            long nowMs) {}
+
+    /**
+     * The leader's log.
+     *
+     * @param due the segments to copy, all below the last stable offset
+     * @param localBytes what retention counts besides the store
+     */
+    public record Source(LogView view, LogConfig config, List<LocalSegment> due, long localBytes) {}
+
+    /**
+     * What all rounds of a node share.
+     *
+     * @param pieceThreads put pieces beside the round's own thread
+     * @param random draws stamps; any thread
+     */
+    public record Tools(Sizes sizes, Executor pieceThreads, LongSupplier random) {}
+
+    /**
+     * What is to be committed.
+     *
+     * @param dropped the objects that count no more after the commit
+     * @param droppedMore whether there are more, for a sweep to find
+     */
+    public record Result(
+            TierPointer pointer, List<String> dropped, long droppedEntries, long droppedBytes, boolean droppedMore) {}
+
+    /** A round that adds to {@code written} each key that it may have put. */
+    public Round(Task task, Indexes indexes, Tools tools, Progress progress, Queue<String> written) {
+        this.task = task;
+        this.indexes = indexes;
+        this.tools = tools;
+        this.uploads = new Uploads(indexes.store(), progress, written);
+    }
+
+    /** Does the round. */
+    public Result run() throws IOException {
+        TierPointer pointer = task.pointer();
+        ManifestDraft draft = new ManifestDraft(indexes, pointer);
+        if (pointer.cut().isPresent()) {
+            draft.cutAt(pointer.cut().get());
+        } else if (task.log().isPresent()) {
+            Source log = task.log().get();
+            draft.expire(log.config(), pointer.totals().bytes(), log.localBytes(), task.nowMs());
+            copy(log, draft);
+        }
+        draft.dropDeleted();
+        int pageEntries = tools.sizes().pageEntries();
+        for (Optional<Page> page = draft.takePage(pageEntries); page.isPresent(); page = draft.takePage(pageEntries)) {
+            String key = Keys.page(Keys.stem(task.folder(), stamp()));
+            draft.addPage(PageName.of(page.get(), key, TierCodec.checksum(uploads.put(key, page.get()))));
+        }
+        Manifest manifest = draft.build(task.topic(), task.adopted(), task.nowMs());
+        String key = Keys.manifest(task.folder(), stamp());
+        Catalog written = indexes.catalog(key, uploads.put(key, manifest), manifest);
+        return draft.result(written.pointer());
+    }
+
+    private void copy(Source log, ManifestDraft draft) throws IOException {
+        EntryUpload upload = new EntryUpload(log.view(), uploads, tools.sizes(), tools.pieceThreads());
+        TieredView tiered = log.view().tiered().orElseThrow();
+        for (LocalSegment segment : log.due()) {
+            Optional<Entry> entry = upload.run(segment, draft.next(), Keys.stem(task.folder(), stamp()));
+            entry.ifPresent(one -> draft.add(one, tiered.epochs(one.firstOffset(), one.nextOffset())));
+        }
+    }
+
+    private Stamp stamp() {
+        return new Stamp(
+                task.pointer().version() + 1, task.leaderEpoch(), tools.random().getAsLong());
+    }
+}

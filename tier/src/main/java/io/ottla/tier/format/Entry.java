@@ -1,0 +1,32 @@
+package io.ottla.tier.format;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One upload: a segment of the leader, or the rest of one. Entries neither overlap nor leave holes (safety rule T2).
+ *
+ * @param stem what its keys begin with; after a restore that is in another cluster's folder
+ * @param pieces how many objects hold its batches
+ * @param checksum of its summary
+ */
+public record Entry(
+        long firstOffset,
+        long nextOffset,
+        long bytes,
+        long maxTimestampMs,
+        long newestMs,
+        String stem,
+        int pieces,
+        int checksum)
+        implements Span {
+    /** All its objects. */
+    public List<String> keys() {
+        List<String> keys = new ArrayList<>();
+        keys.add(Keys.summary(stem));
+        for (int number = 0; number < pieces; number++) {
+            keys.add(Keys.piece(stem, number));
+        }
+        return keys;
+    }
+}

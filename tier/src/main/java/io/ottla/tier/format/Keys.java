@@ -1,0 +1,88 @@
+package io.ottla.tier.format;
+
+import java.util.Optional;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * Where a cluster's objects lie.
+ *
+ * <pre>
+ * CLUSTER/store-ID                    binds the store to the cluster
+ * CLUSTER/TOPIC/deleted               stays after a topic's deletion
+ * CLUSTER/TOPIC/P/m/STAMP             a manifest
+ * CLUSTER/TOPIC/P/d/STAMP.N.log       a piece of an entry: whole batches, as on disk
+ * CLUSTER/TOPIC/P/d/STAMP.summary     also STAMP.page
+ * </pre>
+ */
+public record Keys(String clusterId) {
+    /** The object that a store must have to be the cluster's. */
+    public String store(String storeId) {
+        return clusterId + "/store-" + storeId;
+    }
+
+    /** The folder of a topic. */
+    public String topic(Uuid topicId) {
+        return clusterId + "/" + topicId;
+    }
+
+    /** The folder of a partition. */
+    public String partition(TopicIdPartition id) {
+        return topic(id.topicId()) + "/" + id.partition();
+    }
+
+    /** The topic whose folder has this name, if it is a topic's. */
+    public static Optional<Uuid> topicId(String folderName) {
+        try {
+            return Optional.of(Uuid.fromString(folderName))
+                    .filter(id -> id.toString().equals(folderName));
+        } catch (IllegalArgumentException other) {
+            return Optional.empty();
+        }
+    }
+
+    /** The marker of a deleted topic. */
+    public static String deleted(String topicFolder) {
+        return topicFolder + "/deleted";
+    }
+
+    /** The folder of a partition's manifests. */
+    public static String manifests(String partitionFolder) {
+        return partitionFolder + "/m";
+    }
+
+    /** A manifest. */
+    public static String manifest(String partitionFolder, Stamp stamp) {
+        return manifests(partitionFolder) + "/" + stamp.text();
+    }
+
+    /** The stamp of a key, if that is a manifest's. */
+    public static Optional<Stamp> manifestStamp(String key) {
+        return Stamp.of(key).filter(stamp -> key.endsWith("/m/" + stamp.text()));
+    }
+
+    /** What the keys of an entry, or the key of a page, begin with. */
+    public static String stem(String partitionFolder, Stamp stamp) {
+        return partitionFolder + "/d/" + stamp.text();
+    }
+
+    /** A piece of an entry. */
+    public static String piece(String stem, int number) {
+        return stem + "." + number + ".log";
+    }
+
+    /** The summary of an entry. */
+    public static String summary(String stem) {
+        return stem + ".summary";
+    }
+
+    /** A page of entries. */
+    public static String page(String stem) {
+        return stem + ".page";
+    }
+
+    /** The folder of the partition that an object belongs to. */
+    public static String partitionOf(String key) {
+        return key.substring(0, Math.max(0, key.lastIndexOf('/', key.lastIndexOf('/') - 1)));
+    }
+}

@@ -1,0 +1,77 @@
+package io.ottla.tier.read;
+
+import io.ottla.storage.DetachedSegment;
+import io.ottla.storage.DetachedSegments;
+import io.ottla.storage.Disk;
+import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.store.StoreException;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The files of the cache. Every method waits for the disk. */
+public final class CacheFolder {
+    private static final Logger LOG = LoggerFactory.getLogger(CacheFolder.class);
+    private static final int SHARE_OF_DISK = 10;
+
+    private final Disk disk;
+    private final Path directory;
+    private final long maxBytes;
+    private final DetachedSegments segments;
+    private long capacity = -1;
+
+    /** Touches no file. */
+    public CacheFolder(Disk disk, Path directory, long maxBytes) {
+        this.disk = disk;
+        this.directory = directory;
+        this.maxBytes = maxBytes;
+        this.segments = new DetachedSegments(disk, directory);
+    }
+
+    /** The bytes that the cache may hold. The first call that succeeds empties the folder. */
+    public synchronized long prepare() throws IOException {
+        if (capacity < 0) {
+            try {
+                segments.clear();
+                capacity = Math.min(maxBytes, disk.totalBytes(directory) / SHARE_OF_DISK);
+            } catch (IOException failure) {
+                throw unusable(failure);
+            }
+        }
+        return capacity;
+    }
+
+    /** Prepares the folder at a node's start. After a failure each load tries again. */
+    public void prepareOrWarn() {
+        try {
+            prepare();
+        } catch (IOException failure) {
+            LOG.warn("{}", failure.getMessage());
+        }
+    }
+
+    DetachedSegment load(Chunks chunks, ObjectStore store) throws IOException {
+        try {
+            return segments.create(
+                    chunks.firstOffset(), chunks.nextOffset(), chunks.aborted(), file -> chunks.load(store, file));
+        } catch (StoreException ofStore) {
+            throw ofStore;
+        } catch (IOException failure) {
+            throw unusable(failure);
+        }
+    }
+
+    private IOException unusable(IOException failure) {
+        return new IOException(
+                "cannot write to the cache " + directory + " (ottla.tier.cache.dir): " + failure, failure);
+    }
+
+    void delete(DetachedSegment segment) {
+        try {
+            segment.delete();
+        } catch (IOException failure) {
+            LOG.warn("{}: cannot delete a file of the cache: {}", directory, failure.toString());
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.ottla.tier.read;
+
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.WarningKind;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.storage.OffsetAndTimestamp;
+import io.ottla.storage.ReadResult;
+import io.ottla.storage.RemoteLog;
+import io.ottla.tier.store.Priority;
+import io.ottla.tier.store.Reasons;
+import io.ottla.tier.store.StoreException;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicIdPartition;
+
+/** Serves a node's reads and searches by time from the store. Any thread; no method waits. */
+public final class TierReader {
+    private final ReadContext context;
+    private final TierCache cache;
+    private final AtomicInteger searches = new AtomicInteger();
+
+    /** The last failed search of each partition, until one succeeds or it is old. */
+    private final ConcurrentMap<TopicIdPartition, Failed> failed = new ConcurrentHashMap<>();
+
+    private record Failed(String reason, long atMs) {}
+
+    /** A reader with an empty cache in this folder. */
+    public TierReader(ReadContext context, CacheFolder folder) {
+        this.context = context;
+        this.cache = new TierCache(context, folder);
+    }
+
+    /** The records that this pointer commits. */
+    public RemoteLog records(TopicIdPartition id, TierPointer pointer) {
+        return new RemoteLog() {
+            @Override
+            public ReadResult read(long offset, int maxBytes, long limit, boolean minOneBatch, long localStart) {
+                return cache.read(id, pointer, new TierCache.Wanted(offset, maxBytes, limit, minOneBatch, localStart));
+            }
+
+            @Override
+            public CompletionStage<Optional<OffsetAndTimestamp>> offsetForTimestamp(long timestampMs, long localStart) {
+                return search(id, pointer, timestampMs, localStart, search -> search.first(timestampMs));
+            }
+
+            @Override
+            public CompletionStage<Optional<OffsetAndTimestamp>> maxTimestamp(long leastMs, long localStart) {
+                return search(id, pointer, leastMs, localStart, search -> search.largest(leastMs));
+            }
+        };
+    }
+
+    private interface Question {
+        Optional<OffsetAndTimestamp> ask(TimeSearch search) throws IOException;
+    }
+
+    private CompletionStage<Optional<OffsetAndTimestamp>> search(
+            TopicIdPartition id, TierPointer pointer, long leastMs, long localStart, Question question) {
+        if (leastMs > pointer.totals().newestMs()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        if (searches.incrementAndGet() > context.maxPending()) {
+            searches.decrementAndGet();
+            return CompletableFuture.failedFuture(
+                    new StoreException(StoreException.Kind.THROTTLED, "too many searches wait for the store"));
+        }
+        CompletableFuture<Optional<OffsetAndTimestamp>> result = new CompletableFuture<>();
+        context.execute(() -> {
+            try {
+                result.complete(question.ask(new TimeSearch(context.indexes(Priority.READ), pointer, localStart)));
+                failed.remove(id);
+            } catch (IOException | RuntimeException failure) {
+                failed.put(id, new Failed(Reasons.of(failure), context.uptimeMs()));
+                result.completeExceptionally(failure);
+            } finally {
+                searches.decrementAndGet();
+            }
+        });
+        return result;
+    }
+
+    /** The cache. */
+    public TierCache cache() {
+        return cache;
+    }
+
+    /** To be called about once a second. */
+    public void tend() {
+        cache.tend();
+        failed.values().removeIf(one -> context.uptimeMs() - one.atMs() > TierCache.PATIENCE_MS);
+    }
+
+    /** Reports the partitions that cannot be read or searched. */
+    public void look(Consumer<Finding> found) {
+        cache.look(found);
+        failed.forEach((id, one) -> found.accept(Finding.of(
+                WarningKind.TIERED_STORAGE, id.topicPartition(), "cannot search by time: " + one.reason(), 0)));
+    }
+}

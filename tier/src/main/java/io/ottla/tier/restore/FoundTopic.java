@@ -1,0 +1,37 @@
+package io.ottla.tier.restore;
+
+import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.TierChange;
+import io.ottla.tier.format.Manifest;
+import io.ottla.tier.format.TopicFacts;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What the store has of one topic.
+ *
+ * @param folder the topic's folder
+ * @param newest the manifest that was written last; it has the topic's name and settings
+ * @param partitions partition n at index n
+ */
+public record FoundTopic(String folder, Manifest newest, List<FoundPartition> partitions) {
+    /** The topic's name. */
+    public String name() {
+        return newest.topic().name();
+    }
+
+    /** The change that creates this topic. With {@code takeOver} the cluster owns the objects from then on, and deletes them as they expire. */
+    public TierChange.Restore restore(boolean takeOver) {
+        TopicFacts facts = newest.topic();
+        return new TierChange.Restore(
+                new Controller.NewTopic(
+                        name(), partitions.size(), facts.replicationFactor(), Map.of(), facts.settings()),
+                partitions.stream().map(FoundPartition::pointer).toList(),
+                partitions.stream().mapToInt(FoundPartition::highestEpoch).max().orElse(0),
+                takeOver
+                        ? Stream.concat(Stream.of(folder), newest.adopted().stream())
+                                .toList()
+                        : List.of());
+    }
+}

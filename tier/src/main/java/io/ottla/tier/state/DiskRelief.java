@@ -1,0 +1,78 @@
+package io.ottla.tier.state;
+
+import io.ottla.storage.LocalSegment;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Decides what the tiered replicas of a disk give up when it is fuller than {@code ottla.tier.disk.percent}. */
+public final class DiskRelief {
+    private static final long MAX_LEAST_ROLL_BYTES = 64 << 20;
+    private static final int LEAST_ROLLS_IN_DISK = 256;
+
+    private DiskRelief() {}
+
+    /** How full a disk is. */
+    public record Disk(long usedBytes, long totalBytes) {
+        /** The bytes above the limit; 0 or less if it is kept. */
+        public long surplus(int percent) {
+            return usedBytes - totalBytes / 100 * percent;
+        }
+    }
+
+    /** What one replica is to do, as in {@code Partition.Trim}. */
+    public record Order(long trimBelow, long rollAt) {}
+
+    private record Candidate<K>(K replica, LocalSegment segment, long writtenMs) {}
+
+    /** Trims the oldest segments first. If those and the ones on their way to the store do not suffice, the largest active ones are rolled. */
+    public static <K> Map<K, Order> orders(Map<K, LocalLog> replicas, Disk disk, int percent) {
+        Map<K, Order> orders = new LinkedHashMap<>();
+        long surplus = disk.surplus(percent);
+        for (Candidate<K> oldest : oldestFirst(replicas)) {
+            if (surplus <= 0) {
+                return orders;
+            }
+            surplus -= oldest.segment().bytes();
+            orders.put(oldest.replica(), new Order(oldest.segment().nextOffset(), LocalLog.NO_ROLL));
+        }
+        List<Map.Entry<K, LocalLog>> largestFirst = replicas.entrySet().stream()
+                .filter(one -> one.getValue().config().copies())
+                .sorted(Comparator.comparingLong(one -> -one.getValue().active().bytes()))
+                .toList();
+        long leastBytes = Math.max(1, Math.min(MAX_LEAST_ROLL_BYTES, disk.totalBytes() / LEAST_ROLLS_IN_DISK));
+        for (Map.Entry<K, LocalLog> one : largestFirst) {
+            LocalLog log = one.getValue();
+            surplus -= log.sealed().stream()
+                    .skip(log.trimmable().size())
+                    .mapToLong(LocalSegment::bytes)
+                    .sum();
+        }
+        for (Map.Entry<K, LocalLog> one : largestFirst) {
+            LocalSegment active = one.getValue().active();
+            if (surplus <= 0 || active.bytes() < leastBytes) {
+                break;
+            }
+            surplus -= active.bytes();
+            Order trim = orders.get(one.getKey());
+            orders.put(one.getKey(), new Order(trim == null ? 0 : trim.trimBelow(), active.baseOffset()));
+        }
+        return orders;
+    }
+
+    /** The segments of one replica stay in their order, whatever their times are. */
+    private static <K> List<Candidate<K>> oldestFirst(Map<K, LocalLog> replicas) {
+        List<Candidate<K>> candidates = new ArrayList<>();
+        replicas.forEach((replica, log) -> {
+            long writtenMs = Long.MIN_VALUE;
+            for (LocalSegment segment : log.trimmable()) {
+                writtenMs = Math.max(writtenMs, segment.writtenMs());
+                candidates.add(new Candidate<>(replica, segment, writtenMs));
+            }
+        });
+        candidates.sort(Comparator.comparingLong(Candidate::writtenMs));
+        return candidates;
+    }
+}

@@ -1,0 +1,41 @@
+package io.ottla.tier.store;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** A store has not done what was asked. The message names the cause for an operator, and never holds a secret. */
+public final class StoreException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    /** What went wrong. The names are labels of metrics. */
+    public enum Kind {
+        /** The store works, and has no such object. */
+        MISSING,
+        /** The store has returned other bytes than were stored, or fewer. */
+        DAMAGED,
+        /** The store asks for fewer requests. */
+        THROTTLED,
+        /** The bucket, the keys, the region, the certificate or a permission is wrong. */
+        REFUSED,
+        /** The store is unreachable, too slow or failing. */
+        UNAVAILABLE
+    }
+
+    private final Kind kind;
+
+    /** A failure without another cause. */
+    public StoreException(Kind kind, String message) {
+        this(kind, message, null);
+    }
+
+    /** A failure with its cause. */
+    public StoreException(Kind kind, String message, @Nullable Throwable cause) {
+        super(message, cause);
+        this.kind = kind;
+    }
+
+    /** What went wrong. */
+    public Kind kind() {
+        return kind;
+    }
+}

@@ -1,0 +1,19 @@
+package io.ottla.tier.work;
+
+/** The kinds of work that wait for the store. Each has its own threads, so that none holds up another. */
+public enum Lane {
+    /** Checks that the store is the cluster's. */
+    BINDING,
+    /** Rounds. */
+    COPY,
+    /** The further pieces of a round. */
+    PIECES,
+    /** Deletions and sweeps. */
+    DELETE,
+    /** Loads and searches for readers. */
+    READ,
+    /** Handovers for replicas. */
+    REBUILD,
+    /** What an operator asks for. */
+    ADMIN
+}

@@ -1,0 +1,297 @@
+package io.ottla.tier.work;
+
+import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.storage.LocalSegment;
+import io.ottla.tier.copy.Progress;
+import io.ottla.tier.copy.Round;
+import io.ottla.tier.copy.Sweep;
+import io.ottla.tier.read.Indexes;
+import io.ottla.tier.state.Blockage;
+import io.ottla.tier.state.Expiry;
+import io.ottla.tier.state.LocalLog;
+import io.ottla.tier.state.StoreHistory;
+import io.ottla.tier.store.Priority;
+import io.ottla.tier.store.Reasons;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicIdPartition;
+
+/** The work of a partition's leader on the store, during one leader epoch and one history of its pointer. */
+final class LedPartition {
+    private static final int MAX_ROUND_SEGMENTS = 64;
+
+    /** A round frees nothing before its commit, so a small disk needs short rounds. */
+    private static final long MAX_ROUND_BYTES = 128 << 20;
+
+    private static final int MAX_ABANDONED = 1_000;
+    private static final long RECHECK_MS = 30_000;
+    private static final long STALL_MS = 5 * 60_000;
+    private static final long IDLE = -1;
+
+    private final Shared shared;
+    private final WorkerHost host;
+    private final Janitor janitor;
+    private final TopicIdPartition id;
+    private final int leaderEpoch;
+    private final int history;
+    private final String folder;
+    private final Runnable lookAgain;
+    private final PartitionSweeps sweeps;
+
+    /** The objects of failed rounds. They may go once another round has committed their version. */
+    private final List<String> abandoned = new ArrayList<>();
+
+    private Queue<String> ofLastRound = new ConcurrentLinkedQueue<>();
+    private Optional<StoreHistory> listed = Optional.empty();
+    private Optional<Blockage> failure = Optional.empty();
+    private long wantedStart;
+    private boolean advancing;
+    private boolean working;
+    private long commitSinceMs = IDLE;
+    private long pauseMs;
+    private long retryAtMs;
+    private int roundSegments = MAX_ROUND_SEGMENTS;
+
+    /** Sealed segments up to here hold nothing that the store lacks, although their offsets may reach above its end. */
+    private long scannedTo;
+
+    private volatile long progressAtMs = IDLE;
+    private volatile boolean ended;
+    private volatile PartitionStatus status;
+
+    LedPartition(
+            Shared shared, Janitor janitor, TopicIdPartition id, int leaderEpoch, int history, Runnable lookAgain) {
+        this.shared = shared;
+        this.host = shared.host();
+        this.janitor = janitor;
+        this.id = id;
+        this.leaderEpoch = leaderEpoch;
+        this.history = history;
+        this.lookAgain = lookAgain;
+        this.folder = shared.binding().keys().partition(id);
+        this.sweeps = new PartitionSweeps(shared, janitor, id, () -> ended);
+        this.status = new PartitionStatus(id, -1, 0, 0, 0, 0, Optional.empty());
+    }
+
+    boolean isOf(int epoch, TierPointer pointer) {
+        return epoch == leaderEpoch && pointer.history() == history;
+    }
+
+    /** Begins nothing more, and ends the work under way at its next step. */
+    void end() {
+        ended = true;
+    }
+
+    /** From any thread. */
+    PartitionStatus status() {
+        return status;
+    }
+
+    /** The replica wants this log start. */
+    void wantStart(long start) {
+        wantedStart = Math.max(wantedStart, start);
+    }
+
+    /** Begins what is due. */
+    void look(Situation now) {
+        sweeps.look(now);
+        if (!now.topic().enabled()) {
+            return;
+        }
+        Optional<String> objection = listed.flatMap(found -> found.objection(now.pointer(), now.localStart()));
+        now.log().ifPresent(log -> wantStart(start(now, log, listed.isPresent() && objection.isEmpty())));
+        advance(now.pointer());
+        List<LocalSegment> awaiting = now.log()
+                .map(log -> log.local()
+                        .awaitingCopy(Math.max(scannedTo, now.pointer().next()), now.diskIsFull(), host.wallMs()))
+                .orElse(List.of());
+        List<LocalSegment> due =
+                now.log().map(log -> nextRound(log.local(), awaiting)).orElse(List.of());
+        boolean roundIsDue = now.pointer().cut().isPresent()
+                || (now.log().isPresent() && !now.hasGap() && (!due.isEmpty() || now.manifestIsOutdated(folder)));
+        if (!working && host.uptimeMs() >= retryAtMs && shared.keeper().isUsable()) {
+            if (objection.isPresent() || (listed.isEmpty() && (roundIsDue || now.hasGap()))) {
+                list(now);
+            } else if (roundIsDue) {
+                round(now, due);
+            } else {
+                failure = Optional.empty();
+            }
+        }
+        Optional<Blockage> blockage = objection
+                .or(sweeps::objection)
+                .map(text -> continued(Blockage.Reason.AHEAD, text))
+                .or(() -> blockage(now, roundIsDue || now.hasGap(), due.isEmpty() && !awaiting.isEmpty()));
+        status = Lags.of(status, now, awaiting, blockage, host.wallMs());
+    }
+
+    /** Where the log is to start. Records in a gap are given up only once the store is known not to have them. */
+    private long start(Situation now, Situation.Log log, boolean storeFits) {
+        if (now.hasGap()) {
+            return storeFits ? now.localStart() : 0;
+        }
+        return Expiry.start(
+                now.pointer(),
+                log.local().segments(),
+                now.topic().config(),
+                log.view().highWatermark(),
+                host.wallMs());
+    }
+
+    private void advance(TierPointer pointer) {
+        if (advancing || wantedStart <= pointer.start() || pointer.cut().isPresent()) {
+            return;
+        }
+        advancing = true;
+        commitSinceMs = commitSinceMs == IDLE ? host.uptimeMs() : commitSinceMs;
+        shared.commits()
+                .send(new TierChange.Advance(id.topicId(), id.partition(), leaderEpoch, wantedStart), accepted -> {
+                    advancing = false;
+                    commitSinceMs = IDLE;
+                    lookAgain.run();
+                });
+    }
+
+    private List<LocalSegment> nextRound(LocalLog log, List<LocalSegment> awaiting) {
+        List<LocalSegment> taken = new ArrayList<>();
+        long bytes = 0;
+        for (LocalSegment segment : awaiting) {
+            if (!log.isStable(segment) || taken.size() == roundSegments || bytes >= MAX_ROUND_BYTES) {
+                break;
+            }
+            taken.add(segment);
+            bytes += segment.bytes();
+        }
+        return taken;
+    }
+
+    /** Safety rule T13. */
+    private void list(Situation now) {
+        work(indexes -> new Sweep(indexes, folder, now::pointer).history(), found -> {
+            listed = Optional.of(found);
+            working = false;
+            boolean objects = found.objection(now.pointer(), now.localStart()).isPresent();
+            retryAtMs = host.uptimeMs() + (objects ? RECHECK_MS : 0);
+            lookAgain.run();
+        });
+    }
+
+    private void round(Situation now, List<LocalSegment> due) {
+        TierPointer pointer = now.pointer();
+        Optional<Round.Source> source = now.log()
+                .map(log -> new Round.Source(
+                        log.view(),
+                        now.topic().config(),
+                        due,
+                        Expiry.localBytes(pointer, log.local().segments())));
+        Round.Task task = new Round.Task(
+                folder, leaderEpoch, pointer, now.topic().facts(), now.topic().adopted(), source, host.wallMs());
+        Queue<String> written = new ConcurrentLinkedQueue<>();
+        ofLastRound = written;
+        work(indexes -> new Round(task, indexes, shared.tools(), this::step, written).run(), result -> {
+            shared.keeper().worked();
+            failure = Optional.empty();
+            pauseMs = 0;
+            roundSegments = Math.min(MAX_ROUND_SEGMENTS, 2 * roundSegments);
+            written.clear();
+            publish(now, due, result);
+        });
+    }
+
+    private void publish(Situation before, List<LocalSegment> due, Round.Result result) {
+        commitSinceMs = commitSinceMs == IDLE ? host.uptimeMs() : commitSinceMs;
+        shared.commits()
+                .send(new TierChange.Publish(id.topicId(), id.partition(), leaderEpoch, result.pointer()), accepted -> {
+                    working = false;
+                    commitSinceMs = IDLE;
+                    if (accepted) {
+                        scannedTo = due.isEmpty()
+                                ? scannedTo
+                                : due.get(due.size() - 1).nextOffset();
+                        sweeps.committed(before, result, abandoned);
+                    } else {
+                        retryAtMs = host.uptimeMs() + shared.keeper().nextPauseMs(0);
+                    }
+                    abandoned.clear();
+                    lookAgain.run();
+                });
+    }
+
+    private interface Work<T> {
+        T run(Indexes indexes) throws IOException;
+    }
+
+    private <T> void work(Work<T> work, Consumer<T> done) {
+        working = true;
+        Jobs.Job<T> job = () -> {
+            try {
+                step();
+                return work.run(shared.binding().forChanges(Priority.UPLOAD));
+            } finally {
+                progressAtMs = IDLE;
+            }
+        };
+        shared.jobs().run(Lane.COPY, job, done, this::failed);
+    }
+
+    private void step() throws Progress.Voided {
+        progressAtMs = host.uptimeMs();
+        if (ended) {
+            throw new Progress.Voided();
+        }
+    }
+
+    private void failed(Throwable cause) {
+        working = false;
+        ofLastRound.stream().limit(MAX_ABANDONED - abandoned.size()).forEach(abandoned::add);
+        ofLastRound.clear();
+        pauseMs = shared.keeper().nextPauseMs(pauseMs);
+        retryAtMs = host.uptimeMs() + pauseMs;
+        if (!(cause instanceof Progress.Voided)) {
+            roundSegments = 1;
+            shared.keeper().failed(cause);
+            boolean ofStore = StoreKeeper.isOfWholeStore(cause);
+            failure = Optional.of(
+                    continued(ofStore ? Blockage.Reason.STORE : Blockage.Reason.DAMAGED, Reasons.of(cause)));
+        }
+    }
+
+    private Optional<Blockage> blockage(Situation now, boolean needsStore, boolean unstable) {
+        long nowMs = host.uptimeMs();
+        long progressMs = progressAtMs;
+        Optional<Blockage> ofStore = shared.keeper().trouble().filter(trouble -> needsStore);
+        if (ofStore.isPresent() || failure.isPresent()) {
+            return ofStore.or(() -> failure);
+        }
+        if (progressMs != IDLE && nowMs - progressMs > STALL_MS) {
+            return Optional.of(new Blockage(Blockage.Reason.STORE, "a request to the store does not end", progressMs));
+        }
+        if (commitSinceMs != IDLE && nowMs - commitSinceMs > Commits.USUAL_MS) {
+            return Optional.of(
+                    new Blockage(Blockage.Reason.CONTROLLER, "the controller does not answer", commitSinceMs));
+        }
+        return now.log()
+                .map(Situation.Log::view)
+                .filter(view -> unstable && view.lastStableOffset() < view.highWatermark())
+                .map(view -> continued(
+                        Blockage.Reason.OPEN_TRANSACTION,
+                        "a transaction is open since offset " + view.lastStableOffset()));
+    }
+
+    /** A blockage that keeps the time of the present one, if that is the same. */
+    private Blockage continued(Blockage.Reason reason, String text) {
+        long sinceMs = status.blockage()
+                .filter(present -> present.reason() == reason
+                        && (reason != Blockage.Reason.OPEN_TRANSACTION
+                                || present.text().equals(text)))
+                .map(Blockage::sinceMs)
+                .orElse(host.uptimeMs());
+        return new Blockage(reason, text, sinceMs);
+    }
+}

@@ -1,0 +1,23 @@
+package io.ottla.tier.work;
+
+import io.ottla.tier.state.Blockage;
+import java.util.Optional;
+import org.apache.kafka.common.TopicIdPartition;
+
+/**
+ * How the copying of a partition stands, as its leader sees it. The pointer in the metadata tells what the store holds.
+ *
+ * @param localStart the first offset on the leader's disk; -1 until its log is open
+ * @param localBytes the size of the leader's local log
+ * @param lagSegments the sealed segments that the store lacks
+ * @param lagBytes their size
+ * @param lagMs for how long the oldest of them has been due
+ */
+public record PartitionStatus(
+        TopicIdPartition id,
+        long localStart,
+        long localBytes,
+        int lagSegments,
+        long lagBytes,
+        long lagMs,
+        Optional<Blockage> blockage) {}

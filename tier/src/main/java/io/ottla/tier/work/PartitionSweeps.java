@@ -1,0 +1,126 @@
+package io.ottla.tier.work;
+
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.tier.copy.Progress;
+import io.ottla.tier.copy.Round;
+import io.ottla.tier.copy.Sweep;
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.read.Indexes;
+import io.ottla.tier.store.Priority;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
+
+/** Gets the objects that count no more out of one partition's folder: after each commit by their keys, and once a day by a listing. */
+final class PartitionSweeps {
+    private static final long UNPLANNED = -1;
+    private static final long RECHECK_MS = 30_000;
+
+    private final Shared shared;
+    private final Janitor janitor;
+    private final TopicIdPartition id;
+    private final String folder;
+    private final BooleanSupplier ended;
+    private long dueMs = UNPLANNED;
+    private boolean running;
+    private Optional<String> objection = Optional.empty();
+
+    PartitionSweeps(Shared shared, Janitor janitor, TopicIdPartition id, BooleanSupplier ended) {
+        this.shared = shared;
+        this.janitor = janitor;
+        this.id = id;
+        this.folder = shared.binding().keys().partition(id);
+        this.ended = ended;
+    }
+
+    /** Why the last sweep deleted nothing (safety rule T13). */
+    Optional<String> objection() {
+        return objection;
+    }
+
+    /** The first sweep comes soon, because an earlier leader or process may have left objects. */
+    void look(Situation now) {
+        long nowMs = shared.host().uptimeMs();
+        if (dueMs == UNPLANNED) {
+            dueMs = nowMs + delayMs(now);
+        }
+        boolean knowsLog = now.log().isPresent() || !now.topic().enabled();
+        if (!running && nowMs >= dueMs && now.pointer().version() > 0 && knowsLog && janitor.isReady()) {
+            sweep(now);
+        }
+    }
+
+    private static long delayMs(Situation now) {
+        return Math.min(Janitor.SWEEP_EVERY_MS, now.topic().config().fileDeleteDelayMs());
+    }
+
+    private void sweep(Situation now) {
+        running = true;
+        dueMs = shared.host().uptimeMs() + Janitor.SWEEP_EVERY_MS;
+        // Until this cluster has a manifest of its own, a restore would need the other cluster's.
+        boolean restoring = now.pointer()
+                .manifest()
+                .filter(name -> !name.key().startsWith(folder + "/"))
+                .isPresent();
+        List<String> adopted = restoring ? List.of() : adopted(now);
+        Progress progress = () -> {
+            if (ended.getAsBoolean()) {
+                throw new Progress.Voided();
+            }
+        };
+        Jobs.Job<Sweep.Result> job = () -> {
+            progress.step();
+            Indexes indexes = shared.binding().forChanges(Priority.DELETION);
+            return new Sweep(indexes, folder, this::pointer).run(adopted, now.localStart(), progress);
+        };
+        shared.jobs().run(Lane.DELETE, job, result -> swept(now, result, restoring), this::failed);
+    }
+
+    private void swept(Situation before, Sweep.Result result, boolean restoring) {
+        running = false;
+        janitor.swept(result.bytes());
+        objection = result.objection();
+        if (objection.isPresent()) {
+            planIn(RECHECK_MS);
+        } else if (restoring || !result.complete()) {
+            planIn(restoring ? delayMs(before) : 0);
+        }
+    }
+
+    /** From any thread. */
+    private TierPointer pointer() {
+        return shared.host().image().tiers().topic(id.topicId()).pointer(id.partition());
+    }
+
+    private void failed(Throwable failure) {
+        running = false;
+        planIn(0);
+        if (!(failure instanceof Progress.Voided)) {
+            janitor.failed(failure);
+        }
+    }
+
+    private void planIn(long delayMs) {
+        dueMs = Math.min(dueMs, shared.host().uptimeMs() + delayMs);
+    }
+
+    private List<String> adopted(Situation now) {
+        return now.topic().adopted().stream()
+                .map(topic -> topic + "/" + id.partition())
+                .toList();
+    }
+
+    /** A round is committed. Other clusters' objects stay, unless their folders are adopted. */
+    void committed(Situation before, Round.Result result, List<String> abandoned) {
+        List<String> adopted = adopted(before);
+        List<String> keys = Stream.concat(result.dropped().stream(), abandoned.stream())
+                .filter(key -> Keys.partitionOf(key).equals(folder) || adopted.contains(Keys.partitionOf(key)))
+                .toList();
+        if (!janitor.delete(keys, result.droppedEntries(), result.droppedBytes(), delayMs(before))
+                || result.droppedMore()) {
+            planIn(delayMs(before));
+        }
+    }
+}

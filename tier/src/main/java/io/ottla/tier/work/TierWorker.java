@@ -1,0 +1,287 @@
+package io.ottla.tier.work;
+
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.PartitionView;
+import io.ottla.storage.LogView;
+import io.ottla.storage.StorageException;
+import io.ottla.storage.TieredView;
+import io.ottla.tier.copy.Round;
+import io.ottla.tier.state.DiskRelief;
+import io.ottla.tier.state.LocalLog;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's work on tiered storage: it trims every tiered replica, and copies, expires and sweeps the partitions that the node leads.
+ * One tick serves all partitions (safety rule R8). Used by one thread, except where a method says otherwise.
+ */
+public final class TierWorker {
+    private static final Logger LOG = LoggerFactory.getLogger(TierWorker.class);
+    private static final long SLOW_TICK_MS = 1_000;
+
+    /** While logs grow, so that a small disk is trimmed before it fills. */
+    private static final long QUICK_TICK_MS = 200;
+
+    /** A replica shows a new pointer a moment after the node's metadata does. */
+    private static final long SETTLE_MS = 20;
+
+    /** Of the replicas whose logs have not changed, a tick looks at about so many. */
+    private static final int IDLE_LOOKS = 1_000;
+
+    private final WorkerHost host;
+    private final Shared shared;
+    private final Janitor janitor;
+    private final Map<TopicIdPartition, Watched> replicas = new ConcurrentHashMap<>();
+    private final Map<Uuid, Situation.Topic> topics = new HashMap<>();
+    private final Map<TopicIdPartition, Wish> wishes = new HashMap<>();
+    private Set<Path> fullDisks = Set.of();
+    private MetadataImage placement = MetadataImage.EMPTY;
+    private Set<Uuid> placedTopics = Set.of();
+    private @Nullable BrokerSettings settings;
+    private long ticks;
+
+    /** A replica of a topic that is or was tiered. */
+    private static final class Watched {
+        @Nullable
+        LogView seen;
+
+        volatile @Nullable LedPartition led;
+    }
+
+    private record Wish(int leaderEpoch, long start) {}
+
+    /** A worker that does nothing until it is ticked. */
+    public TierWorker(WorkerHost host, StoreBinding binding, Round.Tools tools) {
+        this.host = host;
+        Commits commits = new Commits(host);
+        this.shared =
+                new Shared(host, binding, new StoreKeeper(host, binding, commits, tools.random()), commits, tools);
+        this.janitor = new Janitor(shared);
+    }
+
+    /** Does what is due. Returns the milliseconds until the next tick. */
+    public long tick() {
+        shared.keeper().tend();
+        janitor.tend();
+        place(host.image());
+        relieveDisks();
+        ticks++;
+        int turns = 1 + replicas.size() / IDLE_LOOKS;
+        boolean growing = false;
+        for (Map.Entry<TopicIdPartition, Watched> one : replicas.entrySet()) {
+            boolean changed = hasChanged(one.getKey(), one.getValue());
+            growing |= changed;
+            if (changed || Math.floorMod(one.getKey().hashCode(), turns) == ticks % turns) {
+                look(one.getKey());
+            }
+        }
+        boolean quick = shared.keeper().isStarting() || (growing && turns == 1);
+        return Math.min(
+                quick ? QUICK_TICK_MS : SLOW_TICK_MS, host.settings().getLong("remote.log.manager.task.interval.ms"));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // every change of a log publishes another view
+    private boolean hasChanged(TopicIdPartition id, Watched watched) {
+        LogView view = host.replica(id).map(replica -> replica.view().log()).orElse(null);
+        boolean changed = view != watched.seen;
+        watched.seen = view;
+        return changed;
+    }
+
+    /** A leader wants this log start. The metadata may not show its leadership yet. */
+    public void advance(TopicIdPartition id, int leaderEpoch, long start) {
+        wishes.merge(
+                id,
+                new Wish(leaderEpoch, start),
+                (old, added) -> old.leaderEpoch() == leaderEpoch && old.start() > start ? old : added);
+        look(id);
+    }
+
+    /** Finds the node's replicas anew if topics, brokers or settings have changed. */
+    @SuppressWarnings("ReferenceEquality") // settings are replaced when they change
+    private void place(MetadataImage image) {
+        if (image.hasPlacementOf(placement)
+                && host.settings() == settings
+                && placedTopics.equals(image.tiers().topics().keySet())) {
+            return;
+        }
+        placement = image;
+        placedTopics = image.tiers().topics().keySet();
+        settings = host.settings();
+        topics.clear();
+        Set<TopicIdPartition> assigned = new HashSet<>();
+        for (Uuid topicId : placedTopics) {
+            image.topics()
+                    .topic(topicId)
+                    .ifPresent(topic -> topic.partitions().stream()
+                            .filter(partition -> partition.replicas().contains(host.nodeId()))
+                            .forEach(partition ->
+                                    assigned.add(new TopicIdPartition(topicId, partition.partition(), topic.name()))));
+        }
+        replicas.forEach((id, watched) -> {
+            if (!assigned.contains(id)) {
+                resign(watched);
+            }
+        });
+        replicas.keySet().retainAll(assigned);
+        wishes.keySet().removeIf(id -> host.replica(id).isEmpty());
+        assigned.forEach(id -> replicas.computeIfAbsent(id, unused -> new Watched()));
+    }
+
+    private static void resign(Watched watched) {
+        Optional.ofNullable(watched.led).ifPresent(LedPartition::end);
+        watched.led = null;
+    }
+
+    private void look(TopicIdPartition id) {
+        MetadataImage image = host.image();
+        place(image);
+        Watched watched = replicas.get(id);
+        if (watched == null) {
+            return;
+        }
+        Optional<WorkerHost.Replica> replica = host.replica(id);
+        Optional<LocalLog> local =
+                replica.flatMap(one -> localLog(id, one.view().log()));
+        local.ifPresent(log -> {
+            long below = log.trimBelow(host.wallMs());
+            long rollAt = log.rollAt(host.settings().getLong("log.retention.check.interval.ms"), host.wallMs());
+            if (below > 0 || rollAt != LocalLog.NO_ROLL) {
+                host.trim(id, new Partition.Trim(below, rollAt));
+            }
+        });
+        TopicImage topic = image.topics().topic(id.topicId()).orElseThrow();
+        PartitionImage partition = topic.partitions().get(id.partition());
+        TierPointer pointer = image.tiers().topic(id.topicId()).pointer(id.partition());
+        lead(id, watched, partition, pointer).ifPresent(led -> {
+            Optional<Situation.Log> log = replica.map(WorkerHost.Replica::view)
+                    .filter(view -> leadsWith(view, partition, pointer))
+                    .flatMap(view -> local.map(segments -> new Situation.Log(view.log(), segments)));
+            led.look(new Situation(
+                    topics.computeIfAbsent(topic.id(), unused -> Situation.Topic.of(image, topic, host.settings())),
+                    pointer,
+                    log,
+                    replica.filter(one -> fullDisks.contains(one.directory())).isPresent()));
+        });
+    }
+
+    /** The work of the present leadership, if the metadata gives this node one. */
+    private Optional<LedPartition> lead(
+            TopicIdPartition id, Watched watched, PartitionImage partition, TierPointer pointer) {
+        int epoch = partition.leaderEpoch();
+        LedPartition led = watched.led;
+        if (led != null && (partition.leader() != host.nodeId() || !led.isOf(epoch, pointer))) {
+            resign(watched);
+            led = null;
+        }
+        if (led == null && partition.leader() == host.nodeId()) {
+            led = new LedPartition(
+                    shared, janitor, id, epoch, pointer.history(), () -> host.after(SETTLE_MS, () -> look(id)));
+            watched.led = led;
+        }
+        Wish wish = wishes.get(id);
+        if (wish != null && wish.leaderEpoch() <= epoch) {
+            wishes.remove(id);
+            if (led != null && wish.leaderEpoch() == epoch) {
+                led.wantStart(wish.start());
+            }
+        }
+        return Optional.ofNullable(led);
+    }
+
+    private static boolean leadsWith(PartitionView view, PartitionImage partition, TierPointer pointer) {
+        return view.leads()
+                && view.leaderEpoch() == partition.leaderEpoch()
+                && view.log()
+                        .tiered()
+                        .map(TieredView::range)
+                        .filter(range -> range.start() == pointer.start() && range.end() == pointer.end())
+                        .isPresent();
+    }
+
+    private static Optional<LocalLog> localLog(TopicIdPartition id, LogView view) {
+        try {
+            return view.tiered()
+                    .flatMap(tiered -> tiered.segments()
+                            .map(segments -> new LocalLog(
+                                    segments,
+                                    tiered.config().tier(),
+                                    tiered.range().hasRecords() && tiered.agrees()
+                                            ? tiered.range().end()
+                                            : 0,
+                                    view.lastStableOffset())));
+        } catch (StorageException failure) {
+            // The replica's own retention check meets the same failure, and takes the replica offline.
+            LOG.debug("{}: cannot read the times of the segments", id, failure);
+            return Optional.empty();
+        }
+    }
+
+    private void relieveDisks() {
+        Map<Path, Map<TopicIdPartition, LogView>> byDirectory = new LinkedHashMap<>();
+        for (TopicIdPartition id : replicas.keySet()) {
+            host.replica(id)
+                    .ifPresent(replica -> byDirectory
+                            .computeIfAbsent(replica.directory(), unused -> new LinkedHashMap<>())
+                            .put(id, replica.view().log()));
+        }
+        int percent = host.settings().getInt("ottla.tier.disk.percent");
+        Set<Path> full = new HashSet<>();
+        byDirectory.forEach((directory, views) -> host.disk(directory)
+                .filter(disk -> disk.surplus(percent) > 0)
+                .ifPresent(disk -> {
+                    full.add(directory);
+                    Map<TopicIdPartition, LocalLog> logs = new LinkedHashMap<>();
+                    views.forEach((id, view) -> localLog(id, view).ifPresent(log -> logs.put(id, log)));
+                    DiskRelief.orders(logs, disk, percent)
+                            .forEach((id, order) ->
+                                    host.trim(id, new Partition.Trim(order.trimBelow(), order.rollAt())));
+                }));
+        fullDisks = full;
+    }
+
+    /** Completes when the cluster knows whether this node has found the store; from any thread. */
+    public CompletionStage<@Nullable Void> firstCheck() {
+        return shared.keeper().firstCheck();
+    }
+
+    /** How the work stands; from any thread. */
+    public WorkStatus status() {
+        TiersImage tiers = host.image().tiers();
+        List<PartitionStatus> led = new ArrayList<>();
+        replicas.forEach((id, watched) -> {
+            LedPartition one = watched.led;
+            if (one != null && tiers.topic(id.topicId()).enabled()) {
+                led.add(one.status());
+            }
+        });
+        Janitor.Lag lag = janitor.lag();
+        return new WorkStatus(
+                shared.keeper().trouble(),
+                janitor.trouble(),
+                led,
+                lag.entries(),
+                lag.bytes(),
+                janitor.sweptBytes().sum());
+    }
+}
