@@ -268,7 +268,7 @@ class QueueTest {
     }
 
     @Test
-    void aSmallBatchOfLargeRecordsIsHandedOutInPieces() throws Exception {
+    void aSmallBatchOfLargeRecordsIsHandedOutInPiecesThatCostOneDelivery() throws Exception {
         QueueCalls queue = queue("inflating", 1);
         byte[] value = "x".repeat(1_000_000).getBytes(StandardCharsets.UTF_8);
         try (ClusterClients clients = ClusterClients.anonymous(nodes.bootstrapServers());
@@ -278,7 +278,9 @@ class QueueTest {
         }
         List<Integer> deliveryCounts = new ArrayList<>();
         while (deliveryCounts.size() < 20) {
-            List<JsonNode> piece = queue.lease(1, "max_records=500");
+            // The second node gets what the first has acquired and no worker has seen.
+            int node = deliveryCounts.size() < 10 ? 1 : 2;
+            List<JsonNode> piece = queue.lease(node, "max_records=500");
             assertThat(piece.size()).isLessThanOrEqualTo(5);
             piece.forEach(
                     record -> deliveryCounts.add(record.path("delivery_count").asInt()));

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects one partition's acknowledgement batches, and checks their form. */
 final class ShareVerdicts {
-    private static final List<Verdict> BY_NUMBER = List.of(Verdict.values());
-
     private final boolean renews;
     private final List<Acknowledgement> verdicts = new ArrayList<>();
     private long previousLast = -1;
@@ -30,23 +28,29 @@ final class ShareVerdicts {
             fault = "Acknowledgement batches must be in ascending order, and must not overlap.";
         } else if (types.size() != 1 && types.size() != last - first + 1) {
             fault = "An acknowledgement batch needs one type, or one for each offset.";
-        } else if (types.stream()
-                .anyMatch(type ->
-                        type < 0 || type >= BY_NUMBER.size() || (!renews && BY_NUMBER.get(type) == Verdict.RENEW))) {
+        } else if (!types.stream().distinct().allMatch(this::isAllowed)) {
             fault = "An acknowledge type is unknown, or renews in a request without IsRenewAck.";
         } else if (types.size() == 1) {
-            verdicts.add(new Acknowledgement(first, last, BY_NUMBER.get(types.get(0))));
+            verdicts.add(
+                    new Acknowledgement(first, last, Verdict.of(types.get(0)).orElseThrow()));
         } else {
             addEach(first, types);
         }
         previousLast = last;
     }
 
+    private boolean isAllowed(byte type) {
+        return Verdict.of(type)
+                .filter(verdict -> renews || verdict != Verdict.RENEW)
+                .isPresent();
+    }
+
     private void addEach(long first, List<Byte> types) {
         int from = 0;
         for (int i = 1; i <= types.size(); i++) {
             if (i == types.size() || !types.get(i).equals(types.get(from))) {
-                verdicts.add(new Acknowledgement(first + from, first + i - 1, BY_NUMBER.get(types.get(from))));
+                verdicts.add(new Acknowledgement(
+                        first + from, first + i - 1, Verdict.of(types.get(from)).orElseThrow()));
                 from = i;
             }
         }

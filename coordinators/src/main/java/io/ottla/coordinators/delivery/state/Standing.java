@@ -44,6 +44,11 @@ public record Standing(
                 : ended(rules.failedState());
     }
 
+    /** As it was before it was acquired. */
+    Standing unused() {
+        return of(DeliveryState.AVAILABLE, deliveryCount - 1, deliveryCount == 1 ? 0 : companions);
+    }
+
     Standing rejectedBy(DeliveryRules rules) {
         return new Standing(rules.failedState(), deliveryCount, 0, "", 0, true);
     }

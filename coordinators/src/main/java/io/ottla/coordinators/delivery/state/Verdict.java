@@ -1,16 +1,31 @@
 package io.ottla.coordinators.delivery.state;
 
 import io.ottla.coordinators.share.state.DeliveryState;
+import java.util.Arrays;
+import java.util.Optional;
 
-/** What a member says of a record that it holds. The order is that of the numbers in the protocol. */
+/** What a member says of a record that it holds. */
 public enum Verdict {
     /** The offset has no record. */
-    GAP,
-    ACCEPT,
-    RELEASE,
-    REJECT,
+    GAP(0),
+    ACCEPT(1),
+    RELEASE(2),
+    REJECT(3),
     /** The member needs more time (KIP-1222). */
-    RENEW;
+    RENEW(4),
+    /** No worker has seen the record, so this delivery does not count. Ottla's own; its REST proxy sends it. */
+    UNUSED(100);
+
+    private final int number;
+
+    Verdict(int number) {
+        this.number = number;
+    }
+
+    /** The verdict with this number in the protocol. */
+    public static Optional<Verdict> of(int number) {
+        return Arrays.stream(values()).filter(one -> one.number == number).findAny();
+    }
 
     Standing applyTo(Standing held, DeliveryRules rules, long nowMs) {
         return switch (this) {
@@ -18,6 +33,7 @@ public enum Verdict {
             case ACCEPT -> held.ended(DeliveryState.ACKNOWLEDGED);
             case RELEASE -> held.released(rules);
             case REJECT -> held.rejectedBy(rules);
+            case UNUSED -> held.unused();
             case RENEW -> held.renewed(nowMs + rules.lockMs());
         };
     }

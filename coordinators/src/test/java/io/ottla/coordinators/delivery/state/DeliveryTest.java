@@ -36,6 +36,14 @@ class DeliveryTest {
     }
 
     @Test
+    void anUnusedDeliveryDoesNotCount() {
+        queue.fetch("a", 3, true);
+        queue.say("a", new Acknowledgement(0, 0, Verdict.RELEASE), new Acknowledgement(1, 2, Verdict.UNUSED));
+
+        assertThat(queue.fetch("b", 3, true)).containsExactly("0-0/2", "1-2/1");
+    }
+
+    @Test
     void oneWrongVerdictRefusesAllOfTheRequest() {
         queue.fetch("a", 10, false);
         queue.fetch("b", 10, false);

@@ -89,7 +89,7 @@ final class Fetched implements AutoCloseable {
         }
     }
 
-    /** Gives back what is left. It costs each record a delivery. */
+    /** Gives back what is left. That costs no record a delivery. */
     void release() {
         if (ahead != null) {
             verdicts.add(Verdict.release(place(ahead), ahead.offset()));

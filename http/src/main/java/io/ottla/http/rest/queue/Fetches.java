@@ -139,6 +139,11 @@ final class Fetches {
         return bytes;
     }
 
+    /** Gives back the records that no worker has taken. The end of a session would cost each a delivery. */
+    void releaseUntaken() {
+        sessions.values().forEach(session -> session.fetched().release());
+    }
+
     /** Whether a fetch runs for some take. */
     boolean isServing() {
         return !served.isEmpty();

@@ -169,6 +169,7 @@ final class QueueMember implements Runnable {
             wantedUntilMs = nowMs + IDLE_MS;
         }
         if (nowMs >= wantedUntilMs) {
+            fetches.releaseUntaken();
             membership.leave();
             return;
         }

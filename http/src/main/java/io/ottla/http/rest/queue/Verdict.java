@@ -10,11 +10,14 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 /**
  * What a member says about the offsets from {@code first} to {@code lastOffset}.
  *
- * @param type the number of an {@link AcknowledgeType}, or 0 for a gap
+ * @param type the number of an {@link AcknowledgeType}, 0 for a gap, or {@link #UNUSED}
  * @param lease empty if no worker has the records
  * @param result for a renewal the lease's new duration, otherwise 0; or an {@link HttpError}
  */
 record Verdict(Place first, long lastOffset, byte type, Optional<Lease> lease, CompletableFuture<Integer> result) {
+    /** Ottla's own type for records that no worker has seen. Their delivery does not count. */
+    static final byte UNUSED = 100;
+
     static Verdict of(Lease lease, AcknowledgeType type) {
         return new Verdict(
                 lease.place(), lease.place().offset(), type.id, Optional.of(lease), new CompletableFuture<>());
@@ -26,7 +29,7 @@ record Verdict(Place first, long lastOffset, byte type, Optional<Lease> lease, C
 
     /** Gives back records that no worker takes. */
     static Verdict release(Place first, long lastOffset) {
-        return new Verdict(first, lastOffset, AcknowledgeType.RELEASE.id, Optional.empty(), new CompletableFuture<>());
+        return new Verdict(first, lastOffset, UNUSED, Optional.empty(), new CompletableFuture<>());
     }
 
     boolean renews() {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.compress.Compression;
@@ -52,7 +51,7 @@ class AcquiredRecordsTest {
         acquired.releaseRest();
 
         assertThat(judged()).containsExactly("1-2");
-        assertThat(verdicts.get(0).type()).isEqualTo(AcknowledgeType.RELEASE.id);
+        assertThat(verdicts.get(0).type()).isEqualTo(Verdict.UNUSED);
     }
 
     @Test
