@@ -169,14 +169,20 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
             headers.add(header("group", origin.group()));
             headers.add(header("delivery.count", standing.deliveryCount()));
             String cause = rejected ? "A worker rejected the record." : "The record reached the delivery count limit.";
-            headers.add(header("message", tooLarge ? cause + " The record is too large to be copied." : cause));
+            headers.add(header(
+                    "message",
+                    tooLarge
+                            ? cause + " The record, or one before it in its batch, is too large to be copied."
+                            : cause));
             ByteBuffer key = record == null ? null : record.key();
+            ByteBuffer value = record == null ? null : record.value();
             return new SimpleRecord(
                     wallMs,
                     key == null && form.keyed()
-                            ? StandardCharsets.UTF_8.encode(origin.partition() + "-" + offset)
+                            ? StandardCharsets.UTF_8.encode(origin.group() + ":" + origin.partition() + "-" + offset)
                             : key,
-                    record == null ? null : record.value(),
+                    // Compaction would take a letter without a value for a tombstone.
+                    value == null && form.keyed() ? ByteBuffer.allocate(0) : value,
                     headers.toArray(Header[]::new));
         }
 

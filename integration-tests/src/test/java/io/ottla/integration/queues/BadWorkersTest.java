@@ -127,7 +127,7 @@ class BadWorkersTest extends QueueNode {
         assertThat(letters.stream()
                         .map(letter -> letter.key() + " "
                                 + (letter.value() == null ? "-" : letter.value().length())))
-                .containsExactly("large-0-0 -", "large-0-1 -", "small 1");
+                .containsExactly("large:large-0-0 0", "large:large-0-1 0", "small 1");
         assertThat(letters.get(0).headers().lastHeader("__dlq.errors.message").value())
                 .asString(StandardCharsets.UTF_8)
                 .endsWith("too large to be copied.");
