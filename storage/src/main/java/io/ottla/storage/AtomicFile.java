@@ -31,7 +31,8 @@ final class AtomicFile {
         replace(disk, file, ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8)), false);
     }
 
-    private static void replace(Disk disk, Path file, ByteBuffer content, boolean durably) throws IOException {
+    /** With {@code durably} a power failure may bring the old content back, but leaves no empty file. */
+    static void replace(Disk disk, Path file, ByteBuffer content, boolean durably) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + TEMPORARY);
         try (FileChannel channel = disk.open(temporary, Disk.Mode.CREATE)) {
             Io.writeFully(channel, content, 0);

@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,12 +24,13 @@ final class LeaderEpochFile {
         return file;
     }
 
-    void write(LeaderEpochs epochs) throws IOException {
+    /** With {@code forced} a power failure leaves these epochs or the earlier ones. */
+    void write(LeaderEpochs epochs, boolean forced) throws IOException {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < epochs.size(); i++) {
             lines.add(epochs.epoch(i) + " " + epochs.start(i));
         }
-        AtomicFile.replace(disk, file, CheckpointText.format(lines));
+        AtomicFile.replace(disk, file, StandardCharsets.UTF_8.encode(CheckpointText.format(lines)), forced);
     }
 
     /** Without the file, the epochs are read from the batches. */

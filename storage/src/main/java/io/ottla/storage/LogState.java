@@ -109,7 +109,8 @@ final class LogState {
     /** Writes the checkpoint where it differs from these epochs or from those in force, and puts them in force. */
     void writeEpochs(LeaderEpochs next) throws IOException {
         if (epochsUnwritten || !next.equals(epochs)) {
-            epochFile.write(next);
+            // Recovery reads lost epochs from the batches, and a tiered log lacks the older ones.
+            epochFile.write(next, config.tier().enabled());
             flush.epochsChanged();
             epochs = next;
             epochsUnwritten = false;

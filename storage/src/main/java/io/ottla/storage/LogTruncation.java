@@ -66,6 +66,7 @@ final class LogTruncation {
         log.changeEpochs(LeaderEpochs.of(handover.epochs()).truncateFromEnd(offset));
         log.highWatermark = offset;
         finish();
+        disk.syncDirectory(log.directory);
     }
 
     /** Shows readers an empty log at this offset. Returns the segments to delete. */
