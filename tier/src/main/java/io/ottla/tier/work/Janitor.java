@@ -170,8 +170,7 @@ final class Janitor {
         shared.jobs()
                 .run(
                         Lane.DELETE,
-                        () -> deletion.run(
-                                shared.binding().forChanges(Priority.DELETION).store()),
+                        () -> shared.binding().change(Priority.DELETION, indexes -> deletion.run(indexes.store())),
                         bytes -> {
                             jobs--;
                             swept(bytes);

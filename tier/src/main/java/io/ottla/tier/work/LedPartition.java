@@ -6,14 +6,12 @@ import io.ottla.storage.LocalSegment;
 import io.ottla.tier.copy.Progress;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
-import io.ottla.tier.read.Indexes;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.state.Expiry;
 import io.ottla.tier.state.LocalLog;
 import io.ottla.tier.state.StoreHistory;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -223,16 +221,12 @@ final class LedPartition {
                 });
     }
 
-    private interface Work<T> {
-        T run(Indexes indexes) throws IOException;
-    }
-
-    private <T> void work(Work<T> work, Consumer<T> done) {
+    private <T> void work(StoreBinding.Change<T> work, Consumer<T> done) {
         working = true;
         Jobs.Job<T> job = () -> {
             try {
                 step();
-                return work.run(shared.binding().forChanges(Priority.UPLOAD));
+                return shared.binding().change(Priority.UPLOAD, work);
             } finally {
                 progressAtMs = IDLE;
             }

@@ -5,7 +5,6 @@ import io.ottla.tier.copy.Progress;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
 import io.ottla.tier.format.Keys;
-import io.ottla.tier.read.Indexes;
 import io.ottla.tier.store.Priority;
 import java.util.List;
 import java.util.Optional;
@@ -72,8 +71,11 @@ final class PartitionSweeps {
         };
         Jobs.Job<Sweep.Result> job = () -> {
             progress.step();
-            Indexes indexes = shared.binding().forChanges(Priority.DELETION);
-            return new Sweep(indexes, folder, this::pointer).run(adopted, now.localStart(), progress);
+            return shared.binding()
+                    .change(
+                            Priority.DELETION,
+                            indexes ->
+                                    new Sweep(indexes, folder, this::pointer).run(adopted, now.localStart(), progress));
         };
         shared.jobs().run(Lane.DELETE, job, result -> swept(now, result, restoring), this::failed);
     }

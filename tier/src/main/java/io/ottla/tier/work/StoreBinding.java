@@ -50,6 +50,18 @@ public final class StoreBinding {
         return new Indexes(stores.apply(priority), cache);
     }
 
+    /** Work that writes or deletes. */
+    interface Change<T> {
+        T run(Indexes indexes) throws IOException;
+    }
+
+    /** Looks before and after the work. If the mount goes in between, the work has changed another folder and must not count. */
+    <T> T change(Priority priority, Change<T> change) throws IOException {
+        T result = change.run(forChanges(priority));
+        forChanges(priority);
+        return result;
+    }
+
     /** For reading. It relies on the last look, because checksums reveal any other object. */
     public Indexes forReads(Priority priority) throws IOException {
         return found.isPresent() && found.equals(image.get().tiers().storeId())
