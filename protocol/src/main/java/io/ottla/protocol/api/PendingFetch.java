@@ -137,13 +137,16 @@ final class PendingFetch {
 
     private boolean isEnough(List<PartitionRead> reads) {
         long bytes = 0;
+        boolean loading = false;
         for (PartitionRead read : reads) {
             if (read.isUrgent()) {
                 return true;
             }
             bytes += read.bytes();
+            loading |= read.isLoading();
         }
-        return reads.isEmpty() || bytes >= limits.minBytes();
+        // A client that asks for no least size would spin while tiered storage is read.
+        return reads.isEmpty() || (bytes >= limits.minBytes() && (bytes > 0 || !loading));
     }
 
     private void await(List<PartitionRead> reads) {
