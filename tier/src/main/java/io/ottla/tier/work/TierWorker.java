@@ -42,6 +42,9 @@ public final class TierWorker {
     /** While logs grow, so that a small disk is trimmed before it fills. */
     private static final long QUICK_TICK_MS = 200;
 
+    /** So many follow the last growth, because a log on a full disk cannot grow. */
+    private static final int QUICK_TICKS = 15;
+
     /** A replica shows a new pointer a moment after the node's metadata does. */
     private static final long SETTLE_MS = 20;
 
@@ -59,6 +62,7 @@ public final class TierWorker {
     private Set<Uuid> placedTopics = Set.of();
     private @Nullable BrokerSettings settings;
     private long ticks;
+    private int quickTicks;
 
     /** A replica of a topic that is or was tiered. */
     private static final class Watched {
@@ -95,7 +99,8 @@ public final class TierWorker {
                 look(one.getKey());
             }
         }
-        boolean quick = shared.keeper().isStarting() || (growing && turns == 1);
+        quickTicks = growing ? QUICK_TICKS : Math.max(0, quickTicks - 1);
+        boolean quick = shared.keeper().isStarting() || (quickTicks > 0 && turns == 1);
         return Math.min(
                 quick ? QUICK_TICK_MS : SLOW_TICK_MS, host.settings().getLong("remote.log.manager.task.interval.ms"));
     }
