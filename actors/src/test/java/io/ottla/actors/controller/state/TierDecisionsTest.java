@@ -1,0 +1,141 @@
+package io.ottla.actors.controller.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.actors.config.TierSettings;
+import io.ottla.actors.controller.AlterTiers;
+import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.MetadataImageCodec;
+import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.actors.metadata.tier.ManifestName;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TierTotals;
+import io.ottla.actors.metadata.tier.TiersImage;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+/** Broker 1 leads the topic "orders" in epoch 0. */
+class TierDecisionsTest {
+    private static final String STORE = "00ff";
+
+    private MetadataImage image =
+            Clusters.with(Clusters.atLevel(Clusters.of(2), 3), "orders", 2, List.of(List.of(1, 2)));
+    private final Uuid topic = Clusters.topic(image, "orders").id();
+
+    private Errors ask(int broker, TierChange change) {
+        AlterTiers request =
+                new AlterTiers(broker, image.brokers().get(broker).epoch(), List.of(change), TestRefs.nobody());
+        Decision<AlterTiers.Result> decision = new TierDecisions(
+                        new TopicDecisions(new ControllerDefaults(1, 1, 100), new Random(1)))
+                .alter(image, request, change);
+        image = MetadataReplay.replay(image, decision.events());
+        return decision.answer().error();
+    }
+
+    /** Returns the words of a refusal. */
+    private String enable() {
+        Controller.ConfigChange change = new Controller.ConfigChange(
+                ConfigResource.topic("orders"), Map.of(TierSettings.ENABLE, Optional.of("true")));
+        Decision<Controller.ConfigResult> decision = new ConfigDecisions(PartitionRules.DEFAULT).alter(image, change);
+        image = MetadataReplay.replay(image, decision.events());
+        return decision.answer().message();
+    }
+
+    private void switchOn() {
+        ask(1, new TierChange.BindStore(Optional.empty(), STORE));
+        ask(2, new TierChange.ReportStore(STORE, true));
+        enable();
+    }
+
+    private TierChange round(int leaderEpoch, long version, long end) {
+        ManifestName manifest = new ManifestName("m/" + version + "-" + leaderEpoch + "-" + end, 0, 0, 0);
+        return new TierChange.Publish(
+                topic,
+                0,
+                leaderEpoch,
+                new TierPointer(version, 0, Optional.of(manifest), 0, end, 0, TierTotals.NONE, Optional.empty(), end));
+    }
+
+    private TierPointer pointer() {
+        return image.tiers().topic(topic).pointer(0);
+    }
+
+    @Test
+    void belowLevel3NothingIsWritten() {
+        image = Clusters.atLevel(image, 2);
+
+        assertThat(ask(1, new TierChange.BindStore(Optional.empty(), STORE))).isEqualTo(Errors.INVALID_CONFIG);
+        assertThat(enable()).contains("ottla cluster level --raise");
+        assertThat(image.tiers()).isEqualTo(TiersImage.EMPTY);
+    }
+
+    @Test
+    void everyLiveBrokerMustHaveFoundTheStore() {
+        ask(1, new TierChange.BindStore(Optional.empty(), STORE));
+        ask(2, new TierChange.ReportStore("another", true));
+
+        assertThat(enable()).contains("Broker 2 has not found the store");
+        image = Clusters.fenced(image, 2);
+        enable();
+        assertThat(image.tiers().isInUse()).isTrue();
+    }
+
+    @Test
+    void aStoreInUseIsNeverReplaced() {
+        switchOn();
+        image = Clusters.fenced(image, 2);
+
+        ask(1, new TierChange.BindStore(Optional.of(STORE), "another"));
+
+        assertThat(image.tiers().storeId()).contains(STORE);
+    }
+
+    @Test
+    void onlyTheNextVersionOfTheCurrentLeaderIsCommitted() {
+        switchOn();
+
+        assertThat(ask(1, round(0, 1, 10))).isEqualTo(Errors.NONE);
+        assertThat(ask(1, round(0, 1, 10))).as("a repetition").isEqualTo(Errors.NONE);
+        assertThat(ask(1, round(0, 1, 20))).isEqualTo(Errors.INVALID_UPDATE_VERSION);
+        assertThat(ask(1, round(0, 3, 20))).isEqualTo(Errors.INVALID_UPDATE_VERSION);
+        assertThat(ask(1, round(0, 2, 9))).isEqualTo(Errors.INVALID_UPDATE_VERSION);
+        assertThat(ask(2, round(0, 2, 20))).isEqualTo(Errors.FENCED_LEADER_EPOCH);
+        assertThat(ask(1, round(1, 2, 20))).isEqualTo(Errors.FENCED_LEADER_EPOCH);
+
+        assertThat(pointer().end()).isEqualTo(10);
+        assertThat(Clusters.partition(image, "orders", 0).partitionEpoch()).isZero();
+    }
+
+    @Test
+    void aRoundThatBeganBeforeADeletionDoesNotUndoIt() {
+        switchOn();
+        ask(1, new TierChange.Advance(topic, 0, 0, 7));
+
+        ask(1, round(0, 1, 10));
+        ask(1, new TierChange.Advance(topic, 0, 0, 3));
+
+        assertThat(pointer().start()).isEqualTo(7);
+    }
+
+    @Test
+    void aSnapshotKeepsPointersAndTombstones() {
+        switchOn();
+        ask(1, round(0, 1, 10));
+        MetadataImage deleted = MetadataReplay.replay(image, new MetadataEvent.TopicDeleted(topic));
+
+        assertThat(deleted.tiers().tombstones()).containsOnlyKeys(topic);
+        for (MetadataImage one : List.of(image, deleted)) {
+            assertThat(MetadataImageCodec.decode(MetadataImageCodec.encode(one)))
+                    .isEqualTo(one);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.ottla.tier.state;
+
+import static io.ottla.tier.state.Replicas.keeping;
+import static io.ottla.tier.state.Replicas.log;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class DiskReliefTest {
+    private static Map<String, DiskRelief.Order> orders(long usedBytes, long endOfA, long endOfB) {
+        Map<String, LocalLog> replicas =
+                new TreeMap<>(Map.of("a", log(keeping(-1, -1), endOfA), "b", log(keeping(-1, -1), endOfB)));
+        return DiskRelief.orders(replicas, new DiskRelief.Disk(usedBytes, 1_000), 75);
+    }
+
+    @Test
+    void aDiskWithinItsLimitKeepsEverything() {
+        assertThat(orders(750, 40, 40)).isEmpty();
+    }
+
+    @Test
+    void theOldestSegmentsOfAllReplicasGoFirst() {
+        assertThat(orders(1_000, 40, 40))
+                .containsOnly(
+                        entry("a", new DiskRelief.Order(20, LocalLog.NO_ROLL)),
+                        entry("b", new DiskRelief.Order(10, LocalLog.NO_ROLL)));
+    }
+
+    @Test
+    void nothingGoesThatTheStoreLacks() {
+        assertThat(orders(1_000, 0, 10)).containsOnly(entry("b", new DiskRelief.Order(10, LocalLog.NO_ROLL)));
+    }
+
+    @Test
+    void anActiveSegmentIsRolledWhenNothingElseHelps() {
+        LocalLog onlyActive = new LocalLog(Replicas.segments(1), keeping(-1, -1), 0, 10);
+
+        assertThat(DiskRelief.orders(Map.of("a", onlyActive), new DiskRelief.Disk(800, 1_000), 75))
+                .containsOnly(entry("a", new DiskRelief.Order(0, 0)));
+    }
+}
