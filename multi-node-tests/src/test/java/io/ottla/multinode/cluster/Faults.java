@@ -66,7 +66,7 @@ abstract class Faults {
 
     @Test
     void allThatAreKilledAtOnceComeBack() {
-        under("all", workload -> {
+        underTiered("all", workload -> {
             cluster.nodes().forEach(OttlaProcess::kill9);
             cluster.nodes().forEach(OttlaProcess::relaunch);
             cluster.nodes().forEach(OttlaProcess::awaitReady);
@@ -122,6 +122,25 @@ abstract class Faults {
         });
     }
 
+    /** Each node in turn is killed, halted, and loses its disk. */
+    @Test
+    @Tag("long")
+    void aTieredTopicKeepsEveryRecordThroughKillsStandstillsAndEmptyDisks() {
+        underTiered("tiered", workload -> {
+            for (int node = 1; node <= 3; node++) {
+                killAndRestart(workload, node);
+                cluster.awaitAllInSync("tiered");
+                haltAndContinue(workload, node % 3 + 1);
+                List.of("tiered", "__consumer_offsets", "__transaction_state").forEach(cluster::awaitAllInSync);
+                cluster.node(node).kill9();
+                cluster.node(node).wipe();
+                workload.awaitTrimmed();
+                cluster.node(node).restart();
+                List.of("tiered", "__consumer_offsets", "__transaction_state").forEach(cluster::awaitAllInSync);
+            }
+        });
+    }
+
     /** The short form kills a leader of the queue. The long form kills or halts every node in turn, and then all. */
     @Test
     void aQueueKeepsItsAcknowledgementsAndDeadLetters() {
@@ -170,8 +189,17 @@ abstract class Faults {
         return Stream.of(1, 2, 3).filter(other -> other != node).toArray(Integer[]::new);
     }
 
+    /** The records from before and during the faults are read back from the store. */
+    private void underTiered(String topic, Consumer<Workload> faults) {
+        under(Workload.tiered(cluster, topic, 3), topic, faults.andThen(Workload::awaitTrimmed));
+    }
+
     private void under(String topic, Consumer<Workload> faults) {
-        try (Workload workload = Workload.replicated(cluster, topic, 3)) {
+        under(Workload.replicated(cluster, topic, 3), topic, faults);
+    }
+
+    private void under(Workload begun, String topic, Consumer<Workload> faults) {
+        try (Workload workload = begun) {
             workload.awaitProgress(SOME);
             // Two may be killed at once: a copy that was not in sync before is none.
             List.of(topic, "__consumer_offsets", "__transaction_state").forEach(cluster::awaitAllInSync);

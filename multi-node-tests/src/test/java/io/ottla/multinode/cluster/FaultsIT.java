@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Runs {@link Faults} on three nodes without security. */
 class FaultsIT extends Faults {
     @RegisterExtension
-    static final ClusterExtension EXTENSION = ClusterExtension.of(3);
+    static final ClusterExtension EXTENSION = ClusterExtension.of(3).withStore();
 
     FaultsIT() {
         super(EXTENSION.cluster());

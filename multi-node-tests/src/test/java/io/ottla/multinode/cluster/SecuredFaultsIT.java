@@ -49,7 +49,9 @@ class SecuredFaultsIT extends Faults {
                 .with("ssl.truststore.type", "PEM")
                 .with("ssl.truststore.location", folder + "/clients/ca.pem")
                 .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                .with("super.users", "User:CN=admin");
+                .with("super.users", "User:CN=admin")
+                .with("remote.log.storage.system.enable", "true")
+                .with("ottla.tier.url", folder.resolve("store").toUri().toString());
         secured = ClusterOfProcesses.start(
                 3,
                 common,

@@ -1,5 +1,6 @@
 package io.ottla.multinode.harness;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -16,6 +17,8 @@ public final class ClusterExtension implements BeforeAllCallback, AfterTestExecu
     private final int nodes;
     private final UnaryOperator<NodeSettings> adjustment;
     private Optional<ClusterOfProcesses> cluster = Optional.empty();
+    private Optional<Path> store = Optional.empty();
+    private boolean hasStore;
     private boolean failed;
 
     private ClusterExtension(int nodes, UnaryOperator<NodeSettings> adjustment) {
@@ -33,6 +36,12 @@ public final class ClusterExtension implements BeforeAllCallback, AfterTestExecu
         return new ClusterExtension(nodes, adjustment);
     }
 
+    /** Gives the nodes a directory as their store for tiered topics. */
+    public ClusterExtension withStore() {
+        hasStore = true;
+        return this;
+    }
+
     /** The cluster. */
     public ClusterOfProcesses cluster() {
         return cluster.orElseThrow(() -> new IllegalStateException("the cluster has not been started"));
@@ -45,6 +54,11 @@ public final class ClusterExtension implements BeforeAllCallback, AfterTestExecu
         NodeSettings settings = NodeSettings.named(name)
                 .with("offsets.topic.num.partitions", partitions)
                 .with("transaction.state.log.num.partitions", partitions);
+        if (hasStore) {
+            store = Optional.of(Folders.fresh(Build.nodes(), name + "-store"));
+            settings = settings.with("remote.log.storage.system.enable", "true")
+                    .with("ottla.tier.url", store.get().toUri().toString());
+        }
         cluster = Optional.of(ClusterOfProcesses.start(nodes, adjustment.apply(settings)));
     }
 
@@ -64,6 +78,7 @@ public final class ClusterExtension implements BeforeAllCallback, AfterTestExecu
             cluster.ifPresent(ClusterOfProcesses::close);
         } else {
             cluster.ifPresent(ClusterOfProcesses::closeAndForget);
+            store.ifPresent(Folders::delete);
         }
     }
 }

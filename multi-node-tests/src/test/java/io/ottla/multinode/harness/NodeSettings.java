@@ -51,6 +51,13 @@ public record NodeSettings(
         return new NodeSettings(name, data, plus(settings, setting, value), environment, place, command, version);
     }
 
+    /** The same with more settings. */
+    public NodeSettings with(Map<String, String> more) {
+        Map<String, String> all = new HashMap<>(settings);
+        all.putAll(more);
+        return new NodeSettings(name, data, all, environment, place, command, version);
+    }
+
     /** The same with its data elsewhere. */
     public NodeSettings withData(Path folder) {
         return new NodeSettings(name, Optional.of(folder), settings, environment, place, command, version);

@@ -68,7 +68,12 @@ final class Brokers implements AutoCloseable {
      * @param kafkaSession how long Kafka may stall before it fences itself; it also waits that long after {@code kill -9}
      */
     static Brokers start(Peers peers, Duration kafkaSession) {
-        NodeSettings settings = NodeSettings.named("twin");
+        NodeSettings settings = NodeSettings.named("twin")
+                .with("remote.log.storage.system.enable", "true")
+                .with("ottla.tier.url", peers.folder("twin-store").toUri().toString())
+                .with("ottla.tier.cache.bytes", "8388608")
+                .with("remote.log.manager.task.interval.ms", "50")
+                .with("remote.fetch.max.wait.ms", "20000");
         for (Map.Entry<String, String> setting : SETTINGS.entrySet()) {
             settings = settings.with(setting.getKey(), setting.getValue());
         }

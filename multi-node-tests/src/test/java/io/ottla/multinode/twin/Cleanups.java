@@ -65,7 +65,7 @@ final class Cleanups {
 
     private void expire(Topic topic, String setting, long limit) {
         // Where segments differ, only deleting everything has the same result.
-        topics.with(topic, setting, topic.compactions > 0 ? 0 : Math.max(0, limit), () -> {
+        topics.with(topic, setting, topic.segmentsDiffer() ? 0 : Math.max(0, limit), () -> {
             Witnesses.awaitRetention(twin, topic.isCompacted());
             for (TopicPartition partition : topic.all()) {
                 long start = Requests.offset(twin.kafka(), partition, ListOffsetsRequest.EARLIEST_TIMESTAMP)
@@ -85,7 +85,7 @@ final class Cleanups {
     }
 
     void compact(Topic topic) {
-        if (topic.partitions == 0) {
+        if (topic.partitions == 0 || topic.tiered) {
             return;
         }
         if (!topic.isCompacted()) {

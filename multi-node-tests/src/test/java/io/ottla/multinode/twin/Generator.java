@@ -33,6 +33,10 @@ final class Generator {
     private final Random random;
     private final Scale scale;
     private final boolean killFirst;
+
+    /** Before which part of the sequence the first topic is tiered; 3 is before the last comparison. */
+    private final int tieredFrom;
+
     private final QueueSteps queue;
     private final List<Writer> writers = new ArrayList<>(List.of(Writer.PLAIN, Writer.IDEMPOTENT));
     private final List<Supplier<List<Operation>>> choices = new ArrayList<>();
@@ -42,6 +46,7 @@ final class Generator {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L);
         this.scale = Scale.values()[Math.floorMod(seed, Scale.values().length)];
         this.killFirst = seed % 2 == 0;
+        this.tieredFrom = 1 + Math.floorMod(seed / 2 + seed / 6, 3);
         this.queue = new QueueSteps(seed);
     }
 
@@ -79,11 +84,15 @@ final class Generator {
                 all.add(new Operation.Restart(killFirst == (part == 1)));
                 all.add(new Operation.ReadBack());
             }
+            if (part == tieredFrom) {
+                all.add(new Operation.Tier(0));
+            }
             for (int step = 0; step < STEPS_BETWEEN_RESTARTS; step++) {
                 all.addAll(pick(choices).get());
                 all.add(queue.next());
             }
         }
+        all.add(new Operation.Tier(0));
         all.add(new Operation.ReadBack());
         return List.copyOf(all);
     }

@@ -74,6 +74,10 @@ final class Lookups {
             // The answer may be a marker, and the pass that removes a marker depends on where segments end.
             return;
         }
+        if (topic.tiered && timestamp < ListOffsetsRequest.MAX_TIMESTAMP) {
+            // These ask where records lie.
+            return;
+        }
         IsolationLevel isolation = version < 2 ? IsolationLevel.READ_UNCOMMITTED : wanted;
         ApiMessage request = Requests.listOffsets(partition, timestamp, isolation);
         Twin.Both<Response<ListOffsetsResponseData>> responses =

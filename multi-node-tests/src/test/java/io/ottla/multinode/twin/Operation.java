@@ -168,6 +168,14 @@ sealed interface Operation {
         }
     }
 
+    /** Ottla moves the topic to tiered storage from now on. It is not compacted any more. */
+    record Tier(int topic) implements Operation {
+        @Override
+        public void apply(Run run) {
+            run.tiering.switchOn(run.topics.get(topic));
+        }
+    }
+
     /** Commits an offset, as the group's member or as an administrator. */
     record CommitOffset(int group, Place place, long offset, int metadataChars, boolean asMember, int version)
             implements Operation {

@@ -15,7 +15,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
- * Fetches from both brokers. Until a topic is compacted their segments are alike, so each response must hold the same batches.
+ * Fetches from both brokers. Until a topic is compacted or tiered their segments are alike, so each response must hold the same batches.
  * Afterwards a response may end elsewhere, and the records that a consumer gets are compared.
  */
 final class Reads {
@@ -44,7 +44,7 @@ final class Reads {
                 takeBatches(topic, responses.ottla().data(), twin.ottla().names());
         FetchResponseData response = twin.same(topic.name, responses);
         Difference.check("what " + fetch + " returns from " + offsets, ofKafka, ofOttla);
-        if (topic.compactions > 0) {
+        if (topic.segmentsDiffer()) {
             for (FetchResponseData.PartitionData data :
                     response.responses().get(0).partitions()) {
                 TopicPartition partition = new TopicPartition(topic.name, data.partitionIndex());
@@ -83,7 +83,7 @@ final class Reads {
         for (FetchResponseData.PartitionData data : response.responses().stream()
                 .flatMap(each -> each.partitions().stream())
                 .toList()) {
-            if (topic.compactions > 0) {
+            if (topic.segmentsDiffer()) {
                 data.setRecords(MemoryRecords.EMPTY);
             }
             Fetched.of(data)

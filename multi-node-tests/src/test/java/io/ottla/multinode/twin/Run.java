@@ -15,6 +15,7 @@ final class Run {
     final Lookups lookups;
     final Reads reads;
     final Cleanups cleanups;
+    final Tiering tiering;
     final Groups groups;
     final Offsets offsets;
     final Queues queues;
@@ -32,6 +33,7 @@ final class Run {
         this.lookups = new Lookups(twin, topics, producers);
         this.reads = new Reads(twin, topics, lookups);
         this.cleanups = new Cleanups(twin, topics, producers, writes, lookups);
+        this.tiering = new Tiering(twin, topics, lookups);
         this.groups = new Groups(twin, prefix);
         this.offsets = new Offsets(twin, topics, groups, producers);
         this.queues = new Queues(twin, topics, prefix);
@@ -85,6 +87,7 @@ final class Run {
 
     void readBack() {
         for (Topic topic : topics.all()) {
+            tiering.awaitTrimmed(topic);
             topics.describe(topic);
             producers.describe(topic);
             for (TopicPartition partition : topic.all()) {

@@ -19,6 +19,9 @@ final class Topic {
     /** How many passes the cleaner has made. After the first, the brokers' segments end at different offsets. */
     int compactions;
 
+    /** Whether Ottla keeps it in tiered storage. */
+    boolean tiered;
+
     /** Whether records have been deleted from the start of a partition. */
     boolean shortened;
 
@@ -33,6 +36,11 @@ final class Topic {
         return IntStream.range(0, partitions)
                 .mapToObj(index -> new TopicPartition(name, index))
                 .toList();
+    }
+
+    /** Whether the brokers' segments may end at different offsets. */
+    boolean segmentsDiffer() {
+        return tiered || compactions > 0;
     }
 
     boolean isCompacted() {

@@ -125,6 +125,9 @@ final class Topics {
     }
 
     void change(Topic topic, OpType how, String name, String value) {
+        if (topic.tiered && name.equals("cleanup.policy")) {
+            return;
+        }
         twin.ask(
                 IncrementalAlterConfigsResponseData.class,
                 1,
@@ -157,7 +160,13 @@ final class Topics {
         DescribeConfigsResponseData response = twin.same(topic.name, twin.each(side -> {
             Response<DescribeConfigsResponseData> described =
                     side.call(DescribeConfigsResponseData.class, 4, Requests.describeSettings(topic.name));
-            described.data().results().get(0).configs().removeIf(setting -> isOttlasOwn(setting.name()));
+            described
+                    .data()
+                    .results()
+                    .get(0)
+                    .configs()
+                    .removeIf(setting -> isOttlasOwn(setting.name())
+                            || (topic.tiered && Tiering.SETTINGS.containsKey(setting.name())));
             return described;
         }));
         topic.ownSettings.clear();

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
@@ -75,6 +76,33 @@ public final class Workload implements AutoCloseable {
     public static Workload replicated(ClusterOfProcesses cluster, String topic, int partitions, Traffic traffic) {
         create(cluster.bootstrap(), topic, partitions, 3, 2);
         return begin(traffic, topic, partitions, Optional.of(new ReplicaLogs(cluster)));
+    }
+
+    /** Like {@link #replicated}, and tiered with rounds all the time. The replicas' files are not compared, because they come and go. */
+    public static Workload tiered(ClusterOfProcesses cluster, String topic, int partitions) {
+        Map<String, String> settings = Map.of(
+                "min.insync.replicas", "2",
+                "remote.storage.enable", "true",
+                "local.retention.bytes", "1",
+                "file.delete.delay.ms", "1000",
+                "ottla.tier.roll.ms", "300");
+        JavaClients.createTopic(cluster.bootstrap(), new NewTopic(topic, partitions, (short) 3).configs(settings));
+        return begin(Traffic.usual(cluster.bootstrap()), topic, partitions, Optional.empty());
+    }
+
+    /** Waits until the leaders' disks have none of the records so far. */
+    public void awaitTrimmed() {
+        Map<TopicPartition, Long> ends = JavaClients.ends(bootstrap, topic);
+        Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
+        partitions.forEach(partition -> asked.put(partition, OffsetSpec.earliestLocal()));
+        try (Admin admin = JavaClients.admin(bootstrap)) {
+            Awaitility.await("the trimming of " + topic)
+                    .atMost(PROGRESS_WITHIN)
+                    .untilAsserted(() -> assertThat(
+                                    JavaClients.get(admin.listOffsets(asked).all()))
+                            .allSatisfy((partition, found) ->
+                                    assertThat(found.offset()).isGreaterThanOrEqualTo(ends.get(partition))));
+        }
     }
 
     /** Creates the topic with the default number of copies, which it gets as nodes join, and begins. */
