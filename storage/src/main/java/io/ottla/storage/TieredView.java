@@ -52,6 +52,11 @@ public final class TieredView {
                 : view.epochOf(localStart).orElse(Integer.MAX_VALUE) >= range.lastEpoch();
     }
 
+    /** The size of the active segment. */
+    public long activeBytes() {
+        return view.segment(view.segmentCount() - 1).size();
+    }
+
     /** The local segments, the active one last. Empty if one was deleted meanwhile. Reads an index once for each older segment. */
     public Optional<List<LocalSegment>> segments() {
         List<LocalSegment> segments = new ArrayList<>(view.segmentCount());

@@ -11,14 +11,18 @@ import io.ottla.multinode.harness.SmallDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -34,9 +38,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A topic with {@code remote.storage.enable=true} and no other setting grows to several times the disks, while nodes are killed. */
+/** A topic with {@code remote.storage.enable=true} and no other setting outgrows the disks, while nodes are killed. */
 class SmallDisksIT {
     private static final String TOPIC = "large";
+    private static final int TIMES_THE_DISK = Boolean.getBoolean("ottla.long") ? 10 : 3;
     private static final int PARTITIONS = 3;
     private static final int RECORD_BYTES = 8192;
     private static final int RECORDS_PER_MIB = (1 << 20) / RECORD_BYTES;
@@ -56,7 +61,7 @@ class SmallDisksIT {
                 node.kill9();
                 node.restart();
             };
-            writeAndReadBack(node.bootstrap(), 1, 4 * mebibytes, List.of(kill), List.of());
+            writeAndReadBack(node.bootstrap(), 1, mebibytes, List.of(kill), List.of());
             node.closeAndForget();
         }
     }
@@ -83,7 +88,7 @@ class SmallDisksIT {
                 faults.add(node::restart);
             }
             faults.add(() -> outage(s3, cluster));
-            writeAndReadBack(cluster.bootstrap(), 3, 10 * mebibytes, faults, faults.subList(0, 4));
+            writeAndReadBack(cluster.bootstrap(), 3, mebibytes, faults, faults.subList(0, 4));
             cluster.closeAndForget();
         }
     }
@@ -104,12 +109,12 @@ class SmallDisksIT {
 
     /** The faults are spread evenly over the writing, and over the reading. */
     private static void writeAndReadBack(
-            String bootstrap, int replicas, int mebibytes, List<Runnable> whileWriting, List<Runnable> whileReading) {
+            String bootstrap, int replicas, int diskMiB, List<Runnable> whileWriting, List<Runnable> whileReading) {
         JavaClients.createTopic(
                 bootstrap,
                 new NewTopic(TOPIC, PARTITIONS, (short) replicas).configs(Map.of("remote.storage.enable", "true")));
-        int records = mebibytes * RECORDS_PER_MIB;
-        write(bootstrap, records, new Schedule(whileWriting, records));
+        int records = TIMES_THE_DISK * diskMiB * RECORDS_PER_MIB;
+        write(bootstrap, records, diskMiB / 2 * RECORDS_PER_MIB, new Schedule(whileWriting, records));
         read(bootstrap, records, new Schedule(whileReading, records));
     }
 
@@ -122,7 +127,23 @@ class SmallDisksIT {
         }
     }
 
-    private static void write(String bootstrap, int records, Schedule schedule) {
+    /** No disk holds what a writer sends who stays faster than the store. */
+    private static void awaitStore(Admin admin, int written, int mostBehind) {
+        Map<TopicPartition, OffsetSpec> asked = IntStream.range(0, PARTITIONS)
+                .boxed()
+                .collect(Collectors.toMap(
+                        number -> new TopicPartition(TOPIC, number), number -> OffsetSpec.latestTiered()));
+        Awaitility.await("the store to have most of " + written + " records")
+                .atMost(ClusterOfProcesses.WITHIN)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(50))
+                .until(() -> JavaClients.get(admin.listOffsets(asked).all()).values().stream()
+                                .mapToLong(found -> found.offset() + 1)
+                                .sum()
+                        >= written - mostBehind);
+    }
+
+    private static void write(String bootstrap, int records, int mostBehind, Schedule schedule) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
                 bootstrap,
@@ -134,12 +155,16 @@ class SmallDisksIT {
                 300_000);
         AtomicReference<Exception> failure = new AtomicReference<>();
         try (Producer<byte[], byte[]> producer =
-                new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+                        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+                Admin admin = JavaClients.admin(bootstrap)) {
             for (int record = 0; record < records && failure.get() == null; record++) {
                 producer.send(
                         new ProducerRecord<>(TOPIC, record % PARTITIONS, null, value(record)),
                         (stored, error) -> failure.compareAndSet(null, error));
                 schedule.reached(record);
+                if (record % (4 * RECORDS_PER_MIB) == 0) {
+                    awaitStore(admin, record, mostBehind);
+                }
             }
         }
         assertThat(failure.get()).isNull();

@@ -7,10 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Decides what the tiered replicas of a disk give up when it is fuller than {@code ottla.tier.disk.percent}. */
+/** Decides what the tiered replicas of a disk do to keep it below {@code ottla.tier.disk.percent}. */
 public final class DiskRelief {
     private static final long MAX_LEAST_ROLL_BYTES = 64 << 20;
     private static final int LEAST_ROLLS_IN_DISK = 256;
+
+    /** Active segments may take this part of the limit, so that the store has most records before the limit is reached. */
+    private static final int ACTIVE_PART = 4;
 
     private DiskRelief() {}
 
@@ -20,6 +23,11 @@ public final class DiskRelief {
         public long surplus(int percent) {
             return usedBytes - totalBytes / 100 * percent;
         }
+
+        /** The bytes by which active segments of this total size exceed their part. */
+        public long activeSurplus(long activeBytes, int percent) {
+            return activeBytes - totalBytes / 100 * percent / ACTIVE_PART;
+        }
     }
 
     /** What one replica is to do, as in {@code Partition.Trim}. */
@@ -27,13 +35,13 @@ public final class DiskRelief {
 
     private record Candidate<K>(K replica, LocalSegment segment, long writtenMs) {}
 
-    /** Trims the oldest segments first. If those and the ones on their way to the store do not suffice, the largest active ones are rolled. */
+    /** Trims the oldest segments first. The largest active ones are rolled if they exceed their part, or if the sealed ones do not suffice. */
     public static <K> Map<K, Order> orders(Map<K, LocalLog> replicas, Disk disk, int percent) {
         Map<K, Order> orders = new LinkedHashMap<>();
         long surplus = disk.surplus(percent);
         for (Candidate<K> oldest : oldestFirst(replicas)) {
             if (surplus <= 0) {
-                return orders;
+                break;
             }
             surplus -= oldest.segment().bytes();
             orders.put(oldest.replica(), new Order(oldest.segment().nextOffset(), LocalLog.NO_ROLL));
@@ -50,6 +58,10 @@ public final class DiskRelief {
                     .mapToLong(LocalSegment::bytes)
                     .sum();
         }
+        long activeBytes = largestFirst.stream()
+                .mapToLong(one -> one.getValue().active().bytes())
+                .sum();
+        surplus = Math.max(surplus, disk.activeSurplus(activeBytes, percent));
         for (Map.Entry<K, LocalLog> one : largestFirst) {
             LocalSegment active = one.getValue().active();
             if (surplus <= 0 || active.bytes() < leastBytes) {

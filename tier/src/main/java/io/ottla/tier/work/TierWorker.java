@@ -16,6 +16,7 @@ import io.ottla.tier.state.DiskRelief;
 import io.ottla.tier.state.LocalLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -253,9 +254,12 @@ public final class TierWorker {
         int percent = host.settings().getInt("ottla.tier.disk.percent");
         Set<Path> full = new HashSet<>();
         byDirectory.forEach((directory, views) -> host.disk(directory)
-                .filter(disk -> disk.surplus(percent) > 0)
+                .filter(disk ->
+                        disk.surplus(percent) > 0 || disk.activeSurplus(activeBytes(views.values()), percent) > 0)
                 .ifPresent(disk -> {
-                    full.add(directory);
+                    if (disk.surplus(percent) > 0) {
+                        full.add(directory);
+                    }
                     Map<TopicIdPartition, LocalLog> logs = new LinkedHashMap<>();
                     views.forEach((id, view) -> localLog(id, view).ifPresent(log -> logs.put(id, log)));
                     DiskRelief.orders(logs, disk, percent)
@@ -263,6 +267,13 @@ public final class TierWorker {
                                     host.trim(id, new Partition.Trim(order.trimBelow(), order.rollAt())));
                 }));
         fullDisks = full;
+    }
+
+    private static long activeBytes(Collection<LogView> views) {
+        return views.stream()
+                .flatMap(view -> view.tiered().stream())
+                .mapToLong(TieredView::activeBytes)
+                .sum();
     }
 
     /** Completes when the cluster knows whether this node has found the store; from any thread. */

@@ -13,17 +13,17 @@ class DiskReliefTest {
     private static Map<String, DiskRelief.Order> orders(long usedBytes, long endOfA, long endOfB) {
         Map<String, LocalLog> replicas =
                 new TreeMap<>(Map.of("a", log(keeping(-1, -1), endOfA), "b", log(keeping(-1, -1), endOfB)));
-        return DiskRelief.orders(replicas, new DiskRelief.Disk(usedBytes, 1_000), 75);
+        return DiskRelief.orders(replicas, new DiskRelief.Disk(usedBytes, 2_000), 75);
     }
 
     @Test
     void aDiskWithinItsLimitKeepsEverything() {
-        assertThat(orders(750, 40, 40)).isEmpty();
+        assertThat(orders(1_500, 40, 40)).isEmpty();
     }
 
     @Test
     void theOldestSegmentsOfAllReplicasGoFirst() {
-        assertThat(orders(1_000, 40, 40))
+        assertThat(orders(1_750, 40, 40))
                 .containsOnly(
                         entry("a", new DiskRelief.Order(20, LocalLog.NO_ROLL)),
                         entry("b", new DiskRelief.Order(10, LocalLog.NO_ROLL)));
@@ -31,7 +31,7 @@ class DiskReliefTest {
 
     @Test
     void nothingGoesThatTheStoreLacks() {
-        assertThat(orders(1_000, 0, 10)).containsOnly(entry("b", new DiskRelief.Order(10, LocalLog.NO_ROLL)));
+        assertThat(orders(1_750, 0, 10)).containsOnly(entry("b", new DiskRelief.Order(10, LocalLog.NO_ROLL)));
     }
 
     @Test
@@ -39,6 +39,16 @@ class DiskReliefTest {
         LocalLog onlyActive = new LocalLog(Replicas.segments(1), keeping(-1, -1), 0, 10);
 
         assertThat(DiskRelief.orders(Map.of("a", onlyActive), new DiskRelief.Disk(800, 1_000), 75))
+                .containsOnly(entry("a", new DiskRelief.Order(0, 0)));
+    }
+
+    @Test
+    void activeSegmentsAreRolledLongBeforeTheyFillTheDisk() {
+        Map<String, LocalLog> onlyActive = Map.of("a", new LocalLog(Replicas.segments(1), keeping(-1, -1), 0, 10));
+
+        assertThat(DiskRelief.orders(onlyActive, new DiskRelief.Disk(100, 600), 75))
+                .isEmpty();
+        assertThat(DiskRelief.orders(onlyActive, new DiskRelief.Disk(100, 500), 75))
                 .containsOnly(entry("a", new DiskRelief.Order(0, 0)));
     }
 }
