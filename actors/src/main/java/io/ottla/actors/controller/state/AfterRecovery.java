@@ -21,9 +21,14 @@ public final class AfterRecovery {
         if (epoch - image.controllerEpoch() < WriterId.RECOVERY_STEP) {
             return List.of();
         }
-        MetadataEvent producerIds = new MetadataEvent.ProducerIdsAllocated(image.nextProducerId() + PRODUCER_IDS);
+        MetadataEvent producerIds = skipProducerIds(image);
         return Feature.OTTLA_VERSION.level(image) < 2
                 ? List.of(producerIds)
                 : List.of(producerIds, new MetadataEvent.LeaderEpochsSkipped(LEADER_EPOCHS));
+    }
+
+    /** Skips the ids that a lost part of the journal may have handed out. A log would take their new owners' batches for duplicates. */
+    static MetadataEvent skipProducerIds(MetadataImage image) {
+        return new MetadataEvent.ProducerIdsAllocated(image.nextProducerId() + PRODUCER_IDS);
     }
 }

@@ -128,6 +128,9 @@ final class TierDecisions {
                 topic.id(),
                 topic.partitions().stream().map(PartitionImage::partition).toList(),
                 MirrorDraft.epochFarAbove(restore.highestEpoch())));
+        if (!restore.adopted().isEmpty()) {
+            events.add(AfterRecovery.skipProducerIds(image));
+        }
         return events;
     }
 
@@ -139,6 +142,7 @@ final class TierDecisions {
             throw outdated(stored);
         }
         return List.of(
+                AfterRecovery.skipProducerIds(image),
                 changed(new TierEvent.PointerMoved(adopt.topicId(), adopt.partition(), stored.adopted(adopt.found())))
                         .get(0),
                 new MetadataEvent.LeaderEpochRaised(
