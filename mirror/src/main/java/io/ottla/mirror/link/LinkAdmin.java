@@ -151,6 +151,19 @@ record LinkAdmin(Admin admin) {
                 || refusal instanceof UnsupportedVersionException;
     }
 
+    /** Whether a broker's settings name a store for tiered topics. A caller who may not read them sees none. */
+    boolean hasStore() {
+        String id = result(admin.describeCluster().nodes()).iterator().next().idString();
+        return Answers.of(admin.describeConfigs(List.of(new ConfigResource(ConfigResource.Type.BROKER, id)))
+                        .values())
+                .values()
+                .values()
+                .stream()
+                .map(LinkAdmin::visible)
+                .anyMatch(broker -> Boolean.parseBoolean(broker.get("remote.log.storage.system.enable"))
+                        && !broker.getOrDefault("ottla.tier.url", "").isBlank());
+    }
+
     String clusterId() {
         return result(admin.describeCluster().clusterId());
     }

@@ -128,12 +128,21 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
             return new TopicResult(
                     name,
                     false,
-                    tail.offsets() == 0 ? "mirroring" : "mirroring; saved " + saved + " records to " + tail.archive(),
+                    tail.offsets() == 0
+                            ? "mirroring"
+                            : "mirroring; saved " + saved + " records to " + tail.archive() + tierRemark(name),
                     tail.offsets());
         } catch (KafkaException e) {
             return TopicResult.refusal(
                     name, Answers.reason(e) + "; the topic stays read-only: repeat the command, or unfreeze it");
         }
+    }
+
+    private String tierRemark(String topic) {
+        return links.target().describe("", List.of(topic)).values().values().stream()
+                        .anyMatch(TopicSettings::isTiered)
+                ? "; if the store has some of them, it stands as DIVERGED until 'resume --accept-loss'"
+                : "";
     }
 
     private TopicResult preview(CutRecords tail, String remark) {

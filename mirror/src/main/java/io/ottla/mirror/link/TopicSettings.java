@@ -3,9 +3,11 @@ package io.ottla.mirror.link;
 import io.ottla.mirror.job.ForeignSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
@@ -25,6 +27,11 @@ final class TopicSettings {
     private static final Pattern LOCAL = Pattern.compile("min\\.insync\\.replicas|unclean\\.leader\\.election\\.enable"
             + "|.*\\.throttled\\.replicas|remote\\..*|local\\.retention\\..*");
 
+    private static final String TIERED = "remote.storage.enable";
+
+    /** Not among them are the settings that stop the copying or delete what the store has. */
+    private static final Pattern TIER_LIMITS = Pattern.compile("local\\.retention\\..*|remote\\.copy\\.lag\\..*");
+
     private TopicSettings() {}
 
     /** The settings of a new mirror. The others follow when the target has told which names it knows. */
@@ -37,13 +44,51 @@ final class TopicSettings {
     }
 
     static List<AlterConfigOp> changes(Config original, Config copy, List<String> kept) {
+        return changes(
+                original,
+                copy,
+                name -> !kept.contains(name) && !LOCAL.matcher(name).matches());
+    }
+
+    /** What tiers a mirror as its source is tiered. It never switches tiering off. Redpanda also tiers compacted topics; Ottla does not. */
+    static List<AlterConfigOp> tiering(Config original, Config copy, List<String> kept) {
+        boolean switches = !isTiered(copy);
+        if (!isTiered(original) || has(original, "cleanup.policy", "compact") || (switches && kept.contains(TIERED))) {
+            return List.of();
+        }
+        List<AlterConfigOp> changes = changes(
+                original,
+                copy,
+                name -> !kept.contains(name) && TIER_LIMITS.matcher(name).matches());
+        if (switches) {
+            changes.add(new AlterConfigOp(new ConfigEntry(TIERED, "true"), AlterConfigOp.OpType.SET));
+        }
+        return changes;
+    }
+
+    /** Of those changes, the one that switches tiering on. */
+    static List<AlterConfigOp> switchOnly(List<AlterConfigOp> tiering) {
+        return tiering.stream()
+                .filter(one -> one.configEntry().name().equals(TIERED))
+                .toList();
+    }
+
+    static boolean isTiered(Config topic) {
+        return has(topic, TIERED, "true");
+    }
+
+    private static boolean has(Config config, String name, String word) {
+        ConfigEntry entry = config.get(name);
+        return entry != null
+                && entry.value() != null
+                && entry.value().toLowerCase(Locale.ROOT).contains(word);
+    }
+
+    private static List<AlterConfigOp> changes(Config original, Config copy, Predicate<String> copied) {
         List<AlterConfigOp> changes = new ArrayList<>();
         for (ConfigEntry here : copy.entries()) {
             ConfigEntry there = original.get(here.name());
-            if (there == null
-                    || there.value() == null
-                    || kept.contains(here.name())
-                    || LOCAL.matcher(here.name()).matches()) {
+            if (there == null || there.value() == null || !copied.test(here.name())) {
                 continue;
             }
             Optional<String> wanted = ForeignSettings.translate(here.name(), there.value());

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -24,6 +25,8 @@ final class TopicSync {
     private final LinkAdmin target;
     private final Map<String, String> problems = new TreeMap<>();
 
+    private final Map<String, String> untiered = new TreeMap<>();
+
     TopicSync(Link link, LinkAdmin source, LinkAdmin target) {
         this.link = link;
         this.settings = link.settings();
@@ -34,6 +37,11 @@ final class TopicSync {
     /** The reasons by topic. */
     Map<String, String> problems() {
         return problems;
+    }
+
+    /** By topic, why its settings for tiered storage are not copied. That holds nothing up. */
+    Map<String, String> untiered() {
+        return untiered;
     }
 
     List<String> selected() {
@@ -124,9 +132,16 @@ final class TopicSync {
     private void copySettings(Set<String> topics) {
         Map<String, Config> originals = succeeded(source.describe("", topics));
         Map<String, List<AlterConfigOp>> changes = new HashMap<>();
-        succeeded(target.describe("", originals.keySet()))
-                .forEach((topic, copy) -> changes.put(
-                        topic, TopicSettings.changes(requireNonNull(originals.get(topic)), copy, settings.kept())));
+        Map<String, List<AlterConfigOp>> tiering = new HashMap<>();
+        succeeded(target.describe("", originals.keySet())).forEach((topic, copy) -> {
+            Config original = requireNonNull(originals.get(topic));
+            changes.put(topic, TopicSettings.changes(original, copy, settings.kept()));
+            tiering.put(topic, TopicSettings.tiering(original, copy, settings.kept()));
+        });
+        tiering.values().removeIf(List::isEmpty);
+        if (!tiering.isEmpty() && target.hasStore()) {
+            copyTiering(tiering, changes);
+        }
         changes.values().removeIf(List::isEmpty);
         target.alter("", changes, false)
                 .failures()
@@ -134,6 +149,30 @@ final class TopicSync {
                         topic,
                         "cannot copy its settings (" + Answers.reason(refusal)
                                 + "): name the setting in ottla.mirror.keep"));
+    }
+
+    /**
+     * Local and total retention must fit each other, so both change in one request. Where that is refused, tiering is only switched on, and
+     * the other changes stay in {@code others}.
+     */
+    private void copyTiering(Map<String, List<AlterConfigOp>> tiering, Map<String, List<AlterConfigOp>> others) {
+        Map<String, List<AlterConfigOp>> both = new HashMap<>();
+        tiering.forEach((topic, changes) -> both.put(
+                topic,
+                Stream.concat(changes.stream(), others.getOrDefault(topic, List.of()).stream())
+                        .toList()));
+        Map<String, KafkaException> refusals = target.alter("", both, false).failures();
+        others.keySet().removeIf(topic -> both.containsKey(topic) && !refusals.containsKey(topic));
+        Map<String, List<AlterConfigOp>> switches = new HashMap<>();
+        refusals.forEach((topic, refusal) -> {
+            switches.put(topic, TopicSettings.switchOnly(tiering.getOrDefault(topic, List.of())));
+            untiered.put(
+                    topic,
+                    "cannot copy its settings for tiered storage (" + Answers.reason(refusal)
+                            + "): remove the cause, or name the setting in ottla.mirror.keep");
+        });
+        switches.values().removeIf(List::isEmpty);
+        var unused = target.alter("", switches, false).failures();
     }
 
     private static Map<String, String> partitionCount(TopicDescription original) {

@@ -38,6 +38,23 @@ class TopicSettingsTest {
                 .containsExactlyInAnyOrder("SET segment.ms=31536000000000", "DELETE min.cleanable.dirty.ratio=0.1");
     }
 
+    @Test
+    void tieringIsSwitchedOnAndNeverOff() {
+        Config tiered = config(Map.of(
+                "remote.storage.enable", "true", "local.retention.ms", "5", "remote.log.delete.on.disable", "true"));
+        Config plain = config(Map.of(
+                "remote.storage.enable", "false", "local.retention.ms", "-2", "remote.log.delete.on.disable", "false"));
+
+        assertThat(TopicSettings.tiering(tiered, plain, List.of()))
+                .map(change ->
+                        change.configEntry().name() + "=" + change.configEntry().value())
+                .containsExactlyInAnyOrder("remote.storage.enable=true", "local.retention.ms=5");
+        assertThat(TopicSettings.tiering(plain, tiered, List.of())).isEmpty();
+        assertThat(TopicSettings.tiering(tiered, plain, List.of("remote.storage.enable")))
+                .isEmpty();
+        assertThat(TopicSettings.tiering(OF_REDPANDA, plain, List.of())).isEmpty();
+    }
+
     private static Config config(Map<String, String> values) {
         return new Config(values.entrySet().stream()
                 .map(entry -> new ConfigEntry(
