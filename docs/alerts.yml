@@ -90,6 +90,21 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: '{{ $value }} partitions have replicas out of sync'}
+      - alert: OttlaTieredStorageFailing
+        expr: ottla_warnings{kind="tiered_storage"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: 'Tiered storage fails on {{ $labels.instance }}; ottla cluster health says why'}
+      - alert: OttlaTierLag
+        expr: ottla_tier_lag_seconds > 1800
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: 'A segment on {{ $labels.instance }} has waited {{ $value }} s for its copy to the store'}
+      - alert: OttlaTierNeedsRepair
+        expr: ottla_tier_blocked_partitions{reason=~"ahead|damaged"} > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: '{{ $value }} partitions on {{ $labels.instance }} cannot copy ({{ $labels.reason }}); ottla tier status says what to do'}
       - alert: OttlaConsumerLag
         expr: sum by (job, consumergroup, topic) (kafka_consumergroup_lag) > 10000
         for: 15m

@@ -33,6 +33,7 @@ final class NodeBeans implements AutoCloseable {
     private final ActorSystem<?> system;
     private final BrokerNode<NodeCoordinators> node;
     private final RequestMetrics metrics;
+    private final NodeTiers tiers;
     private final long startNanos = System.nanoTime();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "ottla-jmx");
@@ -42,7 +43,9 @@ final class NodeBeans implements AutoCloseable {
     private @Nullable BrokerBeans beans;
     private List<Number> sampledShape = List.of();
 
-    private NodeBeans(ActorSystem<?> system, BrokerNode<NodeCoordinators> node, RequestMetrics metrics) {
+    private NodeBeans(
+            ActorSystem<?> system, BrokerNode<NodeCoordinators> node, RequestMetrics metrics, NodeTiers tiers) {
+        this.tiers = tiers;
         this.system = system;
         this.node = node;
         this.metrics = metrics;
@@ -51,7 +54,11 @@ final class NodeBeans implements AutoCloseable {
     /** Starts to publish them, unless nobody could read them. */
     @SuppressWarnings("FutureReturnValueIgnored") // The task catches its failures, and ends with the timer.
     static Optional<NodeBeans> start(
-            ActorSystem<?> system, BrokerNode<NodeCoordinators> node, RequestMetrics metrics, BrokerSettings settings) {
+            ActorSystem<?> system,
+            BrokerNode<NodeCoordinators> node,
+            RequestMetrics metrics,
+            NodeTiers tiers,
+            BrokerSettings settings) {
         List<String> jvmOptions = ManagementFactory.getRuntimeMXBean().getInputArguments();
         unheededVariable(System.getenv(), jvmOptions)
                 .ifPresent(name -> log.warn(
@@ -60,7 +67,7 @@ final class NodeBeans implements AutoCloseable {
         if (!isWanted(settings.getString("ottla.jmx.beans"), jvmOptions)) {
             return Optional.empty();
         }
-        NodeBeans started = new NodeBeans(system, node, metrics);
+        NodeBeans started = new NodeBeans(system, node, metrics, tiers);
         started.timer.scheduleWithFixedDelay(started::check, 0, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
         return Optional.of(started);
     }
@@ -112,7 +119,7 @@ final class NodeBeans implements AutoCloseable {
             beans = BrokerBeans.open(
                     ManagementFactory.getPlatformMBeanServer(),
                     Broker.of(node).clusterId(),
-                    new NodeStats(system, node, metrics),
+                    new NodeStats(system, node, metrics, tiers::admin),
                     SeriesLimits.defaults(),
                     () -> System.nanoTime() - startNanos);
         }

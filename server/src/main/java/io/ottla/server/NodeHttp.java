@@ -17,6 +17,7 @@ import io.ottla.protocol.outbound.ClusterTls;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.stats.NodeFacts;
 import io.ottla.server.stats.NodeStats;
+import io.ottla.server.tier.TierPart;
 import io.ottla.web.HttpFront;
 import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.Right;
@@ -37,13 +38,20 @@ final class NodeHttp {
     private final NodeSettings settings;
     private final AdvertisedAddresses advertised;
     private final InternalClients clients;
+    private final NodeTiers tiers;
 
     /**
      * Of a node.
      *
      * @param advertised where clients reach its Kafka port
      */
-    NodeHttp(NodeOptions options, NodeSettings settings, AdvertisedAddresses advertised, InternalClients clients) {
+    NodeHttp(
+            NodeOptions options,
+            NodeSettings settings,
+            AdvertisedAddresses advertised,
+            InternalClients clients,
+            NodeTiers tiers) {
+        this.tiers = tiers;
         this.clients = clients;
         this.options = options;
         this.settings = settings;
@@ -75,7 +83,7 @@ final class NodeHttp {
                 new HttpLogins(settings.broker().getInt("connection.failed.authentication.delay.ms"), metrics);
         HttpAccess access = HttpAccess.of(
                 system, settings, advertised, () -> peers.callKey(peers.ownId()), Broker.of(broker), security, logins);
-        NodeStats stats = new NodeStats(system, broker, metrics);
+        NodeStats stats = new NodeStats(system, broker, metrics, tiers::admin);
         NodeParts parts = new NodeParts(
                 system,
                 Broker.of(broker),
@@ -89,7 +97,9 @@ final class NodeHttp {
         checks.add(resources.add(
                 OwnNameCheck.start(clients.bootstrap().nodeAddress().host())));
         List<RouteSource> routes = new ArrayList<>();
-        for (Part part : Roles.select(settings.broker())) {
+        List<Part> selected = new ArrayList<>(Roles.select(settings.broker()));
+        selected.add(new TierPart(Broker.of(broker), tiers::admin));
+        for (Part part : selected) {
             Part.Running running = parts.start(part, clients, advertised);
             checks.add(running.health());
             routes.add(Right.guard(running.routes()));

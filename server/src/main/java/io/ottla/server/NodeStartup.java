@@ -150,7 +150,7 @@ final class NodeStartup {
                 ? List.of(health, new BrokerlessHealth(Broker.of(broker), clients, Warnings.of(system)))
                 : List.of(health);
         NodeResources http = resources.add(new NodeResources());
-        NodeHttp.Started started = new NodeHttp(options, settings, advertised, clients)
+        NodeHttp.Started started = new NodeHttp(options, settings, advertised, clients, tiers)
                 .start(system, broker, security, checks, metrics, http);
         Awaits.doneUnlessEnded(serving, system.getWhenTerminated());
         if (!secured) {
@@ -163,7 +163,7 @@ final class NodeStartup {
         int httpPort = Awaits.done(started.front(), START_TIMEOUT_SECONDS).port();
         started.warnings().check();
         health.serving();
-        NodeBeans.start(system, broker, metrics, settings.broker()).ifPresent(http::add);
+        NodeBeans.start(system, broker, metrics, tiers, settings.broker()).ifPresent(http::add);
         resources.add(health::drain);
         return new NodeRun(
                 bound(node, httpPort),

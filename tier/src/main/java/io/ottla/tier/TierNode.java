@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /** The running parts of tiered storage on one node. Any thread. */
@@ -37,6 +38,8 @@ final class TierNode implements AutoCloseable {
     final StoreBinding binding;
     final TierReader reader;
     final TierWorker worker;
+    final LongAdder rebuilds = new LongAdder();
+    final LongAdder failedRebuilds = new LongAdder();
 
     TierNode(CoordinationContext node, StoreGate.Opener opener, Path dataDir) {
         Supplier<BrokerSettings> settings = node.node().settings();
@@ -85,9 +88,11 @@ final class TierNode implements AutoCloseable {
             if (result.isDone()) {
                 return;
             }
+            rebuilds.increment();
             try {
                 result.complete(binding.forReads(Priority.REBUILD).handover(pointer, leastOffset));
             } catch (IOException | RuntimeException failure) {
+                failedRebuilds.increment();
                 result.completeExceptionally(new IOException(Reasons.of(failure), failure));
             }
         });

@@ -100,6 +100,11 @@ public final class WarningProblems {
                         Diagnosis.WARNING,
                         "A streams group gets no tasks",
                         "Create or repair the topics; the group is then assigned.");
+            case "tiered_storage" ->
+                new Wording(
+                        Diagnosis.WARNING,
+                        "Tiered storage fails",
+                        "Disks grow while nothing is copied. 'ottla tier status' shows each partition.");
             case "flush" -> new Wording(Diagnosis.CRITICAL, "Flushing fails", "Check the disk and its free space.");
             case "retention" ->
                 new Wording(

@@ -26,12 +26,19 @@ record Operator(OttlaCluster cluster) {
         return typing("", exitCode, line);
     }
 
+    /** The same for a {@code tier} command, which calls this node's HTTP port. */
+    String tier(int node, int exitCode, String line) {
+        return run(exitCode, "tier " + line + " --url " + cluster.httpUrl(node));
+    }
+
     /** The same at a terminal, if there is something to type. */
     String typing(String answer, int exitCode, String line) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream both = new PrintStream(bytes, true, UTF_8);
         Console console = new Console(new ByteArrayInputStream(answer.getBytes(UTF_8)), both, both, !answer.isEmpty());
-        String addressed = line.contains(" --bootstrap") ? line : line + " -b " + cluster.bootstrapServers(1);
+        String addressed = line.contains(" --bootstrap") || line.startsWith("tier ")
+                ? line
+                : line + " -b " + cluster.bootstrapServers(1);
         int actual = new OttlaCli(console, line.split(" ", 2)[0]).execute(addressed.split(" "));
         assertThat(actual).as("%s: %s", line, bytes.toString(UTF_8)).isEqualTo(exitCode);
         return bytes.toString(UTF_8).replaceAll(" +", " ");

@@ -53,7 +53,7 @@ class QueuesPageIT {
                         "dlq.jobs, 2 records");
     }
 
-    private static List<String> blocks(String page, String language) {
+    static List<String> blocks(String page, String language) {
         return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
                 .matcher(page)
                 .results()

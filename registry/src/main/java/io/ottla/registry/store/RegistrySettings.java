@@ -30,6 +30,11 @@ public record RegistrySettings(ClusterClients clients, String topic, int replica
         return new RegistrySettings(clients, TOPIC, replicas, Duration.ofMillis(timeoutMs), 10 << 20);
     }
 
+    /** The id with which the writers of the log fence each other. */
+    public String transactionalId() {
+        return "ottla-registry-" + topic;
+    }
+
     /** The longest record: a schema stands in it as text in JSON, where many of its characters need a second one. */
     public int recordLimit() {
         return 4 * schemaLimit + (1 << 20);

@@ -43,7 +43,7 @@ final class SchemaLogWriter implements AutoCloseable {
                             SchemaLog.CLIENT_ID,
                             Map.of(
                                     "transactional.id",
-                                    "ottla-registry-" + settings.topic(),
+                                    settings.transactionalId(),
                                     "request.timeout.ms",
                                     (int) settings.timeout().toMillis() / 2,
                                     "linger.ms",

@@ -20,6 +20,7 @@ abstract sealed class CommandGroup implements Runnable
                 PartitionCommand,
                 SettingCommand,
                 TransactionCommand,
+                TierCommand,
                 QuotaCommand {
     @Spec
     private CommandSpec spec;

@@ -36,6 +36,7 @@ public final class OttlaCli {
             case "mirror" -> addMirrorCommands(ottla);
             case "streams" -> addStreamsCommands(ottla);
             case "connect" -> root.addSubcommand(new ConnectCommand(console));
+            case "tier" -> root.addSubcommand(new TierCommand(console));
             case "user", "acl", "quota" -> addSecurityCommands();
             case "partition", "setting", "transaction" -> addAdministrationCommands();
             default -> {
@@ -49,6 +50,7 @@ public final class OttlaCli {
                 addStreamsCommands(ottla);
                 addSecurityCommands();
                 addAdministrationCommands();
+                root.addSubcommand(new TierCommand(console));
                 addInspectionCommands();
             }
         }

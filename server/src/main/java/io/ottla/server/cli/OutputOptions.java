@@ -9,6 +9,10 @@ final class OutputOptions {
     @Option(names = "--json", description = "Print JSON instead of a table.")
     private boolean json;
 
+    boolean isJson() {
+        return json;
+    }
+
     /** Prints the value as JSON if that was asked for, else as the given method does for people. */
     void print(PrintStream out, Object value, Consumer<PrintStream> forPeople) {
         if (json) {

@@ -2,6 +2,7 @@ package io.ottla.server.cli;
 
 import io.ottla.clients.admin.TopicPurpose;
 import io.ottla.clients.admin.TopicUse;
+import io.ottla.server.tier.TierStatus;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ottla topic describe NAME...}. */
@@ -32,6 +34,13 @@ final class TopicDescribeCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description =
+                    "A node's HTTP port, for the sizes and lag of a tiered topic (default: that of the default brokers).")
+    private @Nullable String url;
+
     @Parameters(arity = "1..*", paramLabel = "NAME", description = "The topics.")
     private List<String> names;
 
@@ -39,7 +48,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** A topic and the settings it has of its own. */
+    /** A topic and the settings it has of its own. {@code tiered} is empty unless it is tiered and a node's HTTP port tells of it. */
     record Topic(
             String name,
             String topicId,
@@ -50,16 +59,18 @@ final class TopicDescribeCommand implements Callable<Integer> {
             @Nullable Long lastWriteMs,
             List<TopicUse.Reader> groups,
             boolean groupsComplete,
-            @Nullable String purpose) {}
+            @Nullable String purpose,
+            List<TierStatus.PartitionRow> tiered) {}
 
-    /** A partition; offsets are absent while it has no leader. */
+    /** A partition; offsets are absent while it has no leader. Only a tiered one has a local start. */
     record Partition(
             int partition,
             @Nullable Integer leader,
             List<Integer> replicas,
             List<Integer> isr,
             @Nullable Long startOffset,
-            @Nullable Long endOffset) {}
+            @Nullable Long endOffset,
+            @Nullable Long localStartOffset) {}
 
     @Override
     public Integer call() {
@@ -73,17 +84,21 @@ final class TopicDescribeCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static Topic topic(Admin admin, TopicDescription topic) {
+    private Topic topic(Admin admin, TopicDescription topic) {
         List<TopicPartition> led = topic.partitions().stream()
                 .filter(partition -> partition.leader() != null)
                 .map(partition -> new TopicPartition(topic.name(), partition.partition()))
                 .toList();
         Map<TopicPartition, Long> starts = Topics.offsets(admin, led, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = Topics.offsets(admin, led, OffsetSpec.latest());
+        Map<String, @Nullable String> configs = ownConfigs(admin, topic.name());
+        boolean tiered = "true".equalsIgnoreCase(configs.get("remote.storage.enable"));
+        Map<TopicPartition, Long> localStarts =
+                tiered ? Topics.offsets(admin, led, OffsetSpec.earliestLocal()) : Map.of();
         List<Partition> partitions = topic.partitions().stream()
                 .map(info -> {
                     TopicPartition key = new TopicPartition(topic.name(), info.partition());
-                    return partition(info, starts.get(key), ends.get(key));
+                    return partition(info, starts.get(key), ends.get(key), localStarts.get(key));
                 })
                 .toList();
         TopicUse use = TopicUse.of(
@@ -95,16 +110,35 @@ final class TopicDescribeCommand implements Callable<Integer> {
                 topic.name(),
                 topic.topicId().toString(),
                 topic.isInternal(),
-                ownConfigs(admin, topic.name()),
+                configs,
                 partitions,
                 use.records(),
                 use.lastWriteMs(),
                 use.groups(),
                 use.groupsComplete(),
-                TopicPurpose.of(topic.name()).orElse(null));
+                TopicPurpose.of(topic.name()).orElse(null),
+                tiered ? tierRows(topic.name()) : List.of());
     }
 
-    private static Partition partition(TopicPartitionInfo info, @Nullable Long start, @Nullable Long end) {
+    /** The default HTTP port is asked only beside the default brokers, because it may be another cluster's. */
+    private List<TierStatus.PartitionRow> tierRows(String topic) {
+        if (url == null && !cluster.isDefault()) {
+            console.err().println("Topic '" + topic + "' is tiered. Add --url to see its sizes and lag.");
+            return List.of();
+        }
+        try {
+            String address = cluster.credentials().url(url);
+            JsonService service = new JsonService(
+                    TierApi.NAME, "--url", address, cluster.credentials().forHttp(address, null));
+            return new TierApi(service).status(topic).partitions();
+        } catch (CommandFailure failure) {
+            console.err().println("The sizes and lag of '" + topic + "' are unknown: " + failure.getMessage());
+            return List.of();
+        }
+    }
+
+    private static Partition partition(
+            TopicPartitionInfo info, @Nullable Long start, @Nullable Long end, @Nullable Long localStart) {
         Node leader = info.leader();
         return new Partition(
                 info.partition(),
@@ -112,7 +146,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
                 ids(info.replicas()),
                 ids(info.isr()),
                 start,
-                end);
+                end,
+                localStart);
     }
 
     private static List<Integer> ids(List<Node> nodes) {
@@ -141,7 +176,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
                 + (topic.records() == null ? "unknown number of records" : Words.count(topic.records(), "record"))
                 + (topic.lastWriteMs() == null ? "" : ", last write " + Instant.ofEpochMilli(topic.lastWriteMs())));
         topic.configs().forEach((name, value) -> out.println("  " + name + "=" + value));
-        Table table = new Table("PARTITION", "LEADER", "REPLICAS", "ISR", "START", "END");
+        Table table = new Table("PARTITION", "LEADER", "REPLICAS", "ISR", "START", "END", "LOCAL-START");
         for (Partition partition : topic.partitions()) {
             table.row(
                     partition.partition(),
@@ -149,9 +184,13 @@ final class TopicDescribeCommand implements Callable<Integer> {
                     Words.commas(partition.replicas()),
                     Words.commas(partition.isr()),
                     Words.orDash(partition.startOffset()),
-                    Words.orDash(partition.endOffset()));
+                    Words.orDash(partition.endOffset()),
+                    Words.orDash(partition.localStartOffset()));
         }
-        table.print(out);
+        table.withoutEmptyLastColumn().print(out);
+        if (!topic.tiered().isEmpty()) {
+            TierTables.partitions(topic.tiered()).print(out);
+        }
         if (!topic.groups().isEmpty()) {
             Table groups = new Table("GROUP", "LAG");
             topic.groups().forEach(reader -> groups.row(reader.group(), Words.orDash(reader.lag())));

@@ -16,6 +16,7 @@ import io.ottla.protocol.metrics.ApiMetrics;
 import io.ottla.protocol.metrics.LatencyHistogram;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.outbound.RemoteHighWatermarks;
+import io.ottla.tier.TierAdmin;
 import io.ottla.web.metrics.BrokerStats;
 import io.ottla.web.metrics.BrokerStats.Cluster;
 import io.ottla.web.metrics.BrokerStats.GroupCounts;
@@ -32,6 +33,7 @@ import io.ottla.web.metrics.BrokerStats.Throttled;
 import io.ottla.web.metrics.BrokerStats.TopicTraffic;
 import io.ottla.web.metrics.BrokerStats.Traffic;
 import io.ottla.web.metrics.ShareStats;
+import io.ottla.web.metrics.TierStats;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.utils.Utils;
 
 /** Reads a node's counters and states for a scrape. Nothing is sampled between scrapes. */
@@ -59,13 +62,19 @@ public final class NodeStats implements BrokerStats {
     private final GroupStats groups;
     private final QuorumStats quorum;
     private final Warnings warnings;
+    private final Supplier<Optional<TierAdmin>> tiers;
 
     /**
      * The figures of this broker and its Kafka port.
      *
      * @param system runs the connections over which other nodes are asked for their high watermarks
      */
-    public NodeStats(ActorSystem<?> system, BrokerNode<NodeCoordinators> node, RequestMetrics requests) {
+    public NodeStats(
+            ActorSystem<?> system,
+            BrokerNode<NodeCoordinators> node,
+            RequestMetrics requests,
+            Supplier<Optional<TierAdmin>> tiers) {
+        this.tiers = tiers;
         this.broker = Broker.of(node);
         this.serving = node.serving().toCompletableFuture();
         this.requests = requests;
@@ -196,6 +205,12 @@ public final class NodeStats implements BrokerStats {
     @Override
     public Optional<GroupCounts> groupCounts() {
         return groups.counts();
+    }
+
+    @Override
+    public Optional<TierStats> tier() {
+        return tiers.get()
+                .map(admin -> StoreStats.of(admin, broker.metadata().image().tiers()));
     }
 
     @Override

@@ -58,6 +58,13 @@ public record FoundPartition(
         return new FoundPartition(partition, TierPointer.NONE, Optional.empty(), highestEpoch, notes);
     }
 
+    /** Without the manifest's lists, of which those of thousands of partitions would fill the heap. */
+    public FoundPartition outline() {
+        Optional<Manifest> head = manifest.map(one -> new Manifest(
+                one.topic(), one.writtenMs(), one.start(), one.end(), List.of(), List.of(), List.of(), one.adopted()));
+        return new FoundPartition(partition, pointer, head, highestEpoch, notes);
+    }
+
     private record Choice(Manifest manifest, TierPointer pointer, List<String> faults) {
         FoundPartition found(int partition, int highestEpoch, List<String> notes) {
             return new FoundPartition(

@@ -23,10 +23,14 @@ public record FoundTopic(String folder, Manifest newest, List<FoundPartition> pa
 
     /** The change that creates this topic. With {@code takeOver} the cluster owns the objects from then on, and deletes them as they expire. */
     public TierChange.Restore restore(boolean takeOver) {
+        return restore(takeOver, newest.topic().replicationFactor());
+    }
+
+    /** The same with another replication factor. */
+    public TierChange.Restore restore(boolean takeOver, int replicas) {
         TopicFacts facts = newest.topic();
         return new TierChange.Restore(
-                new Controller.NewTopic(
-                        name(), partitions.size(), facts.replicationFactor(), Map.of(), facts.settings()),
+                new Controller.NewTopic(name(), partitions.size(), replicas, Map.of(), facts.settings()),
                 partitions.stream().map(FoundPartition::pointer).toList(),
                 partitions.stream().mapToInt(FoundPartition::highestEpoch).max().orElse(0),
                 takeOver

@@ -1,5 +1,6 @@
 package io.ottla.tier.restore;
 
+import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
@@ -10,19 +11,39 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Finds what a store holds, with no help from the metadata. */
 public final class Restorer {
     private final Indexes indexes;
     private final ObjectStore store;
 
+    private final UnaryOperator<FoundPartition> keep;
+    private final BiConsumer<String, String> passedOver;
+
     /** Looks into this store. */
     public Restorer(ObjectStore store) {
+        this(store, found -> found, (folder, why) -> {});
+    }
+
+    /**
+     * Looks into this store, and tells of its way.
+     *
+     * @param keep sees each partition of a topic, and returns what stays in memory of it
+     * @param passedOver gets each topic folder that is left out although it is not deleted, with the reason
+     */
+    public Restorer(ObjectStore store, UnaryOperator<FoundPartition> keep, BiConsumer<String, String> passedOver) {
+        this.keep = keep;
+        this.passedOver = passedOver;
         this.store = store;
         this.indexes = new Indexes(store, new IndexCache(() -> 16 << 20));
     }
@@ -34,28 +55,62 @@ public final class Restorer {
 
     /** The topics of a cluster that are not deleted, by name. Of two with one name, the one that was written last counts. */
     public List<FoundTopic> topics(Keys cluster, Predicate<String> wanted) throws IOException {
+        return topics(folders(cluster), wanted);
+    }
+
+    /** The folders of a cluster's topics, also of deleted ones. */
+    public List<String> folders(Keys cluster) throws IOException {
+        return store.folders(cluster.clusterId()).stream()
+                .flatMap(name -> Keys.topicId(name).stream())
+                .map(cluster::topic)
+                .sorted()
+                .toList();
+    }
+
+    /** The folders of this cluster that belong to no topic that it has or has deleted. Nothing deletes them. */
+    public List<String> unknownFolders(Keys own, Supplier<TiersImage> image) throws IOException {
+        List<String> listed = folders(own);
+        TiersImage tiers = image.get();
+        Set<String> known = new HashSet<>();
+        tiers.topics().forEach((id, topic) -> {
+            known.add(own.topic(id));
+            known.addAll(topic.adopted());
+        });
+        tiers.tombstones().forEach((id, adopted) -> {
+            known.add(own.topic(id));
+            known.addAll(adopted);
+        });
+        List<String> unknown = new ArrayList<>();
+        for (String folder : listed) {
+            if (!known.contains(folder) && !Purge.isMarked(store, folder)) {
+                unknown.add(folder);
+            }
+        }
+        return unknown;
+    }
+
+    /** The same as {@link #topics(Keys, Predicate)}, from these folders. */
+    public List<FoundTopic> topics(List<String> folders, Predicate<String> wanted) throws IOException {
         Map<String, FoundTopic> byName = new TreeMap<>();
-        for (String name : store.folders(cluster.clusterId())) {
-            Optional<String> folder = Keys.topicId(name).map(cluster::topic);
-            if (folder.isPresent() && !Purge.isMarked(store, folder.get())) {
-                topic(folder.get(), wanted)
-                        .ifPresent(topic -> byName.merge(
-                                topic.name(),
-                                topic,
-                                (one, other) -> one.newest().writtenMs()
-                                                >= other.newest().writtenMs()
-                                        ? one
-                                        : other));
+        for (String folder : folders) {
+            if (!Purge.isMarked(store, folder)) {
+                topic(folder, wanted).ifPresent(topic -> byName.merge(topic.name(), topic, this::newer));
             }
         }
         return List.copyOf(byName.values());
+    }
+
+    private FoundTopic newer(FoundTopic one, FoundTopic other) {
+        boolean first = one.newest().writtenMs() >= other.newest().writtenMs();
+        passedOver.accept((first ? other : one).folder(), "it holds an earlier topic with the name " + one.name());
+        return first ? one : other;
     }
 
     private Optional<FoundTopic> topic(String folder, Predicate<String> wanted) throws IOException {
         Map<Integer, FoundPartition> found = new HashMap<>();
         for (String name : store.folders(folder)) {
             if (name.matches("0|[1-9]\\d{0,6}")) {
-                FoundPartition partition = partition(folder + "/" + name, Integer.parseInt(name));
+                FoundPartition partition = keep.apply(partition(folder + "/" + name, Integer.parseInt(name)));
                 if (partition
                         .manifest()
                         .filter(one -> !wanted.test(one.topic().name()))
@@ -67,6 +122,11 @@ public final class Restorer {
         }
         List<Manifest> manifests =
                 found.values().stream().flatMap(one -> one.manifest().stream()).toList();
+        if (manifests.isEmpty()) {
+            found.values().stream()
+                    .findFirst()
+                    .ifPresent(one -> passedOver.accept(folder, String.join("; ", one.notes())));
+        }
         int count = manifests.stream()
                 .mapToInt(one -> one.topic().partitions())
                 .max()

@@ -6,5 +6,7 @@ public enum Priority {
     READ,
     UPLOAD,
     READ_AHEAD,
+    /** Checks, restores and the saved state. */
+    OPERATOR,
     DELETION
 }

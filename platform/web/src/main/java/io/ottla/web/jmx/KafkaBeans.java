@@ -56,6 +56,7 @@ record KafkaBeans(BrokerStats stats, SeriesLimits limits, Sample sample) {
         stats.quorum().ifPresent(this::quorum);
         stats.groupCounts().ifPresent(this::groups);
         new ShareBeans(stats.shares(), limits, sample).gather();
+        stats.tier().ifPresent(tier -> new TierBeans(tier, limits, sample).gather());
     }
 
     /** A text as the value of a key; quoted only where it has to be. */

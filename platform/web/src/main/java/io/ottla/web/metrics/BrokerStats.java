@@ -63,6 +63,9 @@ public interface BrokerStats {
     /** The share sessions and share partitions of this node. Does not block. */
     ShareStats shares();
 
+    /** Empty on a node without tiered storage. Does not block. */
+    Optional<TierStats> tier();
+
     /** What fails or stands still on this node. */
     Trouble trouble();
 

@@ -146,6 +146,28 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
     }
 
     @Override
+    public Optional<TierStats> tier() {
+        return Optional.of(new TierStats(
+                Map.of(
+                        "RemoteCopy", new TierStats.Calls(1301, 1302),
+                        "RemoteFetch", new TierStats.Calls(1303, 1304),
+                        "RemoteDelete", new TierStats.Calls(1305, 1306),
+                        "BuildRemoteLogAuxState", new TierStats.Calls(1307, 1308)),
+                1309,
+                1310,
+                topicCount == 0 ? Map.of() : Map.of("t0", new TierStats.Sums(1311, 1312, 1313, 1314)),
+                1315,
+                1316,
+                1317,
+                Map.of("store", 1318L),
+                List.of(
+                        new TierStats.Requests("put", "ok", 1319, 2_000_000_000),
+                        new TierStats.Requests("put", "ok", 1, 0)),
+                new TierStats.Cache(1321, 1322, 1323),
+                1324));
+    }
+
+    @Override
     public ShareStats shares() {
         return new ShareStats(
                 new ShareStats.Traffic(new ShareStats.Calls(1101, 1102), new ShareStats.Calls(1103, 1104)),

@@ -5,6 +5,7 @@ import { h } from '../../core/view.js';
 import { addPartitions, changeSetting, purposeNotice } from './changes.js';
 import { deleteRecords, deleteTopic } from './deletions.js';
 import { PartitionsTab } from './partitions.js';
+import { blockedNotice, sizes, storageCard } from './storage.js';
 import { lagColumn } from '../groups/lag.js';
 import { produceRecord } from '../records/produce.js';
 import { RecordsTab } from '../records/records.js';
@@ -111,14 +112,17 @@ function actions({ summary, operations, purpose }) {
 export function TopicPage({ name, query }) {
   const result = usePolling(consoleApi(path`topics/${name}`));
   const use = usePolling(consoleApi(path`topics/${name}/use`), 10_000);
+  const tier = usePolling(path`tier/status?topic=${name}`, 5000);
+  const tiered = tier.data?.partitions ?? [];
   return [
     pageHeader(name, 'Topic', result.data && actions(result.data)),
     loaded(result, ({ summary, operations, purpose }) => [
       purposeNotice(purpose),
+      blockedNotice(tiered),
       figureLine({
         State: badge(summary.state),
         Records: formatCount(use.data?.records),
-        Size: formatBytes(summary.size_bytes),
+        ...sizes(summary, tiered),
         'Records/s': formatShort(summary.records_per_second),
         'Last write': formatTime(use.data?.last_write_ms),
         Partitions: formatCount(summary.partitions),
@@ -128,6 +132,7 @@ export function TopicPage({ name, query }) {
       tabs({
         Records: () => h(RecordsTab, { name, query, topic: result.data }),
         Partitions: () => h(PartitionsTab, { name, query, topic: result.data }),
+        ...(tiered.length > 0 && { Storage: () => storageCard(tier) }),
         Groups: () => groupsCard(use),
         Settings: () => h(SettingsTab, { name, purpose, editable: operations.includes('ALTER_CONFIGS') }),
       }),

@@ -1,0 +1,42 @@
+import { formatBytes, formatDuration, sumOf } from '../../core/format.js';
+import { card, loaded, notice } from '../../widgets/blocks.js';
+import { column, numberColumn, offsetColumn, pageOf, pagedTable, proseColumn } from '../../widgets/table.js';
+
+const why = (row) => row.reason ?? row.blocked;
+
+const PARTITIONS = [
+  column('Partition', (row) => row.partition),
+  offsetColumn('First offset', 'log_start'),
+  offsetColumn('On disk from', 'local_start'),
+  offsetColumn('In store below', 'tiered_end'),
+  numberColumn('In store', 'store_bytes', formatBytes),
+  numberColumn('On disk', 'local_bytes', formatBytes),
+  numberColumn('To copy', 'lag_bytes', formatBytes),
+  numberColumn('Due for', 'lag_ms', (ms) => formatDuration(ms || null)),
+];
+
+/** Says that a tiered topic does not copy, whichever tab is open. */
+export function blockedNotice(partitions) {
+  const blocked = partitions.filter((row) => row.blocked && row.blocked !== 'open_transaction');
+  const title = `${blocked.length} of ${partitions.length} partitions cannot copy to the store.`;
+  return blocked.length > 0 && notice('warning', title, `Partition ${blocked[0].partition}: ${why(blocked[0])}`);
+}
+
+export const storageCard = (status) =>
+  card(
+    'Tiered storage',
+    null,
+    loaded(status, ({ partitions }) =>
+      pagedTable(
+        'Tiered storage',
+        partitions.some(why) ? [...PARTITIONS, proseColumn('Blocked', why)] : PARTITIONS,
+        pageOf(partitions, (row) => String(row.partition)),
+      ),
+    ),
+  );
+
+/** The sizes for a topic's line of figures. */
+export const sizes = (summary, partitions) =>
+  partitions.length === 0
+    ? { Size: formatBytes(summary.size_bytes) }
+    : { 'On disk': formatBytes(summary.size_bytes), 'In store': formatBytes(sumOf(partitions, 'store_bytes')) };

@@ -1,0 +1,103 @@
+package io.ottla.server.tier;
+
+import io.ottla.tier.copy.Purge;
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.restore.FoundTopic;
+import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.saved.SavedStates;
+import io.ottla.tier.saved.StateIndex;
+import io.ottla.tier.store.ObjectStore;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+
+/** Brings back another cluster's topics, and then its saved state. A second run does what the first has left undone. */
+record ClusterRestore(TierContext context, String from, Optional<String> topic, boolean takeOver) implements Job.Work {
+
+    /** Tells which clusters have a folder in the store. */
+    static void listClusters(Job job, ObjectStore store, Keys own) throws IOException {
+        Restorer restorer = new Restorer(store);
+        for (String id : restorer.clusters()) {
+            int topics = 0;
+            for (String folder : restorer.folders(new Keys(id))) {
+                topics += Purge.isMarked(store, folder) ? 0 : 1;
+            }
+            String state = new SavedStates(store, new Keys(id))
+                    .newest(note -> job.note("cluster", id, note))
+                    .map(index -> "state saved at " + Instant.ofEpochMilli(index.savedMs()))
+                    .orElse("no saved state");
+            job.add(
+                    JobReport.Outcome.OK,
+                    "cluster",
+                    id,
+                    Job.count(topics, "topic") + ", " + state + (id.equals(own.clusterId()) ? " (this cluster)" : ""));
+        }
+    }
+
+    @Override
+    public void run(Job job, ObjectStore store, Keys keys) throws IOException {
+        TopicRestore topics = new TopicRestore(context, job);
+        Restorer restorer = topics.restorer(store);
+        if (!restorer.clusters().contains(from)) {
+            job.fail("cluster", from, "the store has no such cluster; 'ottla tier restore' lists those that it has");
+            return;
+        }
+        List<FoundTopic> found =
+                restorer.topics(new Keys(from), name -> topic.map(name::equals).orElse(true));
+        if (found.isEmpty()) {
+            job.fail(
+                    "cluster",
+                    from,
+                    "the store has no topic " + topic.map(name -> name + " ").orElse("") + "of it");
+            return;
+        }
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (FoundTopic one : found) {
+            if (topics.restore(one, takeOver)) {
+                one.partitions()
+                        .forEach(partition -> ends.put(
+                                new TopicPartition(one.name(), partition.partition()),
+                                partition.pointer().next()));
+            }
+        }
+        SavedStates states = new SavedStates(store, new Keys(from));
+        Optional<StateIndex> index = states.newest(note -> job.note("state", "", note));
+        if (index.isEmpty()) {
+            job.note("state", "", "the store has no saved state, so offsets, schemas, quotas and ACLs are lost");
+            return;
+        }
+        job.note(
+                "state",
+                "",
+                "it was saved at " + Instant.ofEpochMilli(index.get().savedMs()));
+        try (Admin admin = context.openAdmin()) {
+            restoreState(job, admin, states, index.get(), ends);
+        }
+    }
+
+    private void restoreState(
+            Job job, Admin admin, SavedStates states, StateIndex index, Map<TopicPartition, Long> ends)
+            throws IOException {
+        OffsetRestore offsets = new OffsetRestore(admin, job, ends, topic);
+        states.visit(index, StateIndex.Kind.GROUPS, part -> part.groups().forEach(offsets::restore));
+        if (topic.isPresent()) {
+            job.skip("state", "", "schemas, quotas and ACLs come back only with a restore of all topics");
+            return;
+        }
+        states.visit(
+                index,
+                StateIndex.Kind.UNTIERED_TOPICS,
+                part -> part.untieredTopics()
+                        .forEach(name -> job.skip("topic", name, "it was not tiered, so the store has none of it")));
+        job.note("state", "", "users, tokens, links, and the settings of brokers and groups are never saved");
+        new SavedSchemas(context, admin).restore(job, states, index);
+        AccessRules rules = new AccessRules(admin);
+        rules.restoreQuotas(job, states, index);
+        rules.restoreAcls(job, states, index);
+    }
+}

@@ -1,0 +1,97 @@
+package io.ottla.server.tier;
+
+import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.tier.copy.Purge;
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.restore.FoundPartition;
+import io.ottla.tier.restore.FoundTopic;
+import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.state.Blockage;
+import io.ottla.tier.store.ObjectStore;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+
+/** Adopts what the store has of this cluster and its journal has forgotten (safety rule T13): newer manifests, and whole topics. */
+record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<String> topic) implements Job.Work {
+
+    @Override
+    public void run(Job job, ObjectStore store, Keys keys) throws IOException {
+        TopicRestore topics = new TopicRestore(context, job);
+        Restorer restorer = topics.restorer(store);
+        Set<TopicPartition> refusing = statuses.collect(topic).join().partitions().stream()
+                .filter(row -> Blockage.Reason.AHEAD.label().equals(row.blocked()))
+                .map(row -> new TopicPartition(row.topic(), row.partition()))
+                .collect(Collectors.toSet());
+        List<TopicImage> known = context.tieredTopics(topic);
+        for (TopicImage one : known) {
+            if (Purge.isMarked(store, keys.topic(one.id()))) {
+                job.fail("topic", one.name(), "the store says that it was deleted; delete it here too");
+                continue;
+            }
+            boolean fits = true;
+            for (TopicIdPartition id : TierContext.partitions(one)) {
+                FoundPartition found = restorer.partition(keys.partition(id), id.partition());
+                job.sawPartition();
+                fits &= !adopt(topics, id, found, refusing.contains(id.topicPartition()));
+            }
+            if (store.folders(keys.topic(one.id()))
+                    .contains(String.valueOf(one.partitions().size()))) {
+                job.fail(
+                        "topic",
+                        one.name(),
+                        "the store has more partitions of it; add them, then run the command again");
+            } else if (fits) {
+                job.add(JobReport.Outcome.OK, "topic", one.name(), "the store is not ahead");
+            }
+        }
+        List<FoundTopic> forgotten = restorer.topics(
+                restorer.unknownFolders(keys, () -> context.image().tiers()),
+                name -> topic.map(name::equals).orElse(true));
+        forgotten.forEach(one -> topics.restore(one, true));
+        if (job.hasChanges()) {
+            job.note(
+                    "cluster",
+                    "",
+                    "restart the brokers afterwards, one by one: until then they may hand out producer ids a second time");
+        }
+        if (topic.isPresent() && known.isEmpty() && forgotten.isEmpty()) {
+            job.fail("topic", topic.get(), "it is not tiered, and the store has nothing of it");
+        }
+    }
+
+    /** Whether the store and the journal disagree. The next version alone may be a round under way, or a deposed leader's. */
+    private boolean adopt(TopicRestore topics, TopicIdPartition id, FoundPartition found, boolean leaderRefuses) {
+        TierPointer here = context.pointer(id);
+        String name = id.topicPartition().toString();
+        if (found.pointer().version() <= here.version() + (leaderRefuses ? 0 : 1)) {
+            if (leaderRefuses) {
+                topics.job()
+                        .fail(
+                                "partition",
+                                name,
+                                "the store has no newer manifest that is whole; 'ottla tier check' says what it lacks");
+                topics.notes(id.topic(), found);
+            }
+            return leaderRefuses;
+        }
+        TierChange change = new TierChange.Adopt(
+                id.topicId(), id.partition(), here.version(), found.pointer(), found.highestEpoch());
+        if (!topics.job().executes || topics.ask("partition", name, change)) {
+            topics.job()
+                    .changed(
+                            "partition",
+                            name,
+                            "the store ends at offset " + found.pointer().next() + ", and the metadata knew "
+                                    + here.next());
+        }
+        topics.notes(id.topic(), found);
+        return true;
+    }
+}

@@ -1,0 +1,120 @@
+package io.ottla.server.tier;
+
+import static io.ottla.clients.KafkaResults.result;
+
+import io.ottla.tier.saved.StatePart;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.errors.InvalidMetadataException;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
+
+/**
+ * Commits saved offsets. An offset that a group has here already stays. Blocks.
+ *
+ * @param ends where the restored records of each partition end; later offsets are used again for other records
+ * @param topic the only topic that is restored
+ */
+record OffsetRestore(Admin admin, Job job, Map<TopicPartition, Long> ends, Optional<String> topic) {
+    private static final int ATTEMPTS = 10;
+    private static final Duration PAUSE = Duration.ofMillis(300);
+
+    void restore(StatePart.Group group) {
+        List<StatePart.Offset> wanted = new ArrayList<>();
+        Set<String> lost = new TreeSet<>();
+        for (StatePart.Offset offset : group.offsets()) {
+            if (ends.containsKey(partition(offset))) {
+                wanted.add(offset);
+            } else if (topic.map(offset.topic()::equals).orElse(true)) {
+                lost.add(offset.topic());
+            }
+        }
+        try {
+            if (!wanted.isEmpty()) {
+                restore(group, wanted);
+            }
+        } catch (KafkaException failure) {
+            boolean busy = failure instanceof UnknownMemberIdException || failure instanceof GroupNotEmptyException;
+            job.fail(
+                    "group",
+                    group.name(),
+                    busy ? "it has members; stop them, then run the command again" : TierContext.reason(failure));
+        }
+        if (!lost.isEmpty()) {
+            job.skip("group", group.name(), "its offsets in topics that are not restored: " + String.join(", ", lost));
+        }
+    }
+
+    private void restore(StatePart.Group group, List<StatePart.Offset> wanted) {
+        Set<TopicPartition> present = new SavedGroups(admin)
+                .ask(group.name(), group.share()).get().offsets().stream()
+                        .map(OffsetRestore::partition)
+                        .collect(Collectors.toSet());
+        List<StatePart.Offset> missing =
+                wanted.stream().filter(one -> !present.contains(partition(one))).toList();
+        if (missing.size() < wanted.size()) {
+            job.skip(
+                    "group",
+                    group.name(),
+                    "it keeps " + Job.count(wanted.size() - missing.size(), "offset") + " that it has here");
+        }
+        if (missing.isEmpty()) {
+            return;
+        }
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        missing.forEach(one -> offsets.put(partition(one), new OffsetAndMetadata(capped(one), one.metadata())));
+        if (job.executes) {
+            commit(group, offsets);
+        }
+        job.changed("group", group.name(), Job.count(offsets.size(), "offset"));
+        missing.stream()
+                .filter(one -> capped(one) < one.offset())
+                .forEach(one -> job.note(
+                        "group",
+                        group.name(),
+                        "its offset in " + partition(one) + " falls from " + one.offset() + " to the log's end, "
+                                + capped(one)));
+    }
+
+    private long capped(StatePart.Offset saved) {
+        return Math.min(saved.offset(), ends.getOrDefault(partition(saved), 0L));
+    }
+
+    /** The coordinator may learn of a new topic a moment later. */
+    private void commit(StatePart.Group group, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        offsets.forEach((partition, offset) -> starts.put(partition, offset.offset()));
+        for (int attempt = 1; ; attempt++) {
+            try {
+                result(
+                        group.share()
+                                ? admin.alterShareGroupOffsets(group.name(), starts)
+                                        .all()
+                                : admin.alterConsumerGroupOffsets(group.name(), offsets)
+                                        .all());
+                return;
+            } catch (InvalidMetadataException early) {
+                if (attempt == ATTEMPTS) {
+                    throw early;
+                }
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
+    }
+
+    private static TopicPartition partition(StatePart.Offset offset) {
+        return new TopicPartition(offset.topic(), offset.partition());
+    }
+}

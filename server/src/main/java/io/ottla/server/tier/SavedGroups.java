@@ -1,0 +1,74 @@
+package io.ottla.server.tier;
+
+import static io.ottla.clients.KafkaResults.result;
+
+import io.ottla.tier.saved.StatePart;
+import io.ottla.tier.saved.StateWriter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+
+/** Reads groups' offsets. A share group's start offsets stand for its committed ones. Blocks. */
+record SavedGroups(Admin admin) {
+    private static final int GROUPS_AT_ONCE = 20;
+
+    /** Fails if any group cannot be read, because a state that lacks groups must not displace a whole one. */
+    void save(StateWriter writer) throws IOException {
+        List<GroupListing> groups = List.copyOf(result(admin.listGroups().all()));
+        for (int from = 0; from < groups.size(); from += GROUPS_AT_ONCE) {
+            List<Supplier<StatePart.Group>> asked =
+                    groups.subList(from, Math.min(groups.size(), from + GROUPS_AT_ONCE)).stream()
+                            .map(group -> ask(group.groupId(), group.type().equals(Optional.of(GroupType.SHARE))))
+                            .toList();
+            for (Supplier<StatePart.Group> answer : asked) {
+                StatePart.Group group = answer.get();
+                if (!group.offsets().isEmpty()) {
+                    writer.add(group);
+                }
+            }
+        }
+    }
+
+    /** Sends the request. The supplier waits for its answer. */
+    Supplier<StatePart.Group> ask(String group, boolean share) {
+        KafkaFuture<List<StatePart.Offset>> offsets = share
+                ? admin.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
+                        .partitionsToOffsetInfo(group)
+                        .thenApply(found -> offsets(found, info -> new OffsetAndMetadata(info.startOffset())))
+                : admin.listConsumerGroupOffsets(group)
+                        .partitionsToOffsetAndMetadata()
+                        .thenApply(found -> offsets(found, offset -> offset));
+        return () -> {
+            try {
+                return new StatePart.Group(group, share, result(offsets));
+            } catch (GroupIdNotFoundException deleted) {
+                return new StatePart.Group(group, share, List.of());
+            }
+        };
+    }
+
+    private static <T> List<StatePart.Offset> offsets(
+            Map<TopicPartition, T> found, Function<T, OffsetAndMetadata> read) {
+        List<StatePart.Offset> offsets = new ArrayList<>();
+        found.forEach((partition, value) -> {
+            if (value != null) {
+                OffsetAndMetadata offset = read.apply(value);
+                offsets.add(new StatePart.Offset(
+                        partition.topic(), partition.partition(), offset.offset(), offset.metadata()));
+            }
+        });
+        return offsets;
+    }
+}

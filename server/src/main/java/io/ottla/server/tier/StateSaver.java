@@ -1,0 +1,104 @@
+package io.ottla.server.tier;
+
+import io.ottla.actors.health.WarningSource;
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.WarningKind;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.actors.time.Uptime;
+import io.ottla.registry.store.RegistrySettings;
+import io.ottla.tier.TierAdmin;
+import io.ottla.tier.saved.SavedStates;
+import io.ottla.tier.saved.StateWriter;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.internals.Topic;
+
+/**
+ * Saves the cluster's state in the store while a topic is tiered. The first broker that has found the store does it; two may overlap.
+ * Thread-safe.
+ */
+final class StateSaver implements WarningSource {
+    private static final String INTERVAL = "ottla.tier.state.interval.ms";
+
+    /** Before a broker's first attempt, and after one that has failed. */
+    private static final long SOON_MS = 30_000;
+
+    private static final long HANGS_AFTER_MS = 5 * 60_000;
+
+    private final TierContext context;
+    private long waitingSinceMs = Uptime.ms();
+    private boolean saved;
+    private OptionalLong runningSinceMs = OptionalLong.empty();
+    private Optional<String> failure = Optional.empty();
+
+    StateSaver(TierContext context) {
+        this.context = context;
+    }
+
+    synchronized void tick() {
+        if (runningSinceMs.isPresent()) {
+            return;
+        }
+        TiersImage tiers = context.image().tiers();
+        Optional<TierAdmin> admin = context.admin().get();
+        if (admin.isEmpty()
+                || !tiers.isInUse()
+                || !context.firstWithStore().equals(Optional.of(context.broker().nodeId()))) {
+            waitingSinceMs = Uptime.ms();
+            saved = false;
+            failure = Optional.empty();
+            return;
+        }
+        long intervalMs = context.broker().settings().get().getLong(INTERVAL);
+        if (Uptime.ms() - waitingSinceMs >= (saved ? intervalMs : Math.min(intervalMs, SOON_MS))) {
+            runningSinceMs = OptionalLong.of(Uptime.ms());
+            admin.get()
+                    .onStore((store, keys) -> {
+                        new SavedStates(store, keys)
+                                .save(tiers.storeId().orElseThrow(), System.currentTimeMillis(), this::fill);
+                        return true;
+                    })
+                    .whenComplete(
+                            (done, thrown) -> ended(Optional.ofNullable(thrown).map(TierContext::reason)));
+        }
+    }
+
+    private void fill(StateWriter writer) throws IOException {
+        try (Admin admin = context.openAdmin()) {
+            new SavedGroups(admin).save(writer);
+            new SavedSchemas(context, admin).save(writer);
+            new AccessRules(admin).save(writer);
+        }
+        MetadataImage image = context.image();
+        for (TopicImage topic : image.topics().all()) {
+            if (!image.tiers().topic(topic.id()).enabled()
+                    && !Topic.isInternal(topic.name())
+                    && !topic.name().equals(RegistrySettings.TOPIC)) {
+                writer.addUntiered(topic.name());
+            }
+        }
+    }
+
+    private synchronized void ended(Optional<String> reason) {
+        runningSinceMs = OptionalLong.empty();
+        waitingSinceMs = Uptime.ms();
+        saved = reason.isEmpty();
+        failure = reason;
+    }
+
+    @Override
+    public synchronized void look(long nowMs, Consumer<Finding> found) {
+        boolean hangs = nowMs - runningSinceMs.orElse(nowMs) > HANGS_AFTER_MS;
+        (hangs ? Optional.of("an attempt has not ended in five minutes") : failure)
+                .ifPresent(reason -> found.accept(Finding.of(
+                        WarningKind.TIERED_STORAGE,
+                        "the saved state",
+                        "cannot save offsets, schemas, ACLs and quotas: " + reason,
+                        0)));
+    }
+}

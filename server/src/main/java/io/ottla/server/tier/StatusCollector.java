@@ -1,0 +1,166 @@
+package io.ottla.server.tier;
+
+import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.HttpResponse;
+import akka.util.ByteString;
+import io.ottla.actors.config.TierSettings;
+import io.ottla.actors.controller.state.TierSwitch;
+import io.ottla.actors.metadata.Feature;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.tier.TierAdmin;
+import io.ottla.tier.state.Blockage;
+import io.ottla.tier.work.PartitionStatus;
+import io.ottla.tier.work.WorkStatus;
+import io.ottla.web.peer.PeerClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Joins the metadata with what each broker knows of the partitions that it leads. No method blocks. */
+record StatusCollector(TierContext context, PeerClient peers) {
+    static final String PATH = "/tier/node";
+
+    /** Only a node can prove this principal, because logins yield the type User. */
+    static final String PRINCIPAL = "Node:tier";
+
+    private static final long TIMEOUT_MS = 5_000;
+    private static final long MAX_BYTES = 32L << 20;
+    private static final String NO_STORE =
+            "it has no store: set " + TierSettings.SYSTEM_ENABLE + "=true and " + TierSettings.URL;
+
+    /** What one broker tells. */
+    record Share(@Nullable String store, @Nullable String deletions, List<TierStatus.PartitionRow> partitions) {}
+
+    Share own(Optional<String> topic) {
+        Optional<WorkStatus> work = context.admin().get().map(TierAdmin::status);
+        if (work.isEmpty()) {
+            return new Share(NO_STORE, null, List.of());
+        }
+        WorkStatus status = work.get();
+        return new Share(
+                status.store().map(Blockage::text).orElse(null),
+                status.deletions().map(one -> "it cannot delete: " + one.text()).orElse(null),
+                status.partitions().stream()
+                        .filter(one -> topic.map(one.id().topic()::equals).orElse(true))
+                        .map(one -> row(one, status.store()))
+                        .toList());
+    }
+
+    private TierStatus.PartitionRow row(PartitionStatus status, Optional<Blockage> store) {
+        TierPointer pointer = context.pointer(status.id());
+        Optional<Blockage> blockage = status.blockage().or(() -> store);
+        boolean open = status.localStart() >= 0;
+        return new TierStatus.PartitionRow(
+                status.id().topic(),
+                status.id().partition(),
+                context.broker().nodeId(),
+                pointer.start(),
+                open ? Math.max(pointer.start(), status.localStart()) : null,
+                pointer.next(),
+                pointer.totals().bytes(),
+                open ? status.localBytes() : null,
+                open ? status.lagBytes() : null,
+                open ? status.lagMs() : null,
+                blockage.map(one -> one.reason().label()).orElse(null),
+                blockage.map(Blockage::text).orElse(null));
+    }
+
+    /** It never fails: a broker that does not answer is a part of the status. */
+    CompletableFuture<TierStatus> collect(Optional<String> topic) {
+        MetadataImage image = context.image();
+        Map<Integer, CompletableFuture<Share>> asked = new TreeMap<>();
+        image.brokers().keySet().forEach(id -> asked.put(id, ask(image, id, topic)));
+        return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
+                .thenApply(all -> {
+                    Map<Integer, Share> shares = new TreeMap<>();
+                    asked.forEach((id, share) -> shares.put(id, share.join()));
+                    return join(image, topic, shares);
+                });
+    }
+
+    private CompletableFuture<Share> ask(MetadataImage image, int id, Optional<String> topic) {
+        if (id == context.broker().nodeId()) {
+            return CompletableFuture.completedFuture(own(topic));
+        }
+        if (image.liveBroker(id).isEmpty()) {
+            return CompletableFuture.completedFuture(new Share("it is down", null, List.of()));
+        }
+        String target = PATH
+                + topic.map(name -> "?topic=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
+                        .orElse("");
+        return peers.send(id, target, HttpRequest.create(), PRINCIPAL)
+                .thenCompose(response ->
+                        peers.body(response, MAX_BYTES, TIMEOUT_MS).thenApply(body -> parse(response, body)))
+                .toCompletableFuture()
+                .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(failure ->
+                        new Share("its HTTP port does not answer: " + TierContext.reason(failure), null, List.of()));
+    }
+
+    private static Share parse(HttpResponse response, ByteString body) {
+        if (!response.status().isSuccess()) {
+            throw new IllegalStateException("status " + response.status().intValue());
+        }
+        try {
+            return TierStatus.MAPPER.readValue(body.toArray(), Share.class);
+        } catch (IOException malformed) {
+            throw new UncheckedIOException(malformed);
+        }
+    }
+
+    private TierStatus join(MetadataImage image, Optional<String> name, Map<Integer, Share> shares) {
+        List<TierStatus.BrokerRow> brokers = new ArrayList<>();
+        Map<Led, TierStatus.PartitionRow> told = new HashMap<>();
+        shares.forEach((id, share) -> {
+            brokers.add(new TierStatus.BrokerRow(
+                    id,
+                    share.store() == null && image.tiers().reachedBy().contains(id),
+                    share.store() != null ? share.store() : share.deletions()));
+            share.partitions().forEach(row -> told.put(new Led(id, row.topic(), row.partition()), row));
+        });
+        List<TierStatus.PartitionRow> rows = new ArrayList<>();
+        for (TopicImage topic : context.tieredTopics(name)) {
+            for (PartitionImage partition : topic.partitions()) {
+                TierStatus.PartitionRow row =
+                        told.get(new Led(partition.leader(), topic.name(), partition.partition()));
+                rows.add(row != null ? row : untold(topic, partition));
+            }
+        }
+        boolean allowed = Feature.OTTLA_VERSION.level(image) >= TiersImage.LEVEL;
+        return new TierStatus(allowed ? null : TierSwitch.LEVEL_TOO_LOW, brokers, rows);
+    }
+
+    private record Led(int leader, String topic, int partition) {}
+
+    private TierStatus.PartitionRow untold(TopicImage topic, PartitionImage partition) {
+        TierPointer pointer = context.pointer(new TopicIdPartition(topic.id(), partition.partition(), topic.name()));
+        return new TierStatus.PartitionRow(
+                topic.name(),
+                partition.partition(),
+                partition.hasLeader() ? partition.leader() : null,
+                pointer.start(),
+                null,
+                pointer.next(),
+                pointer.totals().bytes(),
+                null,
+                null,
+                null,
+                "leader",
+                partition.hasLeader() ? "its leader tells nothing of it" : "it has no leader");
+    }
+}

@@ -1,0 +1,74 @@
+package io.ottla.server.tier;
+
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.restore.PartitionCheck;
+import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.store.ObjectStore;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicIdPartition;
+
+/**
+ * Compares the pointers of tiered partitions with their objects.
+ *
+ * @param visible whether the caller may see a topic
+ * @param records whether to read all records too
+ */
+record StoreCheck(TierContext context, Optional<String> topic, Predicate<String> visible, boolean records)
+        implements Job.Work {
+
+    @Override
+    public void run(Job job, ObjectStore store, Keys keys) throws IOException {
+        int hidden = 0;
+        for (TopicImage one : context.tieredTopics(topic)) {
+            if (visible.test(one.name())) {
+                check(job, store, keys, one);
+            } else {
+                hidden++;
+            }
+        }
+        if (hidden > 0) {
+            job.skip("topics", "", "you may not describe " + Job.count(hidden, "tiered topic"));
+        }
+        if (topic.isEmpty()) {
+            for (String folder : new Restorer(store)
+                    .unknownFolders(keys, () -> context.image().tiers())) {
+                job.fail(
+                        "folder",
+                        folder,
+                        "it belongs to no topic that the cluster knows, and nothing deletes it;"
+                                + " 'ottla tier restore --in-place' shows what it holds");
+            }
+        }
+    }
+
+    private void check(Job job, ObjectStore store, Keys keys, TopicImage one) throws IOException {
+        long bytes = 0;
+        long unnamed = 0;
+        boolean whole = true;
+        for (TopicIdPartition id : TierContext.partitions(one)) {
+            PartitionCheck check = PartitionCheck.run(store, keys, id, () -> context.pointer(id), records);
+            job.sawPartition();
+            if (!context.image().tiers().topic(one.id()).enabled()) {
+                job.skip("topic", one.name(), "it was deleted or switched off meanwhile");
+                return;
+            }
+            check.faults()
+                    .forEach(fault -> job.fail("partition", id.topicPartition().toString(), fault));
+            whole &= check.faults().isEmpty();
+            bytes += check.pointer().totals().bytes();
+            unnamed += check.unnamedObjects();
+        }
+        if (whole) {
+            job.add(
+                    JobReport.Outcome.OK,
+                    "topic",
+                    one.name(),
+                    Job.count(one.partitions().size(), "partition") + ", " + Job.count(bytes, "byte")
+                            + (records ? " read" : "")
+                            + (unnamed > 0 ? "; " + Job.count(unnamed, "object") + " to be deleted" : ""));
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.ottla.server.tier;
+
+import static io.ottla.clients.KafkaResults.result;
+
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.parts.PartContext;
+import io.ottla.protocol.Broker;
+import io.ottla.tier.TierAdmin;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicIdPartition;
+
+/**
+ * What the classes of this package share.
+ *
+ * @param admin empty on a node without tiered storage
+ */
+record TierContext(PartContext node, Broker broker, Supplier<Optional<TierAdmin>> admin) {
+    static final String CLIENT_ID = "ottla-tier";
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    MetadataImage image() {
+        return broker.metadata().image();
+    }
+
+    /** The tiered topics by name; only the named one, if there is a name. */
+    List<TopicImage> tieredTopics(Optional<String> name) {
+        MetadataImage image = image();
+        Stream<TopicImage> topics = name.isPresent()
+                ? image.topics().topic(name.get()).stream()
+                : image.tiers().topics().keySet().stream().flatMap(id -> image.topics().topic(id).stream());
+        return topics.filter(topic -> image.tiers().topic(topic.id()).enabled())
+                .sorted(Comparator.comparing(TopicImage::name))
+                .toList();
+    }
+
+    TierPointer pointer(TopicIdPartition id) {
+        return image().tiers().topic(id.topicId()).pointer(id.partition());
+    }
+
+    static List<TopicIdPartition> partitions(TopicImage topic) {
+        return topic.partitions().stream()
+                .map(one -> new TopicIdPartition(topic.id(), one.partition(), topic.name()))
+                .toList();
+    }
+
+    /** The live broker with the lowest id among those that have found the store. */
+    Optional<Integer> firstWithStore() {
+        MetadataImage image = image();
+        return image.tiers().reachedBy().stream()
+                .filter(id -> image.liveBroker(id).isPresent())
+                .min(Comparator.naturalOrder());
+    }
+
+    /** A client with the node's rights. Blocks. */
+    Admin openAdmin() throws IOException {
+        Admin client = node.clients().admin(CLIENT_ID, TIMEOUT);
+        try {
+            if (!result(client.describeCluster().clusterId()).equals(node.clusterId())) {
+                throw new IOException(
+                        "the settings of node " + broker.nodeId() + " send its parts' clients to another cluster");
+            }
+            return client;
+        } catch (IOException | RuntimeException failure) {
+            client.close(Duration.ZERO);
+            throw failure;
+        }
+    }
+
+    /** Why a stage or a client's call has failed. */
+    static String reason(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
+    }
+}

@@ -1,0 +1,229 @@
+package io.ottla.server.tier;
+
+import akka.http.javadsl.model.ContentTypes;
+import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.Uri;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.ottla.actors.config.TierSettings;
+import io.ottla.actors.controller.state.TierSwitch;
+import io.ottla.actors.metadata.Feature;
+import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.tier.TierAdmin;
+import io.ottla.web.endpoint.AclResource;
+import io.ottla.web.endpoint.Call;
+import io.ottla.web.endpoint.Endpoint;
+import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.Right;
+import io.ottla.web.endpoint.Rights;
+import io.ottla.web.peer.PeerClient;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.apache.kafka.common.acl.AclOperation;
+
+/** The endpoints below {@code /tier}. A node runs one job at a time, and remembers the last few. Thread-safe. */
+final class TierEndpoints {
+    private static final int KEPT_JOBS = 3;
+    private static final String PASSED = "passed";
+
+    private final TierContext context;
+    private final PeerClient peers;
+    private final StatusCollector statuses;
+    private final Deque<Job> jobs = new ArrayDeque<>();
+
+    TierEndpoints(TierContext context) {
+        this.context = context;
+        peers = new PeerClient(
+                context.node().system(), context.node().peers(), context.node().peerTls());
+        statuses = new StatusCollector(context, peers.retrying());
+    }
+
+    List<Endpoint> all() {
+        return List.of(
+                Endpoint.get("/tier/status", "Show what is in the store", this::status)
+                        .needs(Right.NONE),
+                Endpoint.get(
+                                StatusCollector.PATH,
+                                "Show this node's share",
+                                call -> now(statuses.own(call.query("topic"))))
+                        .needs(call -> {
+                            if (!call.caller().equals(StatusCollector.PRINCIPAL)) {
+                                throw HttpError.of(403, "Only nodes of the cluster may call this; use /tier/status");
+                            }
+                        }),
+                Endpoint.post("/tier/checks", "Begin a check", this::check)
+                        .needs(Right.to(AclOperation.DESCRIBE, call -> AclResource.CLUSTER)),
+                Endpoint.post("/tier/restores", "Begin a restore, or its plan", this::restore)
+                        .needs(Right.to(AclOperation.ALTER, call -> AclResource.CLUSTER)),
+                // The ACLs that a restore brings back must not hide its end from its caller.
+                Endpoint.get("/tier/jobs/{id}", "Show a job's lines", this::lines)
+                        .needs(Right.NONE));
+    }
+
+    private CompletionStage<HttpResponse> status(Call call) {
+        Optional<String> topic = topic(call);
+        if (topic.isEmpty()) {
+            call.rights().require(AclOperation.DESCRIBE, AclResource.CLUSTER);
+        } else if (context.tieredTopics(topic).isEmpty()) {
+            return now(new TierStatus(null, List.of(), List.of()));
+        }
+        boolean seesCluster = call.rights().may(AclOperation.DESCRIBE, AclResource.CLUSTER);
+        return statuses.collect(topic)
+                .thenApply(all -> json(new TierStatus(
+                        all.problem(),
+                        seesCluster ? all.brokers() : List.of(),
+                        all.partitions().stream()
+                                .filter(row -> sees(call, row.topic()))
+                                .map(row -> seesCluster ? row : row.withoutReason())
+                                .toList())));
+    }
+
+    private static boolean sees(Call call, String topic) {
+        return call.rights().may(AclOperation.DESCRIBE, AclResource.topic(topic));
+    }
+
+    /** The topic that the call names. It exists, and the caller may see it. */
+    private Optional<String> topic(Call call) {
+        Optional<String> topic = call.query("topic");
+        topic.ifPresent(name -> {
+            call.rights().require(AclOperation.DESCRIBE, AclResource.topic(name));
+            if (!context.node().hasTopic(name)) {
+                throw HttpError.of(404, "Topic " + name + " does not exist");
+            }
+        });
+        return topic;
+    }
+
+    private CompletionStage<HttpResponse> check(Call call) {
+        Optional<String> topic = topic(call);
+        if (topic.isPresent() && context.tieredTopics(topic).isEmpty()) {
+            throw HttpError.of(409, "Topic " + topic.get() + " is not tiered");
+        }
+        Rights rights = call.rights();
+        Predicate<String> visible = name -> rights.may(AclOperation.DESCRIBE, AclResource.topic(name));
+        return begin(call, false, new StoreCheck(context, topic, visible, flag(call, "records")));
+    }
+
+    private CompletionStage<HttpResponse> restore(Call call) {
+        Optional<String> topic = call.query("topic");
+        Optional<String> from = call.query("from");
+        boolean inPlace = flag(call, "in_place");
+        boolean execute = flag(call, "execute");
+        if (inPlace ? from.isPresent() : from.isEmpty() && execute) {
+            throw HttpError.of(400, "A restore needs either from or in_place");
+        }
+        if (from.equals(Optional.of(context.node().clusterId()))) {
+            throw HttpError.of(
+                    409,
+                    "That is this cluster's own id. 'ottla tier restore --in-place' adopts what the store has of it");
+        }
+        Job.Work work = inPlace
+                ? new InPlaceRestore(context, statuses, topic)
+                : from.<Job.Work>map(id -> new ClusterRestore(context, id, topic, flag(call, "take_over")))
+                        .orElse(ClusterRestore::listClusters);
+        return begin(call, execute, work);
+    }
+
+    private static boolean flag(Call call, String name) {
+        String value = call.query(name).orElse("false");
+        if (!value.equals("true") && !value.equals("false")) {
+            throw HttpError.of(400, "The query parameter " + name + " must be true or false");
+        }
+        return value.equals("true");
+    }
+
+    /** A node that has not found the store leaves the job to one that has. */
+    private CompletionStage<HttpResponse> begin(Call call, boolean executes, Job.Work work) {
+        int own = context.broker().nodeId();
+        Optional<Integer> other = context.firstWithStore();
+        if (!context.image().tiers().reachedBy().contains(own) && other.isPresent() && !flag(call, PASSED)) {
+            return pass(call, other.get());
+        }
+        TierAdmin admin = context.admin()
+                .get()
+                .orElseThrow(() -> HttpError.of(
+                        409,
+                        "No broker of this cluster has found a store. Every broker needs " + TierSettings.SYSTEM_ENABLE
+                                + "=true and " + TierSettings.URL + "; 'ottla tier status' shows what fails"));
+        if (Feature.OTTLA_VERSION.level(context.image()) < TiersImage.LEVEL) {
+            throw HttpError.of(409, TierSwitch.LEVEL_TOO_LOW);
+        }
+        admin.status().store().ifPresent(trouble -> {
+            throw HttpError.of(503, "Node " + own + " cannot use the store: " + trouble.text());
+        });
+        Job job = admit(new Job(own, call.caller(), executes));
+        admin.onStore((store, keys) -> {
+                    work.run(job, store, keys);
+                    return job;
+                })
+                .whenComplete((done, failure) -> job.finish(failure));
+        return now(job.report(0));
+    }
+
+    private synchronized Job admit(Job job) {
+        if (!jobs.isEmpty() && !jobs.getLast().isFinished()) {
+            throw HttpError.of(
+                    409, "This node is busy with a check or a restore; try again later, or use another node");
+        }
+        if (jobs.size() == KEPT_JOBS) {
+            jobs.removeFirst();
+        }
+        jobs.addLast(job);
+        return job;
+    }
+
+    private CompletionStage<HttpResponse> lines(Call call) {
+        String id = call.parameter("id");
+        int node = id.matches("\\d{1,10}-.*")
+                ? (int) Long.parseLong(id.substring(0, id.indexOf('-')))
+                : context.broker().nodeId();
+        if (node != context.broker().nodeId() && !flag(call, PASSED)) {
+            return pass(call, node);
+        }
+        return now(find(id, call.caller()).report(call.queryNumber("from").orElse(0L)));
+    }
+
+    private synchronized Job find(String id, String caller) {
+        return jobs.stream()
+                .filter(job -> job.id.equals(id) && job.caller.equals(caller))
+                .findAny()
+                .orElseThrow(() ->
+                        HttpError.of(404, "The job is unknown; its node may have restarted. Run the command again"));
+    }
+
+    private CompletionStage<HttpResponse> pass(Call call, int node) {
+        Uri uri = call.request().getUri();
+        String target = uri.getPathString() + "?"
+                + uri.rawQueryString().map(query -> query + "&").orElse("") + PASSED + "=true";
+        return peers.send(
+                        node,
+                        target,
+                        HttpRequest.create().withMethod(call.request().method()),
+                        call.caller())
+                .thenApply(answer ->
+                        HttpResponse.create().withStatus(answer.status()).withEntity(answer.entity()))
+                .exceptionally(failure -> {
+                    throw HttpError.of(
+                            503, "Node " + node + " does the job and does not answer: " + TierContext.reason(failure));
+                });
+    }
+
+    private static CompletionStage<HttpResponse> now(Object value) {
+        return CompletableFuture.completedFuture(json(value));
+    }
+
+    private static HttpResponse json(Object value) {
+        try {
+            return HttpResponse.create()
+                    .withEntity(ContentTypes.APPLICATION_JSON, TierStatus.MAPPER.writeValueAsBytes(value));
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.ottla.server.tier;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.ottla.tier.state.Blockage;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is where, in the whole cluster.
+ *
+ * @param problem why no topic can be tiered
+ */
+public record TierStatus(@Nullable String problem, List<BrokerRow> brokers, List<PartitionRow> partitions) {
+    /** The JSON of the endpoints. It ignores unknown fields, which a newer node may send. */
+    public static final JsonMapper MAPPER = JsonMapper.builder()
+            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    /** A broker, and what keeps it from the store. */
+    public record BrokerRow(
+            int id, boolean foundStore, @Nullable String problem) {}
+
+    /**
+     * A tiered partition. What only its leader knows is null if that does not answer.
+     *
+     * @param tieredEnd the first offset that is not in the store
+     * @param lagBytes of the sealed segments that the store lacks
+     * @param lagMs for how long the oldest of them has been due
+     * @param blocked the kind of the reason: one of {@link Blockage.Reason}, or {@code leader}
+     */
+    public record PartitionRow(
+            String topic,
+            int partition,
+            @Nullable Integer leader,
+            long logStart,
+            @Nullable Long localStart,
+            long tieredEnd,
+            long storeBytes,
+            @Nullable Long localBytes,
+            @Nullable Long lagBytes,
+            @Nullable Long lagMs,
+            @Nullable String blocked,
+            @Nullable String reason) {
+
+        /** Reasons name buckets and paths. */
+        PartitionRow withoutReason() {
+            return new PartitionRow(
+                    topic,
+                    partition,
+                    leader,
+                    logStart,
+                    localStart,
+                    tieredEnd,
+                    storeBytes,
+                    localBytes,
+                    lagBytes,
+                    lagMs,
+                    blocked,
+                    null);
+        }
+    }
+}

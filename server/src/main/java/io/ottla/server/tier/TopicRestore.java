@@ -1,0 +1,107 @@
+package io.ottla.server.tier;
+
+import static io.ottla.clients.KafkaResults.result;
+
+import io.ottla.actors.controller.AlterTiers;
+import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TieredTopic;
+import io.ottla.tier.restore.FoundPartition;
+import io.ottla.tier.restore.FoundTopic;
+import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.store.ObjectStore;
+import java.util.Optional;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Creates topics from what the store has of them. Blocks. */
+record TopicRestore(TierContext context, Job job) {
+
+    /** A restorer that tells the job what it sees. */
+    Restorer restorer(ObjectStore store) {
+        return new Restorer(
+                store,
+                found -> {
+                    job.sawPartition();
+                    return found.outline();
+                },
+                (folder, why) -> job.skip("folder", folder, why));
+    }
+
+    /** Whether the cluster has the topic's records afterwards, or would have them. */
+    boolean restore(FoundTopic topic, boolean takeOver) {
+        Optional<TopicImage> existing = context.image().topics().topic(topic.name());
+        if (existing.isPresent()) {
+            return acceptExisting(topic, existing.get(), takeOver);
+        }
+        MetadataImage image = context.image();
+        int wanted = topic.newest().topic().replicationFactor();
+        int replicas = Math.min(wanted, image.brokers().size());
+        if (job.executes && !ask("topic", topic.name(), topic.restore(takeOver, replicas))) {
+            return false;
+        }
+        long offsets = topic.partitions().stream()
+                .mapToLong(one -> one.pointer().next() - one.pointer().start())
+                .sum();
+        job.changed(
+                "topic",
+                topic.name(),
+                Job.count(topic.partitions().size(), "partition") + ", " + Job.count(offsets, "offset")
+                        + (takeOver ? "; this cluster owns its objects" : ""));
+        if (replicas < wanted) {
+            job.note(
+                    "topic",
+                    topic.name(),
+                    "it had " + wanted + " replicas, and this cluster has " + Job.count(replicas, "broker"));
+        }
+        topic.partitions().forEach(one -> notes(topic.name(), one));
+        return true;
+    }
+
+    void notes(String topic, FoundPartition found) {
+        found.notes().forEach(note -> job.note("partition", topic + "-" + found.partition(), note));
+    }
+
+    private boolean acceptExisting(FoundTopic topic, TopicImage existing, boolean takeOver) {
+        TieredTopic tiered = context.image().tiers().topic(existing.id());
+        boolean owned = tiered.adopted().contains(topic.folder());
+        if (!owned && !topic.partitions().stream().allMatch(found -> continues(existing, tiered, found))) {
+            job.fail("topic", topic.name(), "this cluster has another topic of that name; delete it first");
+            return false;
+        }
+        job.skip("topic", topic.name(), "it is restored already");
+        if (takeOver && !owned) {
+            job.fail("topic", topic.name(), "only the restore that creates a topic can take its objects over");
+        }
+        return true;
+    }
+
+    /** A restore begins a pointer's history, and leaves it and the leader epoch above all that it has found. */
+    private static boolean continues(TopicImage existing, TieredTopic tiered, FoundPartition found) {
+        TierPointer here = tiered.pointer(found.partition());
+        return here.history() > 0
+                && here.version() >= found.pointer().version()
+                && here.next() >= found.pointer().next()
+                && existing.partition(found.partition())
+                        .filter(one -> one.leaderEpoch() > found.highestEpoch())
+                        .isPresent();
+    }
+
+    /** Whether the controller has made the change; if not, the job has the reason. */
+    boolean ask(String kind, String name, TierChange change) {
+        AlterTiers.Result result = context.admin()
+                .get()
+                .orElseThrow()
+                .ask(change)
+                .toCompletableFuture()
+                .join();
+        if (result.error() == Errors.NOT_CONTROLLER) {
+            throw new IllegalStateException("the controller has not answered for " + name + "; run the command again");
+        }
+        if (result.error() != Errors.NONE) {
+            job.fail(kind, name, result.message().isEmpty() ? result.error().message() : result.message());
+        }
+        return result.error() == Errors.NONE;
+    }
+}

@@ -1,0 +1,147 @@
+package io.ottla.tier.saved;
+
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.format.TierCodec;
+import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.store.StoreException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The saved states of one cluster id. A cluster writes and deletes only below its own store id, so a new cluster that was given an old
+ * one's id leaves that one's states alone. No clock decides their order.
+ *
+ * <pre>
+ * CLUSTER/state/STORE_ID/NUMBER-RANDOM/N        a {@link StatePart}
+ * CLUSTER/state/STORE_ID/NUMBER-RANDOM/index    the {@link StateIndex}
+ * </pre>
+ */
+public record SavedStates(ObjectStore store, Keys keys) {
+    static final String INDEX = "/index";
+    private static final int KEPT = 3;
+    private static final Pattern KEY = Pattern.compile("(.*/state/([^/]+)/(\\d{18})-[0-9a-f]+)/(index|\\d+)");
+
+    /** Gives a writer the state's entries. */
+    public interface Source {
+        /** Throws if it cannot give them all. */
+        void fill(StateWriter writer) throws IOException;
+    }
+
+    /** Takes the parts of a state. */
+    public interface Visitor {
+        /** Takes the next. */
+        void visit(StatePart part) throws IOException;
+    }
+
+    private record Folder(String name, String storeId, long number) {}
+
+    /** The objects of each state, the greatest number first. */
+    private NavigableMap<Folder, List<String>> list() throws IOException {
+        NavigableMap<Folder, List<String>> folders = new TreeMap<>(Comparator.comparingLong(Folder::number)
+                .thenComparing(Folder::name)
+                .reversed());
+        store.list(keys.clusterId() + "/state", object -> {
+            Matcher key = KEY.matcher(object.key());
+            if (key.matches()) {
+                folders.computeIfAbsent(
+                                new Folder(key.group(1), key.group(2), Long.parseLong(key.group(3))),
+                                unused -> new ArrayList<>())
+                        .add(object.key());
+            }
+        });
+        return folders;
+    }
+
+    /** Writes a state. It first deletes what failed attempts have left, and afterwards all but the newest few states. */
+    public void save(String storeId, long nowMs, Source source) throws IOException {
+        NavigableMap<Folder, List<String>> own = list();
+        own.keySet().removeIf(folder -> !folder.storeId().equals(storeId));
+        long number = own.isEmpty() ? 1 : own.firstKey().number() + 1;
+        List<Folder> whole = new ArrayList<>();
+        for (Map.Entry<Folder, List<String>> state : own.entrySet()) {
+            if (state.getValue().contains(state.getKey().name() + INDEX)) {
+                whole.add(state.getKey());
+            } else if (state.getKey().number() < number - 1) {
+                // Another broker may still be writing the newest.
+                delete(state.getKey(), state.getValue());
+            }
+        }
+        StateWriter writer = new StateWriter(
+                store,
+                String.format(
+                        Locale.ROOT,
+                        "%s/state/%s/%018d-%x",
+                        keys.clusterId(),
+                        storeId,
+                        number,
+                        ThreadLocalRandom.current().nextLong()));
+        source.fill(writer);
+        writer.finish(nowMs);
+        for (Folder old : whole.stream().skip(KEPT - 1).toList()) {
+            delete(old, own.getOrDefault(old, List.of()));
+        }
+    }
+
+    private void delete(Folder folder, List<String> objects) throws IOException {
+        store.delete(folder.name() + INDEX);
+        for (String key : objects) {
+            if (!key.endsWith(INDEX)) {
+                store.delete(key);
+            }
+        }
+    }
+
+    /** The newest state whose objects are all there and undamaged. {@code notes} gets what is passed over. */
+    public Optional<StateIndex> newest(Consumer<String> notes) throws IOException {
+        NavigableMap<Folder, List<String>> states = list();
+        if (states.keySet().stream().map(Folder::storeId).distinct().count() > 1) {
+            notes.accept("several clusters with this id have saved states; the one that has saved most often counts");
+        }
+        for (Map.Entry<Folder, List<String>> state : states.entrySet()) {
+            String key = state.getKey().name() + INDEX;
+            try {
+                if (state.getValue().contains(key)) {
+                    StateIndex index = read(key, OptionalInt.empty(), StateIndex.class);
+                    for (StateIndex.Kind kind : StateIndex.Kind.values()) {
+                        visit(index, kind, part -> {});
+                    }
+                    return Optional.of(index);
+                }
+            } catch (StoreException failure) {
+                if (failure.kind() != StoreException.Kind.MISSING && failure.kind() != StoreException.Kind.DAMAGED) {
+                    throw failure;
+                }
+                notes.accept("a saved state is passed over: " + failure.getMessage());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Reads the parts of one kind, in their order. */
+    public void visit(StateIndex index, StateIndex.Kind kind, Visitor visitor) throws IOException {
+        for (StateIndex.Part part : index.parts()) {
+            if (part.kind() == kind) {
+                visitor.visit(read(part.key(), OptionalInt.of(part.checksum()), StatePart.class));
+            }
+        }
+    }
+
+    private <T extends Record> T read(String key, OptionalInt checksum, Class<T> type) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        store.get(key, bytes);
+        return TierCodec.decode(key, bytes.toByteArray(), checksum, type);
+    }
+}

@@ -1,0 +1,39 @@
+package io.ottla.tier.saved;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** One object of a saved state. It has entries of one kind. */
+public record StatePart(
+        List<Group> groups,
+        List<SchemaRecord> schemas,
+        List<Quota> quotas,
+        List<Acl> acls,
+        List<String> untieredTopics) {
+
+    /** Offsets of a group. Those of a share group are its start offsets. */
+    public record Group(String name, boolean share, List<Offset> offsets) {}
+
+    /** A committed offset. */
+    public record Offset(String topic, int partition, long offset, String metadata) {}
+
+    /** A record of the registry's topic. They are saved in their order. */
+    public record SchemaRecord(String key, Optional<String> value, long timestampMs) {}
+
+    /** The quotas of a user, a client or an address. */
+    public record Quota(List<QuotaName> entity, Map<String, Double> values) {}
+
+    /** A part of a quota's entity; the default has no name. */
+    public record QuotaName(String type, Optional<String> name) {}
+
+    /** An ACL, with the codes of Kafka's protocol. */
+    public record Acl(
+            int resourceType,
+            String resource,
+            int patternType,
+            String principal,
+            String host,
+            int operation,
+            int permission) {}
+}
