@@ -79,6 +79,7 @@ class CatalogueTest {
                         "ottla.tier.s3.path.style",
                         "ottla.tier.s3.region",
                         "ottla.tier.s3.secret.key",
+                        "ottla.tier.state.interval.ms",
                         "ottla.tier.url",
                         "ottla.topic.rules.exempt",
                         "ottla.topic.rules.names",
