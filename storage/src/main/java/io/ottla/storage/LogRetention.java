@@ -36,8 +36,18 @@ final class LogRetention {
             // Only committed records are in the store.
             log.highWatermark =
                     Math.max(log.highWatermark, log.segments.get(count).baseOffset());
+            keepProducers(log.segments.get(count).baseOffset());
         }
         return removeFirst(count, 0);
+    }
+
+    /** A recovery from before the log was tiered has left segments without snapshots. A full disk needs the trim more. */
+    private void keepProducers(long offset) {
+        try {
+            log.replay.requireSnapshot(log.view(), offset);
+        } catch (IOException failure) {
+            log.failUnlessOutOfSpace("writing the producers at offset " + offset, failure);
+        }
     }
 
     private List<Deletion> removeFirst(int count, long delayMs) throws IOException {

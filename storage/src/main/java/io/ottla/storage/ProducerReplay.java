@@ -64,6 +64,15 @@ final class ProducerReplay {
         }
     }
 
+    /** Writes the snapshot at this offset from the batches, durably, unless it exists. */
+    void requireSnapshot(LogView view, long offset) throws IOException {
+        Path file = SegmentFiles.path(directory, offset, SegmentFiles.SNAPSHOT);
+        Optional<ByteBuffer> missing = context.disk().exists(file) ? Optional.empty() : snapshotAt(view, offset);
+        if (missing.isPresent()) {
+            AtomicFile.replaceDurably(context.disk(), directory, file, missing.get());
+        }
+    }
+
     /** Deletes the snapshots behind this offset: what they tell of may be gone. */
     void deleteSnapshotsAfter(long offset) throws IOException {
         for (long snapshot : snapshots()) {
