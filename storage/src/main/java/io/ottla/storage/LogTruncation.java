@@ -34,28 +34,28 @@ final class LogTruncation {
 
     /** Leaves nothing at all; the log goes on at this offset. */
     void restartAt(long offset) throws IOException {
+        deleteNewestFirst(beginEmpty(offset));
+        // They tell of producers and transactions of which nothing is left here.
+        log.replay.deleteSnapshotsAfter(-1);
         if (log.config.tier().enabled()) {
             // They would pass for the epochs of the records in the store.
             log.replaceEpochs(LeaderEpochs.EMPTY);
         }
-        List<Segment> doomed = beginEmpty(offset);
-        // They tell of producers and transactions of which nothing is left here.
-        log.replay.deleteSnapshotsAfter(-1);
-        deleteNewestFirst(doomed);
         log.segments.replaceFrom(0, Segment.create(log.context.handles(), log.directory, offset, 0));
         finish();
     }
 
     /**
-     * Replaces the log by an empty one that knows the epochs and producers before it (safety rule T9). The epochs are written last,
-     * so a crash leaves the old log, perhaps shorter, or an empty log that has either everything or no epochs.
+     * Replaces the log by an empty one that knows the epochs and producers before it (safety rule T9). The old epochs go after the
+     * old records, and the new ones are written last. So a crash leaves the old log with its epochs, perhaps shorter, or an empty log
+     * that has either everything or no epochs.
      */
     void rebuild(Handover handover) throws IOException {
         Disk disk = log.context.disk();
         long offset = handover.offset();
-        log.replaceEpochs(LeaderEpochs.EMPTY);
-        disk.syncDirectory(log.directory);
         deleteNewestFirst(beginEmpty(offset));
+        disk.syncDirectory(log.directory);
+        log.replaceEpochs(LeaderEpochs.EMPTY);
         log.replay.deleteSnapshotsAfter(-1);
         disk.syncDirectory(log.directory);
         Path snapshot = SegmentFiles.path(log.directory, offset, SegmentFiles.SNAPSHOT);

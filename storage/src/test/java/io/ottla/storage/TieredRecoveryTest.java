@@ -12,12 +12,15 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No local batch tells the leader epochs and the producers of the records in the store, so a crash must not take their files. */
 class TieredRecoveryTest {
@@ -26,7 +29,7 @@ class TieredRecoveryTest {
             .tier(new TierConfig(true, true, -1, -1, 0, -1, 1_000))
             .build();
 
-    private final InMemoryDisk disk = new InMemoryDisk();
+    private InMemoryDisk disk = new InMemoryDisk();
 
     @Test
     void theEpochsOfARebuildSurviveAPowerFailure() {
@@ -67,6 +70,36 @@ class TieredRecoveryTest {
 
         assertThat(log.view().localStartOffset()).isEqualTo(1);
         assertThat(log.producers()).extracting(ProducerStateSummary::producerId).containsExactlyInAnyOrder(0L, 1L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCrashWhileALogIsReplacedLeavesNoRecordsWithoutTheirEpochs(boolean rebuilds) {
+        boolean interrupted = true;
+        for (int operations = 0; interrupted; operations++) {
+            disk = new InMemoryDisk();
+            PartitionLog log = rebuilt();
+            log.appendAsLeader(
+                    MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(0, new byte[1])),
+                    AppendContext.client(3, 0));
+            disk.failAfter(operations);
+            try {
+                if (rebuilds) {
+                    log.tiering()
+                            .rebuild(new Handover(
+                                    20, List.of(new EpochStart(4, 0)), new ProducerStates(1).snapshot(), List.of()));
+                } else {
+                    log.truncateFullyAndStartAt(20);
+                }
+                interrupted = false;
+            } catch (StorageException crash) {
+                disk.processGone();
+                LogView left = open(TIERED).view();
+                assertThat(left.epochOf(7).equals(OptionalInt.of(2)))
+                        .as("the old epochs after %d operations", operations)
+                        .isEqualTo(left.logEndOffset() == 11);
+            }
+        }
     }
 
     private static RemoteLog unreadStore() {
