@@ -40,7 +40,7 @@ peers:
 	multi-node-tests/peers/resolve.sh "$(CURDIR)/multi-node-tests/target/peers" && multi-node-tests/peers/release.sh multi-node-tests/target/release
 
 simulate:        ## the simulations alone, with SEEDS=n seeds each
-	$(SOME) -pl actors,coordinators -Dtest='*Simulation' $(if $(SEEDS),-Dottla.seeds=$(SEEDS))
+	$(SOME) -pl actors,coordinators,tier -Dtest='*Simulation' $(if $(SEEDS),-Dottla.seeds=$(SEEDS))
 
 oracle:          ## Streams against the published Kafka Streams jars, SEEDS=n generated topologies from seed FIRST=n
 	$(SOME) -pl streams -Dtest=OracleTest -Dtest.jit= -Dottla.seeds=$(or $(SEEDS),20000) -Dottla.firstSeed=$(or $(FIRST),0)

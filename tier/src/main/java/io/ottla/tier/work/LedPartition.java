@@ -34,7 +34,6 @@ final class LedPartition {
 
     private final Shared shared;
     private final WorkerHost host;
-    private final Janitor janitor;
     private final TopicIdPartition id;
     private final int leaderEpoch;
     private final int history;
@@ -67,7 +66,6 @@ final class LedPartition {
             Shared shared, Janitor janitor, TopicIdPartition id, int leaderEpoch, int history, Runnable lookAgain) {
         this.shared = shared;
         this.host = shared.host();
-        this.janitor = janitor;
         this.id = id;
         this.leaderEpoch = leaderEpoch;
         this.history = history;

@@ -1,0 +1,83 @@
+package io.ottla.tier.simulation;
+
+import io.ottla.actors.marker.TransactionEnd;
+import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.producer.ProducerStateSummary;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+
+/** Idempotent and transactional producers, and their coordinator. They also write to deposed leaders. */
+final class Producers {
+    private final Cluster cluster;
+    private final World world;
+    private final List<Producer> producers = new ArrayList<>();
+    private long nextId;
+
+    private static final class Producer {
+        final boolean transactional;
+        long id;
+        int sequence;
+        SimpleRecord[] last = {};
+
+        Producer(long id, boolean transactional) {
+            this.id = id;
+            this.transactional = transactional;
+        }
+    }
+
+    Producers(Cluster cluster) {
+        this.cluster = cluster;
+        this.world = cluster.world;
+        for (int count = 0; count < 5; count++) {
+            producers.add(new Producer(nextId++, count % 2 == 1));
+        }
+    }
+
+    /** The last producer writes seldom, so that its retries concern batches in the store. */
+    void produce(SimulatedReplica leader) {
+        Producer producer = producers.get(world.chance(0.04) ? 4 : world.random.nextInt(4));
+        if (producer.transactional || producer.last.length == 0 || world.chance(0.8)) {
+            producer.sequence += producer.last.length;
+            producer.last = new SimpleRecord[1 + world.random.nextInt(3)];
+            Arrays.setAll(
+                    producer.last,
+                    index -> new SimpleRecord(
+                            world.wallMs() + world.random.nextInt(1_000) - 700,
+                            ("value " + world.random.nextInt(1_000)).getBytes(StandardCharsets.UTF_8)));
+        }
+        MemoryRecords records = producer.transactional
+                ? MemoryRecords.withTransactionalRecords(
+                        Compression.NONE, producer.id, (short) 0, producer.sequence, producer.last)
+                : MemoryRecords.withIdempotentRecords(
+                        Compression.NONE, producer.id, (short) 0, producer.sequence, producer.last);
+        AppendResult result = leader.append(records, AppendContext.client(leader.epoch, world.wallMs()));
+        if (result instanceof AppendResult.Rejected) {
+            // An earlier batch is lost.
+            producer.id = nextId++;
+            producer.sequence = 0;
+            producer.last = new SimpleRecord[0];
+        } else if (result instanceof AppendResult.Appended appended && appended.duplicate()) {
+            world.seen.add(World.Event.DUPLICATE);
+        }
+    }
+
+    /** Ends this share of the open transactions. Every leader is told the same outcome. */
+    void endTransactions(double share) {
+        for (SimulatedReplica leader : cluster.leaders()) {
+            for (ProducerStateSummary open : leader.log.producers()) {
+                if (open.transactionStartOffset() >= 0 && world.chance(share)) {
+                    boolean commits = open.transactionStartOffset() % 2 == 0;
+                    leader.endTransaction(new TransactionEnd(
+                            new TransactionalProducer(open.producerId(), (short) 0), 0, commits, false));
+                }
+            }
+        }
+    }
+}

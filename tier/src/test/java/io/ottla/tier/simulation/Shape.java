@@ -1,0 +1,42 @@
+package io.ottla.tier.simulation;
+
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.tier.copy.Sizes;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The settings of one run. They are tiny, so that a few hundred records make many chunks, pieces and pages. */
+record Shape(
+        Sizes sizes,
+        long retentionMs,
+        long retentionBytes,
+        boolean skipsToTail,
+        long cacheBytes,
+        Map<String, String> topicSettings) {
+    static final BrokerSettings BROKER = BrokerSettings.of(Map.of(
+            "remote.log.manager.task.retry.backoff.ms", "100",
+            "remote.log.manager.task.retry.backoff.max.ms", "1000",
+            "log.retention.check.interval.ms", "1000",
+            "log.segment.delete.delay.ms", "1000"));
+
+    static Shape draw(World world) {
+        long retentionMs = world.oneOf(List.of(-1L, -1L, 12_000L));
+        long retentionBytes = world.oneOf(List.of(-1L, -1L, 5_000L));
+        Map<String, String> settings = new TreeMap<>();
+        settings.put("retention.ms", Long.toString(retentionMs));
+        settings.put("retention.bytes", Long.toString(retentionBytes));
+        settings.put("local.retention.ms", world.oneOf(List.of("-2", "500", "3000")));
+        settings.put("local.retention.bytes", world.oneOf(List.of("-2", "1", "1", "1500")));
+        settings.put("remote.copy.lag.ms", world.oneOf(List.of("0", "0", "500")));
+        settings.put("internal.segment.bytes", world.oneOf(List.of("400", "900")));
+        settings.put("index.interval.bytes", "150");
+        settings.put("file.delete.delay.ms", world.oneOf(List.of("0", "1000", "8000")));
+        settings.put("ottla.tier.roll.ms", "3000");
+        settings.put("remote.log.delete.on.disable", "true");
+        Sizes sizes =
+                new Sizes(world.oneOf(List.of(1, 200)), world.oneOf(List.of(250, 500)), world.oneOf(List.of(2, 5)));
+        return new Shape(
+                sizes, retentionMs, retentionBytes, world.chance(0.5), world.oneOf(List.of(4, 32)) * 65_536L, settings);
+    }
+}
