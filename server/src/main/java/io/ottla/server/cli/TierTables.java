@@ -3,8 +3,10 @@ package io.ottla.server.cli;
 import io.ottla.server.tier.JobReport;
 import io.ottla.server.tier.TierStatus;
 import java.io.PrintStream;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the state of tiered storage for people. */
@@ -29,6 +31,7 @@ final class TierTables {
         }
     }
 
+    /** A reason that partitions share is given once. */
     static Table partitions(List<TierStatus.PartitionRow> rows) {
         Table table = new Table(
                 "TOPIC",
@@ -41,6 +44,7 @@ final class TierTables {
                 "ON-DISK",
                 "LAG",
                 "BLOCKED");
+        Set<String> said = new HashSet<>();
         for (TierStatus.PartitionRow row : rows) {
             table.row(
                     row.topic(),
@@ -53,7 +57,8 @@ final class TierTables {
                     bytes(row.localBytes()),
                     bytes(row.lagBytes())
                             + (row.lagMs() == null || row.lagMs() < 1000 ? "" : ", " + row.lagMs() / 1000 + " s"),
-                    Words.orDash(row.blocked()) + (row.reason() == null ? "" : ": " + row.reason()));
+                    Words.orDash(row.blocked())
+                            + (row.reason() == null || !said.add(row.reason()) ? "" : ": " + row.reason()));
         }
         return table.withoutEmptyLastColumn();
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.Feature;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.tier.TierAdmin;
 import io.ottla.web.endpoint.AclResource;
@@ -107,7 +108,8 @@ final class TierEndpoints {
         }
         Rights rights = call.rights();
         Predicate<String> visible = name -> rights.may(AclOperation.DESCRIBE, AclResource.topic(name));
-        return begin(call, false, new StoreCheck(context, topic, visible, flag(call, "records")));
+        return begin(
+                call, false, context.broker().nodeId(), new StoreCheck(context, topic, visible, flag(call, "records")));
     }
 
     private CompletionStage<HttpResponse> restore(Call call) {
@@ -127,7 +129,12 @@ final class TierEndpoints {
                 ? new InPlaceRestore(context, statuses, topic)
                 : from.<Job.Work>map(id -> new ClusterRestore(context, id, topic, flag(call, "take_over")))
                         .orElse(ClusterRestore::listClusters);
-        return begin(call, execute, work);
+        // The pointers of a topic with a thousand partitions are too large for a message between nodes.
+        return begin(
+                call,
+                execute,
+                execute ? context.image().controllerId() : context.broker().nodeId(),
+                work);
     }
 
     private static boolean flag(Call call, String name) {
@@ -138,12 +145,16 @@ final class TierEndpoints {
         return value.equals("true");
     }
 
-    /** A node that has not found the store leaves the job to one that has. */
-    private CompletionStage<HttpResponse> begin(Call call, boolean executes, Job.Work work) {
+    /** The job goes to the preferred node if that has found the store, and else to one that has. */
+    private CompletionStage<HttpResponse> begin(Call call, boolean executes, int preferred, Job.Work work) {
         int own = context.broker().nodeId();
-        Optional<Integer> other = context.firstWithStore();
-        if (!context.image().tiers().reachedBy().contains(own) && other.isPresent() && !flag(call, PASSED)) {
-            return pass(call, other.get());
+        MetadataImage image = context.image();
+        int runner = image.tiers().reachedBy().contains(preferred)
+                        && image.liveBroker(preferred).isPresent()
+                ? preferred
+                : context.firstWithStore().orElse(own);
+        if (runner != own && !flag(call, PASSED)) {
+            return pass(call, runner);
         }
         TierAdmin admin = context.admin()
                 .get()
@@ -169,7 +180,7 @@ final class TierEndpoints {
     private synchronized Job admit(Job job) {
         if (!jobs.isEmpty() && !jobs.getLast().isFinished()) {
             throw HttpError.of(
-                    409, "This node is busy with a check or a restore; try again later, or use another node");
+                    409, "Node " + context.broker().nodeId() + " is busy with a check or a restore; try again later");
         }
         if (jobs.size() == KEPT_JOBS) {
             jobs.removeFirst();

@@ -22,7 +22,7 @@ export function TopicsPage({ query }) {
     'aria-pressed': internal,
   });
   return [
-    pageHeader('Topics', 'Sizes include all copies.', primaryButton('Create topic', createTopic)),
+    pageHeader('Topics', 'Sizes count all copies on disk.', primaryButton('Create topic', createTopic)),
     card(
       'All topics',
       [h(SearchBox), toggle],

@@ -3,6 +3,8 @@ import { card, loaded, notice } from '../../widgets/blocks.js';
 import { column, numberColumn, offsetColumn, pageOf, pagedTable, proseColumn } from '../../widgets/table.js';
 
 const why = (row) => row.reason ?? row.blocked;
+/** The notice says why the store fails. */
+const ownReason = (row) => (row.blocked === 'store' ? 'store' : why(row));
 
 const PARTITIONS = [
   column('Partition', (row) => row.partition),
@@ -29,7 +31,7 @@ export const storageCard = (status) =>
     loaded(status, ({ partitions }) =>
       pagedTable(
         'Tiered storage',
-        partitions.some(why) ? [...PARTITIONS, proseColumn('Blocked', why)] : PARTITIONS,
+        partitions.some(why) ? [...PARTITIONS, proseColumn('Blocked', ownReason)] : PARTITIONS,
         pageOf(partitions, (row) => String(row.partition)),
       ),
     ),
