@@ -36,6 +36,7 @@ final class Operator {
     private int backupsFrom;
 
     private long adoptAtMs;
+    private long restoredFloor;
     private Optional<TierChange.Restore> restoring = Optional.empty();
 
     Operator(Cluster cluster) {
@@ -125,7 +126,9 @@ final class Operator {
             oracle.pointerFell(before, journal.pointer());
         }
         oracle.cut = OptionalLong.of(offset);
-        oracle.copiedAgainBelow = offset;
+        // Followers that have yet to cut their logs are not elected as if they had.
+        PartitionImage partition = journal.partition();
+        journal.change(partition.leader(), false, partition.hasLeader() ? List.of(partition.leader()) : List.of());
         oracle.mayLose = true;
         backupsFrom = Integer.MAX_VALUE;
         world.note(World.Event.CUT, offset);
@@ -171,6 +174,7 @@ final class Operator {
             cluster.nodes.forEach(node -> node.crash(cluster, Node.Loss.DISK));
             cluster.nodes.forEach(node -> node.disk = new InMemoryDisk());
             cluster.store.settle();
+            restoredFloor = journal.oracle().floor;
             restoring = Optional.of(restores.change(world.chance(0.7)));
             cluster.store.keys = new Keys("cluster-" + world.nowMs());
             journal.takenOver = restoring.get().adopted();
@@ -185,6 +189,7 @@ final class Operator {
         if (cluster.processes().size() == cluster.nodes.size()
                 && cluster.commits.alter(1, journal.brokerEpoch(1), change).error() == Errors.NONE) {
             restoring = Optional.empty();
+            journal.oracle().floor = restoredFloor;
             backupsFrom = journal.images.size();
         }
     }

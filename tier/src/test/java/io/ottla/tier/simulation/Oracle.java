@@ -27,8 +27,6 @@ final class Oracle {
     long deletionAnswered;
     /** Where the next leader must cut its log, as a mirror's does. */
     OptionalLong cut = OptionalLong.empty();
-    /** A cut drops whole entries, and a mirror copies the records below it again. Until then any leader may lack them. */
-    long copiedAgainBelow;
 
     private final Set<ByteBuffer> everWritten;
 

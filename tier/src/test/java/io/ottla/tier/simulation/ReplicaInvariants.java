@@ -63,7 +63,7 @@ final class ReplicaInvariants {
                 "{} lacks records that the store lacks too",
                 leader);
         if (!oracle.mayLose) {
-            long from = Math.max(tier.next(), Math.max(oracle.floor, oracle.copiedAgainBelow));
+            long from = Math.max(tier.next(), oracle.floor);
             Collection<Batch> committed = oracle.between(from, oracle.highWatermark);
             world.check(
                     new HashSet<>(local).containsAll(committed),
