@@ -6,9 +6,10 @@ import io.ottla.tier.state.RequestLimit;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ public final class StoreGate implements AutoCloseable {
     private final Rate fetchRate;
     private final StoreTraffic traffic = new StoreTraffic();
     private final RequestLimit limit = new RequestLimit();
-    private final int[] waiting = new int[Priority.values().length];
+    private final NavigableMap<Priority, Integer> waiting = new TreeMap<>();
     private final Object opening = new Object();
     private volatile @Nullable ObjectStore store;
     private boolean closed;
@@ -135,20 +136,20 @@ public final class StoreGate implements AutoCloseable {
     }
 
     private synchronized void enter(Priority priority) throws StoreException {
-        waiting[priority.ordinal()]++;
+        waiting.merge(priority, 1, Integer::sum);
         try {
             while (closed || !limit.hasRoom() || isOutranked(priority)) {
                 await(0);
             }
             limit.began();
         } finally {
-            waiting[priority.ordinal()]--;
+            waiting.computeIfPresent(priority, (same, count) -> count == 1 ? null : count - 1);
             notifyAll();
         }
     }
 
     private boolean isOutranked(Priority priority) {
-        return Arrays.stream(waiting, 0, priority.ordinal()).anyMatch(count -> count > 0);
+        return waiting.lowerKey(priority) != null;
     }
 
     @SuppressWarnings("WaitNotInLoop") // the callers loop
