@@ -81,8 +81,8 @@ class RestoreFromBucketIT {
             }
             try (ClusterOfProcesses fresh = start("bucket-new", minio);
                     Admin admin = JavaClients.admin(fresh.bootstrap())) {
-                assertThat(tier(fresh, "restore", "--from", lost, "--topic", "owned", "--take-over", "--execute"))
-                        .contains("topic owned: 3 partitions", "owns its objects");
+                assertThat(job(fresh, "restores?topic=owned&take_over=true&execute=true&from=" + lost))
+                        .contains("owns its objects", "\"failed\":false");
                 assertThat(tier(fresh, "restore", "--from", lost, "--execute"))
                         .contains("topic borrowed: 3 partitions", "topic owned: it is restored already");
 
@@ -98,13 +98,13 @@ class RestoreFromBucketIT {
                             .isEqualTo(committed.get(topic).stream().sorted().toList());
                     fresh.awaitAllInSync(topic);
                 }
-                assertThat(tier(fresh, "check", "--records")).contains("topic borrowed", "topic owned");
+                assertThat(job(fresh, "checks?records=true")).contains("borrowed", "owned", "\"failed\":false");
 
                 get(admin.deleteTopics(TOPICS).all());
                 await().atMost(WITHIN)
-                        .untilAsserted(() ->
-                                assertThat(job(fresh, "")).contains("\"name\":\"" + lost + "\",\"text\":\"1 topic,"));
-                assertThat(job(fresh, "?from=" + lost))
+                        .untilAsserted(() -> assertThat(job(fresh, "restores"))
+                                .contains("\"name\":\"" + lost + "\",\"text\":\"1 topic,"));
+                assertThat(job(fresh, "restores?from=" + lost))
                         .contains("\"planned\",\"kind\":\"topic\",\"name\":\"borrowed\"");
                 fresh.nodes().forEach(OttlaProcess::kill9);
                 fresh.closeAndForget();
@@ -157,7 +157,7 @@ class RestoreFromBucketIT {
                             http(cluster, "/tier/status", "").split("\"tiered_end\":" + end + ",", -1).length == 7);
             await().atMost(WITHIN)
                     .until(() -> Pattern.compile("saved at (\\S+)")
-                            .matcher(job(cluster, ""))
+                            .matcher(job(cluster, "restores"))
                             .results()
                             .anyMatch(time -> Instant.parse(time.group(1)).isAfter(complete)));
             return get(admin.describeCluster().clusterId());
@@ -224,9 +224,9 @@ class RestoreFromBucketIT {
                 .output();
     }
 
-    /** The report of a restore that only looks, without the cost of a process. */
-    private static String job(ClusterOfProcesses cluster, String query) throws Exception {
-        String id = http(cluster, "/tier/restores" + query, "{}").split("\"", -1)[3];
+    /** The report of a check or a restore, without the cost of a process. */
+    private static String job(ClusterOfProcesses cluster, String path) throws Exception {
+        String id = http(cluster, "/tier/" + path, "{}").split("\"", -1)[3];
         return await().atMost(WITHIN)
                 .until(() -> http(cluster, "/tier/jobs/" + id, ""), report -> report.contains("\"finished\":true"));
     }
