@@ -77,9 +77,10 @@ public final class TierSwitch {
                 .sorted()
                 .toList();
         if (!without.isEmpty()) {
-            throw invalid((without.size() == 1 ? "Broker " + without.get(0) + " has" : "Brokers " + without + " have")
-                    + " not found the store. Every broker needs remote.log.storage.system.enable=true and the same"
-                    + " ottla.tier.url. 'ottla tier status' shows what fails.");
+            throw invalid(
+                    (without.size() == 1 ? "Broker " + without.get(0) + " has" : "Brokers " + without + " have")
+                            + " not found the store. Every broker needs remote.log.storage.system.enable=true and the same"
+                            + " ottla.tier.url. A broker looks for the store before it is ready. 'ottla tier status' shows what fails.");
         }
     }
 
