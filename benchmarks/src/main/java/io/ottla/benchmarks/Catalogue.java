@@ -11,6 +11,7 @@ import io.ottla.benchmarks.broker.Queues;
 import io.ottla.benchmarks.broker.Rebalances;
 import io.ottla.benchmarks.broker.SecuredBenchmarks;
 import io.ottla.benchmarks.broker.StartUp;
+import io.ottla.benchmarks.broker.Tiered;
 import io.ottla.benchmarks.broker.Transactions;
 import io.ottla.benchmarks.broker.WarmBenchmarks;
 import io.ottla.benchmarks.connect.ConnectBench;
@@ -49,6 +50,7 @@ final class Catalogue implements Iterable<String> {
         ALL.put("new-partitions", NewPartitions::measure);
         ALL.put("transactions", Transactions::measure);
         ALL.put("queues", Queues::measure);
+        ALL.put("tiered", Tiered::measure);
         ALL.put("rebalances", Rebalances::measure);
         ALL.put("idle-groups", GroupLoad::compare);
         ALL.put("compaction", Compaction::measure);

@@ -201,6 +201,11 @@ public abstract class Cluster implements AutoCloseable {
         return Files.createDirectories(place.data().resolve(String.valueOf(node)));
     }
 
+    /** A directory that all nodes share. */
+    Path store() throws IOException {
+        return Files.createDirectories(place.data().resolve("store"));
+    }
+
     Path log(int node) {
         return place.logs().resolve(product + "-" + port(node) + ".log");
     }

@@ -124,6 +124,28 @@ public final class Run implements AutoCloseable {
         return cluster.with(settings);
     }
 
+    /** Stopped nodes that keep tiered topics in a new directory. Neither broker waits long before it copies and trims. */
+    public Cluster tieredCluster(String product, int nodes) throws IOException {
+        Cluster cluster = cluster(product, nodes, Cluster.SAMPLING)
+                .with(
+                        "remote.log.storage.system.enable=true",
+                        "remote.log.manager.task.interval.ms=500",
+                        "log.retention.check.interval.ms=500");
+        Path store = cluster.store();
+        if (!product.equals("kafka")) {
+            return cluster.with("ottla.tier.url=" + store.toUri());
+        }
+        return cluster.with(
+                "remote.log.storage.manager.class.name=org.apache.kafka.server.log.remote.storage.LocalTieredStorage",
+                "remote.log.storage.manager.class.path="
+                        + libraries("tiered", options.kafkaVersion).resolve("*"),
+                "remote.log.metadata.manager.listener.name=PLAINTEXT",
+                "rsm.config.dir=" + store,
+                "rlmm.config.remote.log.metadata.topic.num.partitions=1",
+                "rlmm.config.remote.log.metadata.topic.replication.factor=1",
+                "rlmm.config.remote.log.metadata.topic.min.isr=1");
+    }
+
     /**
      * The first of so many ports. They lie below those of outgoing connections: a client that retries a closed port of that range
      * connects to itself at last, and keeps the port from the node.
