@@ -3,16 +3,13 @@ const { eventually } = require('./browser');
 const callNode = require('./node');
 const capture = require('./screenshots');
 
-const post = (path, body) =>
-  callNode(path, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) });
-
 module.exports = async function watchQueue(tab) {
   const cluster = `/v3/clusters/${(await callNode('/console/api/session')).cluster_id}`;
   const group = `${cluster}/share-groups/workers`;
   // A new group starts at the end, so records are written until one is leased.
   const lease = () =>
     eventually(async () => {
-      await post(`${cluster}/topics/jobs/records`, { value: { type: 'STRING', data: 'resize' } });
+      await callNode.post(`${cluster}/topics/jobs/records`, { value: { type: 'STRING', data: 'resize' } });
       const { data } = await callNode(`${group}/topics/jobs/records?timeout_ms=500`);
       return data[0].receipt;
     });

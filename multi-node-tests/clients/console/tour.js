@@ -9,6 +9,7 @@ const watchQueue = require('./queues');
 const recordSteps = require('./records');
 const capture = require('./screenshots');
 const operateServices = require('./services');
+const watchStorage = require('./storage');
 
 const [url, victimUrl, victimPid] = process.argv.slice(2);
 // Screenshots are for the manual, so they get an ordinary name.
@@ -177,6 +178,7 @@ runTour(
     reconnect,
     ...deletionSteps,
     watchQueue,
+    watchStorage,
     operateServices,
     signOut,
   ],

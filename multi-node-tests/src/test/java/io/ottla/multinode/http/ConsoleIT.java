@@ -22,6 +22,8 @@ class ConsoleIT {
         Path users = Files.writeString(folder.resolve("users"), "alice: secret\n");
         NodeSettings settings = NodeSettings.named("ConsoleIT")
                 .with("ottla.http.basic.users.file", users.toString())
+                .with("remote.log.storage.system.enable", "true")
+                .with("ottla.tier.url", folder.resolve("store").toUri().toString())
                 .with("offsets.topic.num.partitions", "3")
                 .with("transaction.state.log.num.partitions", "3");
         try (ClusterOfProcesses cluster = ClusterOfProcesses.start(3, settings)) {
