@@ -175,7 +175,7 @@ class NodeWarningsTest {
                 .filteredOn(selector -> !selector.equals("kafka_consumergroup_lag"))
                 .isNotEmpty()
                 .allSatisfy(selector -> assertThat(series).as(selector).anyMatch(line -> line.startsWith(selector)));
-        assertThat(find("(?m)^\\| `(\\w+)` \\|.* `Ottla\\w+` \\|$", "monitoring.md"))
+        assertThat(find("(?m)^\\| `(\\w+)` \\|.*\\| `Ottla\\w+` \\|$", "monitoring.md"))
                 .containsExactlyInAnyOrderElementsOf(series.stream()
                         .filter(line -> line.startsWith("ottla_warnings{"))
                         .map(line -> line.split("\"")[1])
