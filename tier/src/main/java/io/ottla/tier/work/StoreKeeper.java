@@ -157,7 +157,7 @@ final class StoreKeeper {
     }
 
     private void note(String reason) {
-        if (!firstCheck.isDone()) {
+        if (!firstCheck.isDone() && !trouble.map(Blockage::text).equals(Optional.of(reason))) {
             LOG.warn("tiered storage cannot be used: {}", reason);
         }
         long sinceMs = trouble.map(Blockage::sinceMs).orElse(host.uptimeMs());
