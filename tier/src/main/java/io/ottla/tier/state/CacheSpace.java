@@ -14,8 +14,11 @@ import java.util.function.Predicate;
  * @param <R> a range of records; compared by identity
  */
 public final class CacheSpace<R> {
-    /** A range that nobody has read is safe for so long, and so is one that is being read against read-ahead. */
+    /** A range that is not read to its end is safe from read-ahead for so long. */
     public static final long SAFE_MS = 30_000;
+
+    /** An unread range is safe from waiting readers for so long. Its own reader takes it at once, unless that is gone or busy. */
+    private static final long UNREAD_MS = 2_000;
 
     /** What a file costs at least, so that the number of ranges is bounded too. */
     private static final long LEAST_BYTES = 64 * 1024;
@@ -80,6 +83,8 @@ public final class CacheSpace<R> {
         lacking = choose(lacking, one -> isSpent(one, nowMs), victims);
         if (awaited) {
             lacking = choose(lacking, one -> one.stage() == Stage.PARTLY_READ, victims);
+            lacking =
+                    choose(lacking, one -> one.stage() == Stage.UNREAD && nowMs - one.sinceMs() >= UNREAD_MS, victims);
         }
         if (lacking > 0) {
             return false;

@@ -38,14 +38,15 @@ class CacheSpaceTest {
     void aReaderThatIsGoneHoldsItsSpaceForAWhileOnly() {
         space.request("c", MIB, 1);
 
-        assertThat(space.next(CacheSpace.SAFE_MS - 1).admitted()).isEmpty();
-        assertThat(space.next(CacheSpace.SAFE_MS)).isEqualTo(turn("c", "a"));
+        assertThat(space.next(1_999).admitted()).isEmpty();
+        assertThat(space.next(2_000)).isEqualTo(turn("c", "a"));
     }
 
     @Test
     void readingAheadTakesNothingThatIsBeingRead() {
         space.read("a", false, 1);
         assertThat(space.offer("ahead", MIB, 2).admitted()).isEmpty();
+        assertThat(space.offer("ahead", MIB, CacheSpace.SAFE_MS - 1).admitted()).isEmpty();
 
         space.read("a", true, 3);
         assertThat(space.offer("ahead", MIB, 4)).isEqualTo(turn("ahead", "a"));
