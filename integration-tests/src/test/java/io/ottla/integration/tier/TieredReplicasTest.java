@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.testkit.OttlaCluster;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,9 @@ import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -134,5 +137,21 @@ class TieredReplicasTest {
         awaitInSync(topic, 1, 2);
         assign(topic, 1);
         assertThat(topic.flushToStore().readFrom(0)).isEqualTo(numbers(0, 1_600));
+    }
+
+    /** Here, because only a large cache loads several chunks at once. */
+    @Test
+    void aDamagedChunkLeavesThoseBeforeItReadable() throws Exception {
+        TieredTopic topic = TieredTopic.create(cluster, admin, "damaged", List.of(1), "segment.bytes=8388608")
+                .write(0, 3_000)
+                .flushToStore();
+        Path piece = TieredTopic.files(topic.folderIn(store), ".log").get(0);
+        byte[] bytes = Files.readAllBytes(piece);
+        bytes[2_600_000] ^= 1;
+        Files.write(piece, bytes);
+
+        try (Consumer<String, String> consumer = topic.consumerAt(0, IsolationLevel.READ_UNCOMMITTED)) {
+            assertThat(topic.readTo(consumer, 1_800)).containsAll(numbers(0, 1_800));
+        }
     }
 }

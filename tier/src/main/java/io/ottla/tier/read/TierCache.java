@@ -186,8 +186,9 @@ public final class TierCache {
                 return known.loaded;
             }
             Range before = partition.rangeOf(demand.offset - 1);
-            long maxBytes = Math.min(
-                    Math.min(MAX_LOAD_BYTES, capacity / LOADS_IN_CACHE), before == null ? 0 : 4 * before.bytes);
+            // After a failure one chunk is loaded, because the fault may lie in a later one.
+            long grown = before == null || demand.pauseMs > 0 ? 0 : 4 * before.bytes;
+            long maxBytes = Math.min(Math.min(MAX_LOAD_BYTES, capacity / LOADS_IN_CACHE), grown);
             long below = Objects.requireNonNullElse(partition.ranges.higherKey(demand.offset), Long.MAX_VALUE);
             Range range = partition
             .new Range(
