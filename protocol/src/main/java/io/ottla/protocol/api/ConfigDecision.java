@@ -6,6 +6,7 @@ import io.ottla.actors.config.ConfigAlteration;
 import io.ottla.actors.config.ConfigOperation;
 import io.ottla.actors.config.LoggerAlteration;
 import io.ottla.actors.config.LoggerLevels;
+import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.protocol.api.ConfigAsked.Change;
@@ -29,7 +30,8 @@ final class ConfigDecision {
         ConfigResource resource = ConfigNames.stored(asked.resource());
         return withinRules(
                 resource,
-                new TopicPolicy(image, settings),
+                image,
+                settings,
                 ConfigAlteration.incremental(resource, image.config(resource), operations(asked.changes()), settings));
     }
 
@@ -43,7 +45,8 @@ final class ConfigDecision {
         ConfigResource resource = ConfigNames.stored(asked.resource());
         return withinRules(
                 resource,
-                new TopicPolicy(image, settings),
+                image,
+                settings,
                 ConfigAlteration.replacing(resource, image.config(resource), wanted, settings));
     }
 
@@ -58,10 +61,16 @@ final class ConfigDecision {
         return new AlterationResult.Refused(Errors.INVALID_REQUEST, message);
     }
 
-    private static AlterationResult withinRules(ConfigResource resource, TopicPolicy policy, AlterationResult result) {
+    private static AlterationResult withinRules(
+            ConfigResource resource, MetadataImage image, BrokerSettings settings, AlterationResult result) {
         if (resource.type() == ConfigResource.Type.TOPIC && result instanceof AlterationResult.Accepted valid) {
-            return policy.ofSettings(resource.name(), valid.changes())
-                    .<AlterationResult>map(words -> new AlterationResult.Refused(Errors.POLICY_VIOLATION, words))
+            Map<String, String> set = new HashMap<>();
+            valid.changes().forEach((name, value) -> value.ifPresent(text -> set.put(name, text)));
+            return TierSwitch.findLevelFault(image, set)
+                    .<AlterationResult>map(words -> new AlterationResult.Refused(Errors.INVALID_CONFIG, words))
+                    .or(() -> new TopicPolicy(image, settings)
+                            .ofSettings(resource.name(), valid.changes())
+                            .map(words -> new AlterationResult.Refused(Errors.POLICY_VIOLATION, words)))
                     .orElse(result);
         }
         return result;

@@ -6,6 +6,7 @@ import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.state.ControllerDefaults;
+import io.ottla.actors.controller.state.TierSwitch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -151,7 +152,8 @@ final class TopicCreations {
         }
         Optional<String> wrong = TopicSettings.findFault(configs)
                 .or(() -> TierSettings.findFault(
-                        Map.of(), configs, cluster.broker().settings().get()));
+                        Map.of(), configs, cluster.broker().settings().get()))
+                .or(() -> TierSwitch.findLevelFault(cluster.image(), configs));
         if (wrong.isPresent()) {
             refuse(wanted.name(), Errors.INVALID_CONFIG, wrong.get());
             return;

@@ -84,6 +84,13 @@ public final class TierSwitch {
         }
     }
 
+    /** Why a broker refuses these overrides of a topic at the cluster's level. A controller of an older version would accept them. */
+    public static Optional<String> findLevelFault(MetadataImage image, Map<String, String> overrides) {
+        return TierSettings.isEnabled(overrides) && Feature.OTTLA_VERSION.level(image) < TiersImage.LEVEL
+                ? Optional.of(LEVEL_TOO_LOW)
+                : Optional.empty();
+    }
+
     /** Safety rule T15. */
     static void requireLevel(MetadataImage image) {
         if (Feature.OTTLA_VERSION.level(image) < TiersImage.LEVEL) {
