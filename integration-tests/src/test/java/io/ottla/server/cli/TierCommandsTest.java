@@ -43,6 +43,8 @@ class TierCommandsTest {
     @TempDir
     Path folder;
 
+    private Uuid lostEvents;
+
     private OttlaCluster.Builder nodes() throws IOException {
         return TieredTopic.nodesWithStore(Files.createDirectories(folder.resolve("store")))
                 .set("offsets.topic.num.partitions", "1")
@@ -70,6 +72,7 @@ class TierCommandsTest {
         Path users = Files.writeString(folder.resolve("users"), "admin: secret\nbob: secret\n");
         try (OttlaCluster cluster = withAcls()
                         .brokers(2)
+                        .set("log.retention.bytes", "1")
                         .set("ottla.http.basic.users.file", users.toString())
                         .start();
                 Admin admin = admin(cluster)) {
@@ -97,7 +100,7 @@ class TierCommandsTest {
             assertThat(admin.listTopics().names().get()).doesNotContain("events", "_schemas");
 
             operator.run(0, "topic create taken");
-            assertThat(operator.tier(2, 1, restore + " --execute"))
+            assertThat(operator.tier(2, 1, restore + " --execute --take-over"))
                     .contains(
                             "restored topic events",
                             "failed topic taken: this cluster has another topic of that name",
@@ -108,6 +111,7 @@ class TierCommandsTest {
                             "restored quotas: 1 quota",
                             "restored ACLs: 1 ACL");
             TieredTopic events = new TieredTopic(cluster, admin, "events");
+            assertThat(operator.run(0, "topic describe events")).containsPattern("retention.bytes[ =]-1");
             assertThat(events.write(3_000, 3_100).readFrom(0)).isEqualTo(numbers(0, 3_100));
             assertThat(admin.listConsumerGroupOffsets("early")
                             .partitionsToOffsetAndMetadata()
@@ -124,6 +128,10 @@ class TierCommandsTest {
                     .contains("events 0 ")
                     .doesNotContain("BROKER");
 
+            Path takenOver = folder.resolve("store").resolve(lost).resolve(lostEvents + "/0/m");
+            await().atMost(PATIENCE)
+                    .until(() -> TieredTopic.files(takenOver, "").isEmpty());
+            admin.deleteConsumerGroups(List.of("late")).all().get();
             admin.deleteTopics(List.of("taken")).all().get();
             admin.alterConsumerGroupOffsets("early", Map.of(events.partition(), new OffsetAndMetadata(50)))
                     .all()
@@ -135,7 +143,12 @@ class TierCommandsTest {
                                     "restored topic taken",
                                     "schemas: they are restored already",
                                     "group early: it keeps 1 offset",
+                                    "restored group late: 1 offset",
+                                    "skipped group earlier: its offsets in topics that are not restored: taken",
                                     "ACLs: this cluster has 1 of them already"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(operator.tier(2, 0, restore + " --topic taken"))
+                            .contains("skipped topic taken: it is restored already"));
             for (int node : List.of(1, 2)) {
                 await().atMost(PATIENCE)
                         .untilAsserted(() -> assertThat(operator.tier(node, 0, "status" + root))
@@ -156,7 +169,13 @@ class TierCommandsTest {
             TieredTopic events = TieredTopic.create(cluster, admin, "events", List.of(1))
                     .write(0, 3_000)
                     .flushToStore();
-            TieredTopic.create(cluster, admin, "taken", List.of(1)).write(0, 5).flushToStore();
+            lostEvents = events.description().topicId();
+            TieredTopic taken = TieredTopic.create(cluster, admin, "taken", List.of(1))
+                    .write(0, 5)
+                    .flushToStore();
+            admin.alterConsumerGroupOffsets("earlier", Map.of(taken.partition(), new OffsetAndMetadata(4)))
+                    .all()
+                    .get();
             events.write(3_000, 3_020);
             operator.run(0, "topic create plain");
             admin.alterConsumerGroupOffsets(
@@ -205,8 +224,23 @@ class TierCommandsTest {
                     .contains("remotecopyerrors_total 0.0", "ottla_tier_blocked_partitions{reason=\"store\"} 0.0");
             checkFindsFaults(operator, events.folderIn(folder.resolve("store")));
             awaitSaves(folder.resolve("store").resolve(id).resolve("state"));
+            replaceAfterTheLastSave(taken, folder.resolve("store").resolve(id).resolve("state"));
             return id;
         }
+    }
+
+    /** Deletes the topic and creates it again. The saved state stays one that has an offset in the earlier topic. */
+    private void replaceAfterTheLastSave(TieredTopic topic, Path states) throws Exception {
+        Path saved = Files.move(states, folder.resolve("saved"));
+        Path earlier = topic.folderIn(folder.resolve("store"));
+        topic.admin().deleteTopics(List.of(topic.name())).all().get();
+        await().atMost(PATIENCE).until(() -> Files.exists(earlier.resolve("deleted")));
+        TieredTopic.create(topic.cluster(), topic.admin(), topic.name(), List.of(1))
+                .write(0, 5)
+                .flushToStore();
+        topic.cluster().stopBroker(1);
+        Files.move(Files.createDirectories(states), folder.resolve("later"));
+        Files.move(saved, states);
     }
 
     private static String metrics(OttlaCluster cluster) throws Exception {

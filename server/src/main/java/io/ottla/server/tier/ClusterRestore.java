@@ -1,5 +1,6 @@
 package io.ottla.server.tier;
 
+import io.ottla.actors.metadata.TopicImage;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.restore.FoundTopic;
@@ -10,9 +11,11 @@ import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
@@ -47,25 +50,32 @@ record ClusterRestore(TierContext context, String from, Optional<String> topic, 
             job.fail("cluster", from, "the store has no such cluster; 'ottla tier restore' lists those that it has");
             return;
         }
-        List<FoundTopic> found =
-                restorer.topics(new Keys(from), name -> topic.map(name::equals).orElse(true));
-        if (found.isEmpty()) {
+        Keys lost = new Keys(from);
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        Set<String> folders = new HashSet<>();
+        Set<String> owned = takenOver(job, ends, folders);
+        List<FoundTopic> found = restorer.topics(
+                restorer.folders(lost).stream()
+                        .filter(one -> !folders.contains(one))
+                        .toList(),
+                name -> !owned.contains(name) && topic.map(name::equals).orElse(true));
+        if (found.isEmpty() && owned.isEmpty()) {
             job.fail(
                     "cluster",
                     from,
                     "the store has no topic " + topic.map(name -> name + " ").orElse("") + "of it");
             return;
         }
-        Map<TopicPartition, Long> ends = new HashMap<>();
         for (FoundTopic one : found) {
             if (topics.restore(one, takeOver)) {
+                folders.add(one.folder());
                 one.partitions()
                         .forEach(partition -> ends.put(
                                 new TopicPartition(one.name(), partition.partition()),
                                 partition.pointer().next()));
             }
         }
-        SavedStates states = new SavedStates(store, new Keys(from));
+        SavedStates states = new SavedStates(store, lost);
         Optional<StateIndex> index = states.newest(note -> job.note("state", "", note));
         if (index.isEmpty()) {
             job.note("state", "", "the store has no saved state, so offsets, schemas, quotas and ACLs are lost");
@@ -76,14 +86,33 @@ record ClusterRestore(TierContext context, String from, Optional<String> topic, 
                 "",
                 "it was saved at " + Instant.ofEpochMilli(index.get().savedMs()));
         try (Admin admin = context.openAdmin()) {
-            restoreState(job, admin, states, index.get(), ends);
+            OffsetRestore offsets = new OffsetRestore(admin, job, ends, id -> folders.contains(lost.topic(id)), topic);
+            restoreState(job, admin, states, index.get(), offsets);
         }
     }
 
-    private void restoreState(
-            Job job, Admin admin, SavedStates states, StateIndex index, Map<TopicPartition, Long> ends)
+    /**
+     * The names of the topics that an earlier run has taken over. The metadata gives their ends and folders, because this cluster deletes
+     * the manifests that it has replaced.
+     */
+    private Set<String> takenOver(Job job, Map<TopicPartition, Long> ends, Set<String> folders) {
+        Set<String> names = new HashSet<>();
+        for (TopicImage one : context.tieredTopics(topic)) {
+            List<String> adopted = context.image().tiers().topic(one.id()).adopted();
+            if (adopted.stream().anyMatch(folder -> folder.startsWith(from + "/"))) {
+                job.skip("topic", one.name(), "it is restored already");
+                names.add(one.name());
+                folders.addAll(adopted);
+                TierContext.partitions(one)
+                        .forEach(id -> ends.put(
+                                id.topicPartition(), context.pointer(id).next()));
+            }
+        }
+        return names;
+    }
+
+    private void restoreState(Job job, Admin admin, SavedStates states, StateIndex index, OffsetRestore offsets)
             throws IOException {
-        OffsetRestore offsets = new OffsetRestore(admin, job, ends, topic);
         states.visit(index, StateIndex.Kind.GROUPS, part -> part.groups().forEach(offsets::restore));
         if (topic.isPresent()) {
             job.skip("state", "", "schemas, quotas and ACLs come back only with a restore of all topics");

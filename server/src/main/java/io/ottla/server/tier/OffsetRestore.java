@@ -2,6 +2,7 @@ package io.ottla.server.tier;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.tier.saved.StatePart;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,11 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.InvalidMetadataException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
@@ -25,9 +28,11 @@ import org.apache.kafka.common.errors.UnknownMemberIdException;
  * Commits saved offsets. An offset that a group has here already stays. Blocks.
  *
  * @param ends where the restored records of each partition end; later offsets are used again for other records
+ * @param isRestored whether the topic that had this id is among them
  * @param topic the only topic that is restored
  */
-record OffsetRestore(Admin admin, Job job, Map<TopicPartition, Long> ends, Optional<String> topic) {
+record OffsetRestore(
+        Admin admin, Job job, Map<TopicPartition, Long> ends, Predicate<Uuid> isRestored, Optional<String> topic) {
     private static final int ATTEMPTS = 10;
     private static final Duration PAUSE = Duration.ofMillis(300);
 
@@ -35,7 +40,8 @@ record OffsetRestore(Admin admin, Job job, Map<TopicPartition, Long> ends, Optio
         List<StatePart.Offset> wanted = new ArrayList<>();
         Set<String> lost = new TreeSet<>();
         for (StatePart.Offset offset : group.offsets()) {
-            if (ends.containsKey(partition(offset))) {
+            if (ends.containsKey(partition(offset))
+                    && offset.topicId().map(isRestored::test).orElse(true)) {
                 wanted.add(offset);
             } else if (topic.map(offset.topic()::equals).orElse(true)) {
                 lost.add(offset.topic());
@@ -58,7 +64,7 @@ record OffsetRestore(Admin admin, Job job, Map<TopicPartition, Long> ends, Optio
     }
 
     private void restore(StatePart.Group group, List<StatePart.Offset> wanted) {
-        Set<TopicPartition> present = new SavedGroups(admin)
+        Set<TopicPartition> present = new SavedGroups(admin, MetadataImage.EMPTY)
                 .ask(group.name(), group.share()).get().offsets().stream()
                         .map(OffsetRestore::partition)
                         .collect(Collectors.toSet());

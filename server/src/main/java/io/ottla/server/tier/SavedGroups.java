@@ -2,6 +2,8 @@ package io.ottla.server.tier;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.TopicImage;
 import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.saved.StateWriter;
 import java.io.IOException;
@@ -20,8 +22,12 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
-/** Reads groups' offsets. A share group's start offsets stand for its committed ones. Blocks. */
-record SavedGroups(Admin admin) {
+/**
+ * Reads groups' offsets. A share group's start offsets stand for its committed ones. Blocks.
+ *
+ * @param image older than the offsets, so that an offset of a deleted topic never gets the id of its successor
+ */
+record SavedGroups(Admin admin, MetadataImage image) {
     private static final int GROUPS_AT_ONCE = 20;
 
     /** Fails if any group cannot be read, because a state that lacks groups must not displace a whole one. */
@@ -59,14 +65,17 @@ record SavedGroups(Admin admin) {
         };
     }
 
-    private static <T> List<StatePart.Offset> offsets(
-            Map<TopicPartition, T> found, Function<T, OffsetAndMetadata> read) {
+    private <T> List<StatePart.Offset> offsets(Map<TopicPartition, T> found, Function<T, OffsetAndMetadata> read) {
         List<StatePart.Offset> offsets = new ArrayList<>();
         found.forEach((partition, value) -> {
             if (value != null) {
                 OffsetAndMetadata offset = read.apply(value);
                 offsets.add(new StatePart.Offset(
-                        partition.topic(), partition.partition(), offset.offset(), offset.metadata()));
+                        partition.topic(),
+                        image.topics().topic(partition.topic()).map(TopicImage::id),
+                        partition.partition(),
+                        offset.offset(),
+                        offset.metadata()));
             }
         });
         return offsets;

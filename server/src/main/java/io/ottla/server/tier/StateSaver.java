@@ -70,7 +70,7 @@ final class StateSaver implements WarningSource {
 
     private void fill(StateWriter writer) throws IOException {
         try (Admin admin = context.openAdmin()) {
-            new SavedGroups(admin).save(writer);
+            new SavedGroups(admin, context.image()).save(writer);
             new SavedSchemas(context, admin).save(writer);
             new AccessRules(admin).save(writer);
         }

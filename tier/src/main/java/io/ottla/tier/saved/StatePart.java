@@ -3,6 +3,7 @@ package io.ottla.tier.saved;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.Uuid;
 
 /** One object of a saved state. It has entries of one kind. */
 public record StatePart(
@@ -15,8 +16,8 @@ public record StatePart(
     /** Offsets of a group. Those of a share group are its start offsets. */
     public record Group(String name, boolean share, List<Offset> offsets) {}
 
-    /** A committed offset. */
-    public record Offset(String topic, int partition, long offset, String metadata) {}
+    /** A committed offset. The id tells its topic from a later one of the same name; it is empty if the topic was too new. */
+    public record Offset(String topic, Optional<Uuid> topicId, int partition, long offset, String metadata) {}
 
     /** A record of the registry's topic. They are saved in their order. */
     public record SchemaRecord(String key, Optional<String> value, long timestampMs) {}

@@ -23,7 +23,7 @@ record Situation(Situation.Topic topic, TierPointer pointer, Optional<Situation.
     /** What the partitions of a topic share. */
     record Topic(TopicFacts facts, int hash, boolean enabled, List<String> adopted, LogConfig config) {
         static Topic of(MetadataImage image, TopicImage topic, BrokerSettings settings) {
-            TopicFacts facts = TopicFacts.of(image, topic);
+            TopicFacts facts = TopicFacts.of(image, topic, settings);
             TieredTopic tiered = image.tiers().topic(topic.id());
             LogConfig config = TopicSettings.toLogConfig(Links.replicaSettings(image, topic), settings);
             return new Topic(facts, facts.hash(), tiered.enabled(), tiered.adopted(), config);
