@@ -118,7 +118,9 @@ public final class TierCache {
             carryOut(space.next(nowMs));
         }
         long next = range.chunks.nextOffset();
-        if (!range.readAhead && 2 * readTo >= range.bytes && next < Math.min(localStart, pointer.end())) {
+        // Only a reader that goes on in order gets several chunks, and their next load takes as long as reading them.
+        boolean goesOn = range.chunks.ranges().size() > 1 || 2 * readTo >= range.bytes;
+        if (!range.readAhead && goesOn && next < Math.min(localStart, pointer.end())) {
             range.readAhead = true;
             if (partition.rangeOf(next) == null && !partition.demands.containsKey(next) && hasRoom()) {
                 Demand ahead = new Demand(next, nowMs);
