@@ -27,6 +27,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Reads a topic that lies in a directory store, and gives such a topic another replica. Records have 1 KiB. */
 public final class Tiered {
     private static final int SEGMENT_MIB = 64;
+    private static final int TAIL_MIB = 48;
     private static final int SAMPLES = 5;
 
     /** Smaller than the topic, so that no read finds the chunks of the read before. */
@@ -47,7 +48,10 @@ public final class Tiered {
             for (String product : run.brokers(1)) {
                 try (Cluster cluster =
                         run.tieredCluster(product, reads ? 1 : 3).with(CACHE).start()) {
-                    if (!product.equals("kafka")) {
+                    if (product.equals("kafka")) {
+                        // Kafka copies nothing for two minutes if a topic is older than its metadata topic.
+                        Thread.sleep(5_000);
+                    } else {
                         // A node looks for the store before it is ready.
                         cluster.startParts();
                     }
@@ -169,7 +173,7 @@ public final class Tiered {
                         == replicas.size());
     }
 
-    /** Writes a topic of one partition on node 1. A tiered one then has at most its last segment on disk. */
+    /** Writes a topic of one partition on node 1. A tiered one then has only its last segment on disk, filled up to the tail's size. */
     private TopicPartition fill(String name, int mebibytes, boolean tiered) throws Exception {
         Map<String, String> settings = new HashMap<>(Map.of("segment.bytes", String.valueOf(SEGMENT_MIB << 20)));
         if (tiered) {
@@ -181,19 +185,28 @@ public final class Tiered {
         new Random(1).nextBytes(value);
         try (KafkaProducer<byte[], byte[]> producer = cluster.clients().producer("linger.ms=5", "batch.size=65536");
                 Admin admin = cluster.clients().admin()) {
-            for (long record = 0; record < 1024L * mebibytes; record++) {
-                producer.send(new ProducerRecord<>(name, value));
+            long records = 1024L * mebibytes;
+            write(producer, name, value, records);
+            if (tiered) {
+                TimeLimit.await(
+                        "the trimming of " + name, () -> records - localStart(admin, partition) <= 1024L * SEGMENT_MIB);
+                write(producer, name, value, 1024L * TAIL_MIB - (records - localStart(admin, partition)));
             }
-            producer.flush();
-            TimeLimit.await(
-                    "the trimming of " + name,
-                    () -> !tiered
-                            || admin.listOffsets(Map.of(partition, OffsetSpec.earliestLocal()))
-                                            .partitionResult(partition)
-                                            .get()
-                                            .offset()
-                                    >= 1024L * (mebibytes - SEGMENT_MIB));
         }
         return partition;
+    }
+
+    private static void write(KafkaProducer<byte[], byte[]> producer, String topic, byte[] value, long records) {
+        for (long record = 0; record < records; record++) {
+            producer.send(new ProducerRecord<>(topic, value));
+        }
+        producer.flush();
+    }
+
+    private static long localStart(Admin admin, TopicPartition partition) throws Exception {
+        return admin.listOffsets(Map.of(partition, OffsetSpec.earliestLocal()))
+                .partitionResult(partition)
+                .get()
+                .offset();
     }
 }
