@@ -85,7 +85,8 @@
     <!-- `make test-system` runs two of these at a time, and every other *IT alone. None of these breaks a cluster of several nodes,
          or adds a network interface: Chromium aborts its requests when one appears. -->
     <tests.sideBySide>
-      cli/*IT, clients/*IT, hostile/*IT, connect/ConnectorsIT, connect/ConvertersIT, connect/KafkasJarsIT, connect/DebeziumOnOneNodeIT,
+      cli/*IT, clients/*IT, hostile/*IT, cluster/RestoreFromBucketIT,
+      connect/ConnectorsIT, connect/ConvertersIT, connect/KafkasJarsIT, connect/DebeziumOnOneNodeIT,
       connect/ConnectFaultsIT, connect/ConnectTwinIT, connect/TakeOverIT, http/ConsoleAccessIT, http/SchemasOnApacheKafkaIT, http/ShareGroupsIT, link/LinkTourIT, link/MigrationIT, platform/FlowIT,
       platform/FlowTwinIT,
       platform/StreamsRunIT, release/LibrariesIT, release/*ReleaseIT, s3/*IT
