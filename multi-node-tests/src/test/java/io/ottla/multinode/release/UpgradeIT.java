@@ -52,6 +52,7 @@ class UpgradeIT {
                 upgrade.rollForthBackAndForth();
                 upgrade.raiseTo(2);
                 upgrade.raiseTo(3);
+                upgrade.raiseTo(4);
                 workload.finish();
             }
             data.assertWhole(cluster.node(2));
@@ -71,11 +72,12 @@ class UpgradeIT {
                 Upgrade upgrade = new Upgrade(cluster, workload, Version.SECOND_RELEASE, 2);
                 upgrade.rollForthBackAndForth();
                 upgrade.raiseTo(3);
+                upgrade.raiseTo(4);
                 upgrade.assertTheReleaseIsRefused(3);
                 workload.finish();
             }
             assertThat(Ottla.at(cluster.bootstrap(), "cluster", "level").output())
-                    .startsWith(LEVEL + " 3");
+                    .startsWith(LEVEL + " 4");
             data.assertWhole(cluster.node(2));
             link.assertWhole(cluster.node(2));
             SecurityData.assertWhole(cluster.node(3));
@@ -141,7 +143,7 @@ class UpgradeIT {
             assertThat(node.log().lines())
                     .last()
                     .asString()
-                    .contains("level 3", "newer version", "start this node with");
+                    .contains("level 4", "newer version", "start this node with");
             assertThat(contents(node.data())).containsExactlyInAnyOrderEntriesOf(before);
             start(node, Version.TODAY);
         }

@@ -35,18 +35,18 @@ class ClusterLevelTest {
     @Test
     void aClusterThatOneNodeBeginsHasTheNewestLevelFromItsFirstEvent() {
         assertThat(level(MetadataReplay.replay(MetadataImage.EMPTY, ClusterLevel.begin(1))))
-                .isEqualTo(3);
+                .isEqualTo(4);
     }
 
     @ParameterizedTest
-    @CsvSource({"3,3", "2,2", "0,1", "4,3"})
+    @CsvSource({"4,4", "3,3", "2,2", "0,1", "5,4"})
     void aNewClusterTakesTheHighestLevelThatAllItsFirstNodesReadBeforeAnyServes(int secondReads, int level) {
         NewCluster cluster = new NewCluster();
-        cluster.registerAndAskToServe(1, 3);
+        cluster.registerAndAskToServe(1, 4);
         cluster.registerAndAskToServe(2, secondReads);
         assertThat(cluster.image.brokers().values()).hasSize(2).allMatch(BrokerImage::fenced);
 
-        cluster.registerAndAskToServe(3, 3);
+        cluster.registerAndAskToServe(3, 4);
 
         assertThat(level(cluster.image)).isEqualTo(level);
         assertThat(cluster.image.liveBroker(3)).isPresent();
