@@ -60,6 +60,13 @@ public final class ProducerStates {
         if (batch.epoch() < entry.epoch) {
             return refusedEpoch(batch.producerId(), batch.epoch(), entry);
         }
+        if (entry.inTransaction() && batch.epoch() > entry.epoch) {
+            // One marker would end both transactions (safety rule G4).
+            return new Refused(
+                    Rejection.INVALID_TXN_STATE,
+                    "producer " + batch.producerId() + " writes in epoch " + batch.epoch()
+                            + " while its transaction of epoch " + entry.epoch + " is open");
+        }
         if (origin.isClient() && !inSequence(batch, entry)) {
             return new Refused(
                     Rejection.OUT_OF_ORDER_SEQUENCE,

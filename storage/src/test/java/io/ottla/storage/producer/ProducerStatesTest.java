@@ -1,5 +1,8 @@
 package io.ottla.storage.producer;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import io.ottla.storage.append.Rejection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,6 +63,20 @@ class ProducerStatesTest {
         assertThat(producers.inTransaction(7, (short) 4)).isFalse();
         assertThat(producers.inTransaction(8, (short) 3)).isFalse();
         assertThat(producers.inTransaction(9, (short) 3)).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CLIENT", "TRANSACTION_2_CLIENT", "COORDINATOR"})
+    void aLaterTransactionWaitsForTheMarkerOfTheOpenOne(AppendOrigin origin) {
+        producers.append(batch(7, 0, 0, true));
+
+        assertThat(producers.check(batch(7, 1, 0, true), origin))
+                .isInstanceOfSatisfying(
+                        SequenceCheck.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Rejection.INVALID_TXN_STATE));
+
+        producers.append(abort(7));
+        assertThat(producers.check(batch(7, 1, 0, true), origin)).isEqualTo(ACCEPTED);
     }
 
     @Test

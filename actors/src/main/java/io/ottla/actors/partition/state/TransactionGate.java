@@ -1,7 +1,8 @@
 package io.ottla.actors.partition.state;
 
 import io.ottla.storage.PartitionLog;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +14,8 @@ import org.apache.kafka.common.protocol.Errors;
  * Lets a batch into an open transaction only, asking the transaction's coordinator when the log does not show that it is open. What the
  * same producer sends meanwhile waits behind, in order.
  *
- * <p>A marker that is appended while the coordinator is being asked may have ended the very transaction: then it is asked again.
+ * <p>An answer holds only for the producer epoch that was asked about (safety rule G4). A batch of another epoch gets a question of its
+ * own. A marker that is appended while the coordinator is being asked may have ended the very transaction: then it is asked again.
  */
 public final class TransactionGate {
     /** So many may wait for coordinators or have been let in without having written; beyond, producers come again. */
@@ -28,8 +30,11 @@ public final class TransactionGate {
         void ask(TransactionCheck check);
     }
 
+    private record Held(TransactionCheck check, Producers producers, Consumer<Errors> then) {}
+
+    /** The coordinator is being asked about the first of these. */
     private static final class Waiting {
-        private final List<Consumer<Errors>> held = new ArrayList<>();
+        private final Deque<Held> held = new ArrayDeque<>();
         private boolean askAgain;
     }
 
@@ -41,14 +46,14 @@ public final class TransactionGate {
     public void pass(TransactionCheck check, Producers producers, Consumer<Errors> then) {
         Waiting before = waiting.get(check.producerId());
         if (before != null) {
-            before.held.add(then);
+            before.held.add(new Held(check, producers, then));
         } else if (admits(check.producerId(), check.producerEpoch(), producers)) {
             then.accept(Errors.NONE);
         } else if (waiting.size() >= MAX_PRODUCERS) {
             then.accept(Errors.NOT_ENOUGH_REPLICAS);
         } else {
             Waiting asked = new Waiting();
-            asked.held.add(then);
+            asked.held.add(new Held(check, producers, then));
             waiting.put(check.producerId(), asked);
             asker.ask(check);
         }
@@ -63,19 +68,38 @@ public final class TransactionGate {
     /** The coordinator has answered. */
     public void answered(TransactionCheck check, Errors error) {
         Waiting asked = waiting.get(check.producerId());
-        if (asked == null) {
+        if (asked == null || !asked.held.element().check().equals(check)) {
             return;
         }
-        if (error == Errors.NONE && asked.askAgain) {
-            asked.askAgain = false;
+        boolean outdated = error == Errors.NONE && asked.askAgain;
+        asked.askAgain = false;
+        if (outdated) {
             asker.ask(check);
             return;
         }
-        waiting.remove(check.producerId());
         if (error == Errors.NONE) {
             admit(check);
         }
-        asked.held.forEach(then -> then.accept(error));
+        release(asked.held, check.producerEpoch(), error);
+        if (asked.held.isEmpty()) {
+            waiting.remove(check.producerId());
+        } else {
+            asker.ask(asked.held.element().check());
+        }
+    }
+
+    /** Calls back in order, up to the first batch that needs a question of its own. A callback may {@link #refuse} the rest. */
+    private void release(Deque<Held> held, short answeredEpoch, Errors error) {
+        while (!held.isEmpty()) {
+            Held first = held.element();
+            TransactionCheck check = first.check();
+            boolean answered = check.producerEpoch() == answeredEpoch;
+            if (!answered && !admits(check.producerId(), check.producerEpoch(), first.producers())) {
+                return;
+            }
+            held.remove();
+            first.then().accept(answered ? error : Errors.NONE);
+        }
     }
 
     private void admit(TransactionCheck check) {
@@ -99,7 +123,11 @@ public final class TransactionGate {
         List<Waiting> all = List.copyOf(waiting.values());
         waiting.clear();
         verified.clear();
-        all.forEach(each -> each.held.forEach(then -> then.accept(error)));
+        for (Waiting each : all) {
+            while (!each.held.isEmpty()) {
+                each.held.remove().then().accept(error);
+            }
+        }
     }
 
     /** What the log knows of producers: {@link PartitionLog#inTransaction}. */

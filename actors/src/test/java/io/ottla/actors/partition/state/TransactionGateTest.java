@@ -63,6 +63,55 @@ class TransactionGateTest {
     }
 
     @Test
+    void anAnswerAdmitsOnlyTheEpochThatItIsAbout() {
+        TransactionCheck next = new TransactionCheck(7, (short) 2, reply -> {});
+        pass("given up");
+        gate.pass(next, NOBODY, error -> passed.add("next " + error));
+        gate.pass(next, NOBODY, error -> passed.add("behind it " + error));
+
+        gate.answered(asked.remove(), Errors.NONE);
+        assertThat(passed).containsExactly("given up NONE");
+        assertThat(asked).containsExactly(next);
+        assertThat(gate.admits(7, (short) 2, NOBODY)).isFalse();
+
+        gate.answered(asked.remove(), Errors.NONE);
+        assertThat(passed).containsExactly("given up NONE", "next NONE", "behind it NONE");
+    }
+
+    @Test
+    void aRefusalOfOneEpochDoesNotFenceTheNext() {
+        pass("given up");
+        gate.pass(new TransactionCheck(7, (short) 2, reply -> {}), NOBODY, error -> passed.add("next " + error));
+
+        gate.answered(asked.remove(), Errors.INVALID_PRODUCER_EPOCH);
+        gate.answered(asked.remove(), Errors.NONE);
+
+        assertThat(passed).containsExactly("given up INVALID_PRODUCER_EPOCH", "next NONE");
+    }
+
+    @Test
+    void ignoresTheAnswerToAQuestionOfAnEarlierLeadership() {
+        pass("before");
+        gate.refuse(Errors.NOT_LEADER_OR_FOLLOWER);
+        gate.pass(new TransactionCheck(7, (short) 1, reply -> {}), NOBODY, error -> passed.add("after " + error));
+
+        gate.answered(asked.remove(), Errors.NONE);
+
+        assertThat(passed).containsExactly("before NOT_LEADER_OR_FOLLOWER");
+    }
+
+    @Test
+    void asksNothingMoreWhenAnAppendEndsTheLeadership() {
+        gate.pass(CHECK, NOBODY, error -> gate.refuse(Errors.KAFKA_STORAGE_ERROR));
+        gate.pass(new TransactionCheck(7, (short) 2, reply -> {}), NOBODY, error -> passed.add("next " + error));
+
+        gate.answered(asked.remove(), Errors.NONE);
+
+        assertThat(passed).containsExactly("next KAFKA_STORAGE_ERROR");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
     void aMarkerEndsWhatWasVerified() {
         pass("first");
         gate.answered(asked.remove(), Errors.NONE);
