@@ -1,17 +1,17 @@
 package io.ottla.storage.producer;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import io.ottla.storage.append.Rejection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.append.AppendOrigin;
+import io.ottla.storage.append.Rejection;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Producers of which little is known: none of their batches, or only those that a coordinator wrote for them. */
 class ProducerStatesTest {
