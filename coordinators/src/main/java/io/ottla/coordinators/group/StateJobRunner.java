@@ -37,17 +37,18 @@ public final class StateJobRunner implements WarningSource {
             return;
         }
         states.callAll(job.requests())
-                .handle((answers, failure) -> failure == null ? firstError(answers) : Errors.COORDINATOR_NOT_AVAILABLE)
+                .handle((answers, failure) ->
+                        failure == null ? firstError(job, answers) : Errors.COORDINATOR_NOT_AVAILABLE)
                 .thenAccept(error -> {
                     note(job.groupId(), error);
                     group.accept(new ShareGroupCommand.JobEnded(job, error));
                 });
     }
 
-    private static Errors firstError(List<StateAnswer> answers) {
+    private static Errors firstError(StateJob job, List<StateAnswer> answers) {
         return answers.stream()
                 .map(StateAnswer::error)
-                .filter(error -> error != Errors.NONE)
+                .filter(error -> !job.isDoneBy(error))
                 .findFirst()
                 .orElse(Errors.NONE);
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.integration.rest.RestClient.Answer;
 import io.ottla.testkit.OttlaCluster;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -30,10 +31,12 @@ final class QueueCalls {
         this.name = topic.name();
         this.group = "/v3/clusters/" + admin.describeCluster().clusterId().get() + "/share-groups/" + name;
         this.records = group + "/topics/" + name + "/records";
-        List<AlterConfigOp> changes = new ArrayList<>(List.of(set("share.auto.offset.reset", "earliest")));
+        Map<String, String> values = new HashMap<>(Map.of("share.auto.offset.reset", "earliest"));
         for (int i = 0; i < settings.length; i += 2) {
-            changes.add(set(settings[i], settings[i + 1]));
+            values.put(settings[i], settings[i + 1]);
         }
+        List<AlterConfigOp> changes = new ArrayList<>();
+        values.forEach((setting, value) -> changes.add(set(setting, value)));
         admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, name), changes))
                 .all()
                 .get();

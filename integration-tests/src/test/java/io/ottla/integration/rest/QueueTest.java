@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -234,6 +235,39 @@ class QueueTest {
         QueueCalls again = queue("deleted", 1);
         again.produce("b");
         assertThat(delivery(again.leaseOne(1))).isEqualTo("b 1");
+    }
+
+    @Test
+    void addedPartitionsAndATopicMadeAnewSkipNoJob() throws Exception {
+        String[] latest = {LOCK_MS, "60000", "share.auto.offset.reset", "latest"};
+        QueueCalls queue = queue("grown", 1, latest);
+        await().atMost(PATIENCE).ignoreExceptions().until(() -> queue.pollNow(1).isEmpty() && lag(queue) == 0);
+
+        admin.createPartitions(Map.of(queue.name, NewPartitions.increaseTo(4)))
+                .all()
+                .get();
+        produce(queue, 40, 4);
+        workOff(queue, 40);
+
+        admin.deleteTopics(List.of(queue.name)).all().get();
+        await().atMost(PATIENCE)
+                .until(() -> queue.at(1).get(queue.records + "?timeout_ms=0").status() == 404);
+        QueueCalls anew = queue("grown", 2, latest);
+        produce(anew, 10, 2);
+        workOff(anew, 10);
+    }
+
+    private static void workOff(QueueCalls queue, int count) {
+        List<JsonNode> done = new ArrayList<>();
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            queue.at(1)
+                    .get(queue.records + "?timeout_ms=0&max_records=100")
+                    .json()
+                    .path("data")
+                    .forEach(done::add);
+            assertThat(done).hasSize(count);
+        });
+        assertThat(queue.acceptAll(1, done)).containsOnly(200);
     }
 
     /** Without their sockets: a port has 4,096 places for waiting calls. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   12 | group             epoch of the targets (tag 0: their time)
  *   13 | group | member    target
  *   14 | group | member    epoch | previous epoch | state | partitions
- *   15 | group             initializing | initialized | deleting
+ *   15 | group             initializing | initialized | deleting (tag 10000, Ottla's own: the first new partition by topic name)
  * </pre>
  */
 final class ShareRecordCodec {
@@ -44,6 +45,9 @@ final class ShareRecordCodec {
     private static final int STATES = 15;
     private static final int VERSION = 0;
     private static final int STABLE = 0;
+
+    /** Far above Kafka's tags. Readers that do not know it skip it. */
+    private static final int NEW_FROM_TAG = 10_000;
 
     private ShareRecordCodec() {}
 
@@ -73,7 +77,7 @@ final class ShareRecordCodec {
         } else if (record instanceof ShareRecord.Assigned member) {
             return value(member.value(), ShareRecordCodec::write);
         } else if (record instanceof ShareRecord.States states) {
-            return value(states.value(), ShareRecordCodec::write);
+            return states.value().map(ShareRecordCodec::value).orElse(null);
         } else if (record instanceof ShareRecord.GroupEpoch group) {
             return value(group.value(), (out, stamp) -> out.int32(stamp.epoch()).int64(stamp.mark()));
         }
@@ -103,7 +107,8 @@ final class ShareRecordCodec {
         write(out.int32(told.memberEpoch()).int32(told.previousEpoch()).int8(STABLE), told.partitions(), topic -> {});
     }
 
-    private static void write(FieldWriter out, StatePartitions states) {
+    private static byte[] value(StatePartitions states) {
+        FieldWriter out = new FieldWriter().int16(VERSION);
         Consumer<Uuid> name = topic -> out.compactString(states.names().getOrDefault(topic, ""));
         write(out, states.initializing(), name);
         write(out, states.initialized(), name);
@@ -111,6 +116,19 @@ final class ShareRecordCodec {
             out.uuid(topic);
             name.accept(topic);
         });
+        if (states.newFrom().isEmpty()) {
+            return out.unsignedVarint(0).toBytes();
+        }
+        FieldWriter field = new FieldWriter();
+        field.structs(
+                new TreeMap<>(states.newFrom()).entrySet(),
+                topic -> field.compactString(topic.getKey()).int32(topic.getValue()));
+        byte[] bytes = field.toBytes();
+        return out.unsignedVarint(1)
+                .unsignedVarint(NEW_FROM_TAG)
+                .unsignedVarint(bytes.length)
+                .raw(bytes)
+                .toBytes();
     }
 
     private static void write(FieldWriter out, PartitionSet partitions, Consumer<Uuid> afterId) {
@@ -181,7 +199,13 @@ final class ShareRecordCodec {
             name.accept(topic);
             return topic;
         });
-        return new StatePartitions(initializing, initialized, Set.copyOf(deleting), Map.copyOf(names));
+        Map<String, Integer> newFrom = new HashMap<>();
+        in.taggedFields(
+                NEW_FROM_TAG,
+                () -> in.structs(() -> Map.entry(in.compactString(), in.int32()))
+                        .forEach(topic -> newFrom.put(topic.getKey(), topic.getValue())));
+        return new StatePartitions(
+                initializing, initialized, Set.copyOf(deleting), Map.copyOf(names), Map.copyOf(newFrom));
     }
 
     private static PartitionSet partitions(FieldReader in, Consumer<Uuid> afterId) {

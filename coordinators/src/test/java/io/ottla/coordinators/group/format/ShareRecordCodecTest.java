@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.coordinator.group.generated.ShareGroupCurrentMemberAssignmentKey;
 import org.apache.kafka.coordinator.group.generated.ShareGroupCurrentMemberAssignmentValue;
 import org.apache.kafka.coordinator.group.generated.ShareGroupMemberMetadataKey;
@@ -106,7 +107,8 @@ class ShareRecordCodecTest {
                                 PartitionSet.of(Map.of(TOPIC, List.of(301))),
                                 PARTITIONS,
                                 Set.of(old),
-                                Map.of(TOPIC, "jobs", old, "old")))),
+                                Map.of(TOPIC, "jobs", old, "old"),
+                                Map.of()))),
                 15,
                 new ShareGroupStatePartitionMetadataKey().setGroupId(GROUP),
                 new ShareGroupStatePartitionMetadataValue()
@@ -115,6 +117,22 @@ class ShareRecordCodecTest {
                         .setDeletingTopics(List.of(new ShareGroupStatePartitionMetadataValue.TopicInfo()
                                 .setTopicId(old)
                                 .setTopicName("old"))));
+    }
+
+    @Test
+    void keepsTheNamesOfDeletedTopicsInAFieldThatOtherReadersSkip() {
+        var record = new ShareRecord.States(
+                GROUP,
+                Optional.of(new StatePartitions(
+                        PartitionSet.EMPTY, PARTITIONS, Set.of(), Map.of(TOPIC, "jobs"), Map.of("gone", 0))));
+        byte[] value = GroupRecordCodec.value(record);
+
+        var kafkas = new ShareGroupStatePartitionMetadataValue(
+                new ByteBufferAccessor(ByteBuffer.wrap(value).position(Short.BYTES)), (short) 0);
+
+        assertThat(kafkas.initializedTopics().get(0).partitions()).isEqualTo(NUMBERS);
+        assertThat(GroupRecordCodec.read(ByteBuffer.wrap(GroupRecordCodec.key(record)), ByteBuffer.wrap(value)))
+                .contains(record);
     }
 
     private static void check(ShareRecord record, int kind, ApiMessage kafkasKey, ApiMessage kafkasValue) {

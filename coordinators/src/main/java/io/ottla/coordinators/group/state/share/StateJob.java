@@ -29,6 +29,11 @@ public record StateJob(
         DELETE_GROUP
     }
 
+    /** Whether a request with this answer has done its part. A creation is fenced where the state exists already. */
+    public boolean isDoneBy(Errors answer) {
+        return answer == Errors.NONE || (kind == Kind.INITIALIZE && answer == Errors.FENCED_STATE_EPOCH);
+    }
+
     StateJob calledOff(Errors error) {
         return new StateJob(groupId, kind, partitions, List.of(), done, error);
     }

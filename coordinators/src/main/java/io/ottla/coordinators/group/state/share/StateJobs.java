@@ -65,8 +65,7 @@ public final class StateJobs {
         if (!states.deleting().isEmpty()) {
             delete(StateJob.Kind.DELETE, states, NOBODY, now, out);
         } else {
-            List<StateRequest> requests = requests(
-                    states.initializing(), id -> new StateRequest.Initialize(id, group.epoch(), StoredState.UNSET));
+            List<StateRequest> requests = requests(states.initializing(), this::creation);
             begin(
                     new StateJob(
                             group.id, StateJob.Kind.INITIALIZE, states.initializing(), requests, NOBODY, Errors.NONE),
@@ -74,6 +73,13 @@ public final class StateJobs {
                     out);
         }
         return out.build();
+    }
+
+    /** A new partition begins at 0 (KAFKA-20742), in an epoch so low that a repeated job replaces no state. */
+    private StateRequest creation(SharePartitionId id) {
+        return group.states.isNew(id.topicId(), id.partition())
+                ? new StateRequest.Initialize(id, StoredState.NONE.stateEpoch(), 0)
+                : new StateRequest.Initialize(id, group.epoch(), StoredState.UNSET);
     }
 
     /** Sets start offsets. Everything from there on is delivered again. The group is created if it does not exist. */
@@ -91,7 +97,7 @@ public final class StateJobs {
             requests.add(new StateRequest.Initialize(id, epoch, offset));
         });
         PartitionSet partitions = named.build();
-        group.write(group.states.wanting(partitions, topics()), out);
+        group.write(group.states.resetting(partitions, topics()), out);
         begin(new StateJob(group.id, StateJob.Kind.RESET, partitions, requests, reply, Errors.NONE), now, out);
         return out.build();
     }
@@ -175,7 +181,7 @@ public final class StateJobs {
         }
     }
 
-    /** Drops deleted topics from the group's record. The share coordinators delete their states by themselves. */
+    /** Keeps only the names of deleted topics in the group's record. The share coordinators delete their states by themselves. */
     public Outcome forgetDeletedTopics() {
         Outcome.Builder out = new Outcome.Builder();
         group.write(group.states.wanting(PartitionSet.EMPTY, topics()), out);

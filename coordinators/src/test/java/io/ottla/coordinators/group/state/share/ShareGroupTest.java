@@ -71,7 +71,7 @@ class ShareGroupTest {
         settle("a");
         topics = topics.with("jobs", 3);
         beat("a", 3);
-        assertThat(finishJob(Errors.NONE).requests()).containsExactly(initialize(2, 4, -1));
+        assertThat(finishJob(Errors.NONE).requests()).containsExactly(initialize(2, 0, 0));
         assertThat(beat("a", 3).assignment()).as("within the interval").isEmpty();
         nowMs += 1_000;
         assertThat(beat("a", 3).assignment().orElseThrow().size()).isEqualTo(3);
@@ -79,7 +79,74 @@ class ShareGroupTest {
         topics = topics.without("jobs");
 
         assertThat(beat("a", 4).assignment()).contains(PartitionSet.EMPTY);
-        assertThat(group.states).isEqualTo(StatePartitions.NONE);
+        assertThat(group.states.names()).isEmpty();
+    }
+
+    @Test
+    void partitionsThatWereAddedToAnIdleQueueBeginAtTheirFirstRecord() {
+        settle("a");
+        beat("a", ShareHeartbeat.LEAVE);
+        topics = topics.with("jobs", 4);
+        reset(3);
+        join("b");
+
+        takeOver();
+
+        assertThat(finishJob(Errors.NONE).requests()).containsExactly(initialize(2, 0, 0));
+    }
+
+    @Test
+    void theResetPolicyDecidesForOldPartitionsThatAFirstResetHasLeftOut() {
+        reset(0);
+        topics = topics.with("jobs", 3);
+        join("a");
+
+        assertThat(finishJob(Errors.NONE).requests()).containsExactly(initialize(1, 3, -1), initialize(2, 0, 0));
+        assertThat(group.states.newFrom()).isEmpty();
+    }
+
+    @Test
+    void aTopicThatIsMadeAnewBeginsAtItsFirstRecord() {
+        settle("a");
+        beat("a", ShareHeartbeat.LEAVE);
+        topics = topics.without("jobs");
+        commit(jobs.forgetDeletedTopics());
+        takeOver();
+        topics = topics.with("jobs", 2);
+
+        join("b");
+
+        assertThat(finishJob(Errors.NONE).requests()).containsExactly(initialize(0, 0, 0), initialize(1, 0, 0));
+        assertThat(group.states.newFrom()).isEmpty();
+    }
+
+    @Test
+    void deletingItsOffsetsLeavesATopicThatWasMadeAnewToTheResetPolicy() {
+        settle("a");
+        beat("a", ShareHeartbeat.LEAVE);
+        topics = topics.without("jobs");
+        commit(jobs.forgetDeletedTopics());
+        topics = topics.with("jobs", 1);
+        commit(jobs.deleteTopics(Set.of(JOBS), replies::add, now()));
+        finishJob(Errors.NONE);
+
+        join("b");
+
+        assertThat(finishJob(Errors.NONE).requests()).containsExactly(initialize(0, 5, -1));
+    }
+
+    @Test
+    void remembersABoundedNumberOfDeletedTopicsAndAlwaysTheLatest() {
+        for (int i = StatePartitions.MAX_REMEMBERED + 10; i >= 0; i--) {
+            topics = TestTopics.EMPTY.with("t" + i, 1);
+            commit(jobs.reset(
+                    Map.of(new SharePartitionId("workers", TestTopics.id("t" + i), 0), 0L), replies::add, now()));
+            finishJob(Errors.NONE);
+        }
+
+        assertThat(group.states.newFrom())
+                .hasSize(StatePartitions.MAX_REMEMBERED)
+                .containsKey("t1");
     }
 
     @Test
@@ -164,6 +231,11 @@ class ShareGroupTest {
 
     private static StateRequest initialize(int partition, int epoch, long offset) {
         return new StateRequest.Initialize(new SharePartitionId("workers", JOBS, partition), epoch, offset);
+    }
+
+    private void reset(int partition) {
+        commit(jobs.reset(Map.of(new SharePartitionId("workers", JOBS, partition), 7L), replies::add, now()));
+        finishJob(Errors.NONE);
     }
 
     private void settle(String member) {
