@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Queues over HTTP, on three nodes. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -185,6 +188,51 @@ class QueueTest {
             queue.produce("e");
             assertThat(delivery(socket.next())).isEqualTo("e 1");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"text/event-stream, 1", "application/x-ndjson, 10", "socket, 3"})
+    void aStreamEndsWhenOneOfItsLeasesExpires(String kind, int maxRecords) throws Exception {
+        QueueCalls queue = queue("hung" + maxRecords, 1, LOCK_MS, "1000");
+        queue.produce("a", "b", "c");
+        String url = nodes.httpUrl(1) + queue.records + "?max_records=" + maxRecords;
+
+        if (kind.equals("socket")) {
+            try (SocketClient socket = SocketClient.open(url)) {
+                assertEndsBeforeASecondDelivery(socket::next);
+            }
+        } else {
+            try (StreamClient stream = StreamClient.open(url, "Accept", kind)) {
+                assertEndsBeforeASecondDelivery(stream::next);
+                assertThat(stream.next()).isNull();
+            }
+        }
+
+        assertThat(queue.lease(2, "").get(0).path("delivery_count").asInt()).isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void aNamedMembersStreamEndsWhenItsLocksExpire() throws Exception {
+        QueueCalls queue = queue("hung", 1, LOCK_MS, "1000");
+        queue.produce("a");
+        queue.at(1).post(queue.group + "/members", json("{'member_name':'me','topics':['hung']}"));
+
+        try (StreamClient events = StreamClient.open(
+                nodes.httpUrl(1) + queue.group + "/members/me/records", "Accept", "text/event-stream")) {
+            assertEndsBeforeASecondDelivery(events::next);
+        }
+
+        assertThat(delivery(queue.leaseOne(2))).isEqualTo("a 2");
+    }
+
+    private static void assertEndsBeforeASecondDelivery(Supplier<JsonNode> stream) {
+        JsonNode next = stream.get();
+        assertThat(delivery(next)).isEqualTo("a 1");
+        for (; !next.has("error_code"); next = stream.get()) {
+            assertThat(next.path("delivery_count").asInt()).isEqualTo(1);
+        }
+        assertThat(next.path("error_code").asInt()).isEqualTo(40903);
+        assertThat(next.path("message").asText()).contains("expired", "open a new stream");
     }
 
     @Test

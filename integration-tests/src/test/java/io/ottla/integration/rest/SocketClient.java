@@ -50,7 +50,9 @@ final class SocketClient implements AutoCloseable {
 
     @Override
     public void close() {
-        socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
+        socket.sendClose(WebSocket.NORMAL_CLOSURE, "")
+                .exceptionally(closedByTheNode -> null)
+                .join();
     }
 
     private final class Collecting implements WebSocket.Listener {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,6 +45,7 @@ public final class ShareMember implements GroupClient {
     private @Nullable ShareConsumer<byte[], byte[]> consumer;
     private long acquiredNanos;
     private long acquisition;
+    private long expiredAcquisition;
     private CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
     ShareMember(RestSettings settings, MemberDescriptor descriptor, ReadMemory memory) {
@@ -81,6 +83,7 @@ public final class ShareMember implements GroupClient {
      * @param maxRecords never more than these
      */
     public List<ConsumerRecord<byte[], byte[]>> read(Duration wait, int maxRecords) {
+        giveBackWhatIsLocked();
         acquire(wait);
         return give(maxRecords);
     }
@@ -91,10 +94,15 @@ public final class ShareMember implements GroupClient {
      * @param seen the acquisition that the reader has seen last; 0 for none
      * @param wait how long to wait for them
      * @param maxRecords never more than these
+     * @return empty if the locks of what the reader has seen have expired; its client may hang, and must get no more (G5)
      */
-    public Holding readBehind(long seen, Duration wait, long maxRecords) {
+    public Optional<Holding> readBehind(long seen, Duration wait, long maxRecords) {
+        giveBackWhatIsLocked();
+        if (seen > 0 && expiredAcquisition >= seen) {
+            return Optional.empty();
+        }
         acquire(wait);
-        return new Holding(acquisition, acquisition > seen ? give(maxRecords) : List.of(), settled);
+        return Optional.of(new Holding(acquisition, acquisition > seen ? give(maxRecords) : List.of(), settled));
     }
 
     /**
@@ -147,7 +155,6 @@ public final class ShareMember implements GroupClient {
     }
 
     private void acquire(Duration wait) {
-        giveBackWhatIsLocked();
         if (held.isEmpty() && !memory.tryHold(0)) {
             LockSupport.parkNanos(wait.toNanos());
         } else if (held.isEmpty()) {
@@ -187,6 +194,7 @@ public final class ShareMember implements GroupClient {
                 && System.nanoTime() - acquiredNanos
                         > Duration.ofMillis(lockMillis).toNanos()) {
             held.values().forEach(record -> consumer().acknowledge(record, AcknowledgeType.RELEASE));
+            expiredAcquisition = acquisition;
             letGo();
             commit();
         }

@@ -65,6 +65,11 @@ final class Fetched implements AutoCloseable {
         return ahead != null;
     }
 
+    /** Where the next record is. Only after {@link #hasNext}. */
+    Place nextPlace() {
+        return place(Objects.requireNonNull(ahead));
+    }
+
     /** Only after {@link #hasNext}. */
     ConsumerRecord<byte[], byte[]> next() {
         ConsumerRecord<byte[], byte[]> record = Objects.requireNonNull(ahead);

@@ -109,6 +109,7 @@ final class Fetches {
     private long giveOut(LeaderSession session) {
         long bytes = 0;
         while (bytes < ENOUGH_BYTES && session.fetched().hasNext()) {
+            expireEarlierLease(session.fetched());
             List<Take> next = takes.next(1, 1);
             if (next.isEmpty()) {
                 break;
@@ -126,6 +127,10 @@ final class Fetches {
         List<ConsumerRecord<byte[], byte[]>> given = new ArrayList<>();
         long bytes = 0;
         for (int left = take.wanted(); left > 0 && bytes < ENOUGH_BYTES && fetched.hasNext(); left--) {
+            expireEarlierLease(fetched);
+            if (take.worker.silent) {
+                break;
+            }
             ConsumerRecord<byte[], byte[]> record = fetched.next();
             take.worker.leases++;
             Lease lease = member.leases()
@@ -137,6 +142,14 @@ final class Fetches {
         take.worker.holds(2 * bytes);
         take.result.complete(given);
         return bytes;
+    }
+
+    /**
+     * The leader's lock begins and ends a little before the lease, so a record can come again while its lease seems to run. A record that
+     * comes in the first half of its lease has lost the lock in another way, as by a new leader epoch.
+     */
+    private void expireEarlierLease(Fetched fetched) {
+        member.leases().expire(fetched.nextPlace(), MemberContext.nowMs() + fetched.lockMs / 2);
     }
 
     /** Gives back the records that no worker has taken. The end of a session would cost each a delivery. */

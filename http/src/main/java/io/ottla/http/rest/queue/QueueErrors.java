@@ -10,7 +10,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** The errors of calls to queues. */
-final class QueueErrors {
+public final class QueueErrors {
     static final int BAD_RECEIPT = 40010;
     static final int UNAVAILABLE = 50302;
     static final int TOO_MANY = 42901;
@@ -28,6 +28,14 @@ final class QueueErrors {
 
     static HttpError noLease() {
         return leaseOver("it has expired, its receipt was used, or its node or its partition's leader has changed");
+    }
+
+    /** The last element of a stream whose worker has let a lease expire. */
+    public static HttpError silentStream() {
+        return HttpError.coded(
+                LEASE_OVER,
+                "The stream has ended, because one of its leases expired without an acknowledgement; open a new stream, and"
+                        + " acknowledge within share.record.lock.duration.ms");
     }
 
     static HttpError notRenewed(String why) {

@@ -33,8 +33,9 @@ final class QueueMember implements Runnable {
     private final ReadMemory memory;
     private final Consumer<QueueMember> whenEnded;
     private final Takes takes = new Takes();
-    private final Leases<MemberContext.Holder> leases =
-            new Leases<>(holder -> takes.leaseEnded(holder.worker(), MemberContext.nowMs()));
+    private final Leases<MemberContext.Holder> leases = new Leases<>(
+            holder -> takes.leaseExpired(holder.worker()),
+            holder -> takes.leaseEnded(holder.worker(), MemberContext.nowMs()));
 
     /** Guarded by this, as are the next two. */
     private final List<Runnable> inbox = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.ottla.http.rest.queue;
 
+import io.ottla.limits.RateLimitedLog;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,20 +10,41 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /** The takes of one member that no fetch is running for, oldest first. The limit on open streams bounds them. */
 final class Takes {
+    private static final RateLimitedLog silentStreams = new RateLimitedLog(LoggerFactory.getLogger(Takes.class)::warn);
+
     private final Deque<Take> waiting = new ArrayDeque<>();
     private final List<Take> joining = new ArrayList<>();
 
     /** A worker that holds all the leases it may waits aside, until one of them ends. */
     void add(Take take, long nowMs) {
         take.begin(nowMs);
-        if (take.worker.room() == 0) {
+        if (take.worker.silent) {
+            take.result.completeExceptionally(QueueErrors.silentStream());
+        } else if (take.worker.room() == 0) {
             take.worker.parked = take;
         } else {
             (take.wanted() == 0 ? joining : waiting).add(take);
         }
+    }
+
+    /** Ends the worker's stream. Otherwise the stream of a hung worker would use up the deliveries of one record after another. */
+    void leaseExpired(Worker worker) {
+        if (worker.silent || worker.isClosed()) {
+            return;
+        }
+        worker.silent = true;
+        silentStreams.warn(
+                System.nanoTime(),
+                "a worker of share group " + worker.queue.group() + " let a lease on topic " + worker.queue.topic()
+                        + " expire; its stream is ended");
+        List<Take> own =
+                waiting.stream().filter(take -> take.worker.equals(worker)).toList();
+        waiting.removeAll(own);
+        own.forEach(take -> take.result.completeExceptionally(QueueErrors.silentStream()));
     }
 
     void leaseEnded(Worker worker, long nowMs) {
@@ -59,7 +81,12 @@ final class Takes {
     /** Takes for which a fetch has brought nothing keep their turn. */
     void putBack(List<Take> takes) {
         for (int i = takes.size() - 1; i >= 0; i--) {
-            waiting.addFirst(takes.get(i));
+            Take take = takes.get(i);
+            if (take.worker.silent) {
+                take.result.completeExceptionally(QueueErrors.silentStream());
+            } else {
+                waiting.addFirst(take);
+            }
         }
     }
 

@@ -13,8 +13,11 @@ public final class Worker implements AutoCloseable {
     private final ReadMemory.Account unsent;
     private volatile boolean closed;
 
-    /** Only the thread of the worker's member uses these two. */
+    /** Only the thread of the worker's member uses these three. */
     int leases;
+
+    /** It has let a lease expire. It may hang, so it gets no more records (G5). */
+    boolean silent;
 
     @Nullable
     Take parked;

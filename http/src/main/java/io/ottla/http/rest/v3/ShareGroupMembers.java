@@ -17,6 +17,7 @@ import io.ottla.http.rest.member.ShareMember.Place;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
 import io.ottla.http.rest.member.state.MemberSettings;
+import io.ottla.http.rest.queue.QueueErrors;
 import io.ottla.http.rest.stream.StreamAnswer;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
@@ -127,8 +128,7 @@ final class ShareGroupMembers {
                     id(call),
                     ShareMember.class,
                     (member, receipt) -> StreamAnswer.isWanted(call)
-                            ? StreamAnswer.of(
-                                    call, Optional.empty(), format, records(call, id(call), StreamAnswer.limit(call)))
+                            ? StreamAnswer.explained(call, format, records(call, id(call), StreamAnswer.limit(call)))
                             : RecordPage.response("KafkaRecord", self, format, member.read(wait, most)));
         });
     }
@@ -144,7 +144,8 @@ final class ShareGroupMembers {
                                         call,
                                         id,
                                         ShareMember.class,
-                                        member -> member.readBehind(stage.seen(), STREAM_WAIT, stage.left()))
+                                        member -> member.readBehind(stage.seen(), STREAM_WAIT, stage.left())
+                                                .orElseThrow(QueueErrors::silentStream))
                                 .thenCompose(read -> whenThereMayBeMore(stage.seen(), read))
                                 .thenApply(read ->
                                         read.map(holding -> Pair.create(stage.after(holding), holding.records()))))

@@ -13,7 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 class VerdictsTest {
-    private final Leases<MemberContext.Holder> leases = new Leases<>(holder -> {});
+    private final Leases<MemberContext.Holder> leases = new Leases<>(holder -> {}, holder -> {});
     private final Verdicts verdicts =
             new Verdicts(new MemberContext(new QueueId("User:a", "g", "t"), "m", null, leases, refusal -> {}));
 

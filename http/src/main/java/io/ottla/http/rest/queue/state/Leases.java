@@ -15,6 +15,7 @@ public final class Leases<H> {
     /** In the order of their last grant or renewal, which is about the order of their ends. */
     private final Map<Place, Running<H>> running = new LinkedHashMap<>();
 
+    private final Consumer<H> expired;
     private final Consumer<H> ended;
     private long lastSerial;
 
@@ -26,8 +27,9 @@ public final class Leases<H> {
 
     private record Running<T>(Lease lease, T holder, long untilMs) {}
 
-    /** {@code ended} is told once of each lease that ends, for whatever reason. */
-    public Leases(Consumer<H> ended) {
+    /** {@code ended} is told once of each lease that ends, for whatever reason. If its time ran out, {@code expired} is told first. */
+    public Leases(Consumer<H> expired, Consumer<H> ended) {
+        this.expired = expired;
         this.ended = ended;
     }
 
@@ -77,9 +79,17 @@ public final class Leases<H> {
     public void expire(long nowMs) {
         running.values().stream()
                 .takeWhile(one -> one.untilMs() <= nowMs)
-                .map(Running::lease)
                 .toList()
-                .forEach(this::end);
+                .forEach(one -> expire(one.lease().place(), nowMs));
+    }
+
+    /** Ends the lease of this record if it runs no longer than until this time. */
+    public void expire(Place place, long byMs) {
+        Running<H> found = running.get(place);
+        if (found != null && found.untilMs() <= byMs) {
+            expired.accept(found.holder());
+            remove(place);
+        }
     }
 
     /** Whether no lease runs. */
