@@ -40,6 +40,7 @@ public final class ShareSession {
     private @Nullable ShareFetch pending;
     private Runnable whenEnded = () -> {};
     private int epoch = OPEN;
+    private long fetches;
     private long fetchedAtMs = Uptime.ms();
     private boolean ended;
 
@@ -73,14 +74,14 @@ public final class ShareSession {
         return Errors.NONE;
     }
 
-    /** Changes the partitions that the member fetches from, and returns them. Each request has another one first. */
+    /** Changes the partitions that the member fetches from, and returns them. Each fetch has the next one first; acknowledgements take no turn. */
     public synchronized List<SharePartitionId> update(
             Collection<SharePartitionId> added, Collection<SharePartitionId> forgotten) {
         fetched.addAll(added);
         forgotten.forEach(fetched::remove);
         dropEnded();
         List<SharePartitionId> inTurn = new ArrayList<>(fetched);
-        Collections.rotate(inTurn, 1 - epoch);
+        Collections.rotate(inTurn, (int) -(fetches % Math.max(1, inTurn.size())));
         return inTurn;
     }
 
@@ -117,9 +118,12 @@ public final class ShareSession {
         return fetchedAtMs - beforeMs > PAUSE_MS;
     }
 
-    /** Notes the request's fetch, which the next request or the end of the session finishes. */
-    public synchronized void await(ShareFetch fetch) {
+    /** Notes the request's fetch, which the next request or the end of the session finishes. One that visits no partition takes no turn. */
+    public synchronized void await(ShareFetch fetch, boolean takesTurn) {
         pending = fetch;
+        if (takesTurn) {
+            fetches++;
+        }
     }
 
     /** How long the member holds what it acquires or renews now. */

@@ -17,6 +17,7 @@ import io.ottla.testkit.OttlaCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queues over HTTP, on three nodes. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -163,6 +165,25 @@ class QueueTest {
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(0, 60).mapToObj(i -> "r" + i + " 1").toList());
         assertThat(queue.acceptAll(1, all)).hasSize(60).containsOnly(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4, 12})
+    void aWorkerThatLeasesAndAcceptsInTurnIsServedFromEveryPartition(int partitions) throws Exception {
+        Map<Integer, List<Integer>> onOneLeader = new HashMap<>();
+        IntStream.range(0, partitions).forEach(number -> onOneLeader.put(number, List.of(1)));
+        QueueCalls queue = new QueueCalls(nodes, admin, new NewTopic("fair" + partitions, onOneLeader));
+        produce(queue, 50 * partitions, partitions);
+        queue.settle(1, queue.leaseOne(1), "accept");
+
+        Set<Integer> served = new TreeSet<>();
+        for (int i = 0; i < 3 * partitions; i++) {
+            JsonNode job = queue.leaseOne(1);
+            served.add(job.path("partition_id").asInt());
+            queue.settle(1, job, "accept");
+        }
+
+        assertThat(served).hasSize(partitions);
     }
 
     @Test

@@ -158,7 +158,7 @@ final class ShareFetchExchange {
         if (!unconfirmed.isEmpty()) {
             timers.add(context.connection().schedule(fetch::start, LOAD_PATIENCE_MS));
         }
-        session.await(fetch);
+        session.await(fetch, !targets.isEmpty());
         Countdown confirmed = new Countdown(unconfirmed.size(), fetch::start);
         unconfirmed.forEach(handle -> handle.confirm(receipt -> confirmed.came()));
     }

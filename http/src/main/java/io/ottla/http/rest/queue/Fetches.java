@@ -6,6 +6,7 @@ import io.ottla.http.rest.queue.state.Leases.Lease;
 import io.ottla.http.rest.queue.state.Pace;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -74,10 +75,11 @@ final class Fetches {
     /** A leader that had records gets its share of the takes. Another gets one take, which finds out whether it has some now. */
     void fetch(long nowMs) {
         sessions.values().forEach(this::giveOut);
-        List<LeaderSession> due = sessions.values().stream()
-                .filter(session -> session.canFetch(nowMs))
-                .sorted(Comparator.comparingLong(session -> session.pace.dueMs()))
-                .toList();
+        List<LeaderSession> due = new ArrayList<>(sessions.values());
+        due.removeIf(session -> !session.canFetch(nowMs));
+        // Leaders that are equally due, as all are for a new member, come in no fixed order.
+        Collections.shuffle(due);
+        due.sort(Comparator.comparingLong(session -> session.pace.dueMs()));
         for (int i = 0; i < due.size() && takes.size() > 0; i++) {
             LeaderSession session = due.get(i);
             boolean flowing = session.pace.isFlowing();

@@ -3,6 +3,8 @@ package io.ottla.http.rest.queue;
 import io.ottla.clients.BrokerConnection;
 import io.ottla.http.rest.queue.state.Pace;
 import io.ottla.web.endpoint.HttpError;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.KafkaException;
@@ -137,7 +139,10 @@ final class LeaderSession {
     private ShareFetchRequestData naming(Set<Integer> partitions) {
         var request = new ShareFetchRequestData();
         var added = new ShareFetchRequestData.FetchTopic().setTopicId(topicId);
-        partitions.stream()
+        // A leader begins with the first partition named, and the session of a seldom worker may end after one fetch.
+        List<Integer> shuffled = new ArrayList<>(partitions);
+        Collections.shuffle(shuffled);
+        shuffled.stream()
                 .filter(partition -> !told.contains(partition))
                 .forEach(partition -> added.partitions()
                         .add(new ShareFetchRequestData.FetchPartition().setPartitionIndex(partition)));
