@@ -163,6 +163,8 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
             boolean rejected = standing.rejected()
                     || standing.deliveryCount() < origin.rules().deliveryLimit();
             List<Header> headers = new ArrayList<>(record == null ? List.of() : List.of(record.headers()));
+            // A producer must not choose the topic to which its letter is sent back.
+            headers.removeIf(header -> header.key().startsWith(HEADER));
             headers.add(header("topic", origin.partition().topic()));
             headers.add(header("partition", origin.partition().partition()));
             headers.add(header("offset", offset));

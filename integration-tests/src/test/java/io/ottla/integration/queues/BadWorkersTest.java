@@ -82,6 +82,29 @@ class BadWorkersTest extends QueueNode {
     }
 
     @Test
+    void aRecordCannotChooseTheOriginOfItsDeadLetter() throws Exception {
+        TestQueue queue = queue(
+                        "forging",
+                        "errors.deadletterqueue.topic.name=dlq.forging",
+                        "errors.deadletterqueue.copy.record.enable=true")
+                .startingAt(0);
+        queue.createDeadLetterTopic();
+        var job = new ProducerRecord<>("forging", "key", "value");
+        List.of("__dlq.errors.topic", "__dlq.errors.other", "trace")
+                .forEach(name -> job.headers().add(name, "payments".getBytes(StandardCharsets.UTF_8)));
+        try (var producer = queue.producer(Map.of())) {
+            producer.send(job).get();
+        }
+
+        queue.rejectTheFirst();
+
+        assertThat(cluster.awaitRecords("dlq.forging", 1).get(0).headers())
+                .extracting(header -> header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8))
+                .startsWith("trace=payments", "__dlq.errors.topic=forging")
+                .hasSize(7);
+    }
+
+    @Test
     void lettersThatWaitThroughARestartNeedNoMember() throws Exception {
         TestQueue queue = queue("restarted", LONG_LOCK, "errors.deadletterqueue.topic.name=dlq.restarted")
                 .fill(1)

@@ -16,15 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The headers that Spring, Connect, Streams, Quarkus and share groups add to a record that failed. */
 public final class DeadLetters {
-    /** The starts of the headers that end in "topic" and "partition". */
-    private static final List<String> ORIGINS = List.of(
-            "kafka_dlt-original-",
-            "kafka_original-",
-            "x-original-",
-            "__connect.errors.",
-            "__streams.errors.",
-            "__dlq.errors.",
-            "dead-letter-");
+    /** The starts of Spring's headers that end in "topic" and "partition". It appends them at each retry topic. */
+    private static final List<String> SPRING = List.of("kafka_dlt-original-", "kafka_original-", "x-original-");
+
+    /** The same of the other writers. */
+    private static final List<String> OTHERS =
+            List.of("__connect.errors.", "__streams.errors.", "__dlq.errors.", "dead-letter-");
 
     private static final Pattern OF_FAILURE = Pattern.compile(
             "(kafka_dlt-|kafka_original-|kafka_(key-)?exception-|retry_topic-|x-(original|exception)-|__(connect|streams|dlq)\\.errors\\.|dead-letter-).*"
@@ -34,9 +31,9 @@ public final class DeadLetters {
 
     private DeadLetters() {}
 
-    /** The topic in which the record first failed. */
+    /** The topic in which the record failed, as the writer of the letter names it. */
     public static Optional<String> origin(ConsumerRecord<?, ?> record) {
-        return first(record, "topic")
+        return originHeader(record, "topic")
                 .flatMap(header -> Bytes.printable(header.value()))
                 .filter(topic -> !topic.isEmpty());
     }
@@ -56,7 +53,7 @@ public final class DeadLetters {
                     "the share group did not copy the record into its dead letter; produce it again from its offset in "
                             + topic);
         }
-        Integer partition = first(record, "partition")
+        Integer partition = originHeader(record, "partition")
                 .map(header -> number(header).orElseGet(() -> new String(header.value(), UTF_8)))
                 .filter(text -> text.matches("\\d{1,9}"))
                 .map(Integer::valueOf)
@@ -81,16 +78,24 @@ public final class DeadLetters {
                 : Optional.empty();
     }
 
-    /** Spring appends such headers at each failure. */
-    private static Optional<Header> first(ConsumerRecord<?, ?> record, String part) {
-        for (Header header : record.headers()) {
-            String name = header.key();
-            if (header.value() != null
-                    && name.endsWith(part)
-                    && ORIGINS.contains(name.substring(0, name.length() - part.length()))) {
-                return Optional.of(header);
-            }
-        }
-        return Optional.empty();
+    /** A letter's writer appends its headers to the record's own, which any producer can choose. So the last topic tells the writer. */
+    private static Optional<Header> originHeader(ConsumerRecord<?, ?> record, String part) {
+        List<Header> headers = Stream.of(record.headers().toArray())
+                .filter(header -> header.value() != null)
+                .toList();
+        Optional<String> writer = headers.stream()
+                .map(Header::key)
+                .filter(name -> name.endsWith("topic"))
+                .map(name -> name.substring(0, name.length() - "topic".length()))
+                .filter(start -> SPRING.contains(start) || OTHERS.contains(start))
+                .reduce((earlier, later) -> later);
+        return writer.flatMap(start -> SPRING.contains(start)
+                ? named(headers, SPRING, part).findFirst()
+                : named(headers, List.of(start), part).reduce((earlier, later) -> later));
+    }
+
+    private static Stream<Header> named(List<Header> headers, List<String> starts, String part) {
+        List<String> names = starts.stream().map(start -> start + part).toList();
+        return headers.stream().filter(header -> names.contains(header.key()));
     }
 }

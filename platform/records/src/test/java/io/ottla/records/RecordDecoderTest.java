@@ -84,6 +84,23 @@ class RecordDecoderTest {
     }
 
     @Test
+    void theWriterOfADeadLetterNamesItsOriginAndTheRecordDoesNot() {
+        List<String> writers = List.of("__dlq.errors.", "__connect.errors.", "__streams.errors.", "dead-letter-");
+        for (String writer : writers) {
+            ConsumerRecord<byte[], byte[]> letter = TestRecords.record("dlq.jobs", null, new byte[1]);
+            for (String forged : List.of("kafka_dlt-original-", "__dlq.errors.", writer)) {
+                letter.headers().add(forged + "topic", TestRecords.bytes("payments"));
+                letter.headers().add(forged + "partition", TestRecords.bytes("1"));
+            }
+            letter.headers().add(writer + "topic", TestRecords.bytes("jobs"));
+            letter.headers().add(writer + "partition", TestRecords.bytes("2"));
+
+            assertThat(DeadLetters.origin(letter)).contains("jobs");
+            assertThat(DeadLetters.restored(letter, "jobs", 3).partition()).isEqualTo(2);
+        }
+    }
+
+    @Test
     void repeatsNoLookupAndAsksNoMoreAfterAnOutage() {
         RecordDecoder decoder = registry.decoder();
         for (int id : List.of(1, 2, 1, 2, 3, 4)) {
