@@ -44,8 +44,8 @@ record ClusterRestore(TierContext context, String from, Optional<String> topic, 
 
     @Override
     public void run(Job job, ObjectStore store, Keys keys) throws IOException {
-        TopicRestore topics = new TopicRestore(context, job);
-        Restorer restorer = topics.restorer(store);
+        TopicRestore topics = new TopicRestore(context, job, store);
+        Restorer restorer = topics.restorer(topic.isEmpty());
         if (!restorer.clusters().contains(from)) {
             job.fail("cluster", from, "the store has no such cluster; 'ottla tier restore' lists those that it has");
             return;

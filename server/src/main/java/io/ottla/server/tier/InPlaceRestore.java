@@ -23,8 +23,8 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
 
     @Override
     public void run(Job job, ObjectStore store, Keys keys) throws IOException {
-        TopicRestore topics = new TopicRestore(context, job);
-        Restorer restorer = topics.restorer(store);
+        TopicRestore topics = new TopicRestore(context, job, store);
+        Restorer restorer = topics.restorer(topic.isEmpty());
         Set<TopicPartition> refusing = statuses.collect(topic).join().partitions().stream()
                 .filter(row -> Blockage.Reason.AHEAD.label().equals(row.blocked()))
                 .map(row -> new TopicPartition(row.topic(), row.partition()))
@@ -54,7 +54,9 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
         List<FoundTopic> forgotten = restorer.topics(
                 restorer.unknownFolders(keys, () -> context.image().tiers()),
                 name -> topic.map(name::equals).orElse(true));
-        forgotten.forEach(one -> topics.restore(one, true));
+        for (FoundTopic one : forgotten) {
+            topics.restore(one, true);
+        }
         if (job.hasChanges()) {
             job.note(
                     "cluster",
@@ -80,6 +82,10 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
                 topics.notes(id.topic(), found);
             }
             return leaderRefuses;
+        }
+        if (found.state() == FoundPartition.State.INCOMPLETE) {
+            topics.notes(id.topic(), found);
+            return true;
         }
         TierChange change = new TierChange.Adopt(
                 id.topicId(), id.partition(), here.version(), found.pointer(), found.highestEpoch());

@@ -12,28 +12,39 @@ import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Restorer;
 import io.ottla.tier.store.ObjectStore;
+import java.io.IOException;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Creates topics from what the store has of them. Blocks. */
-record TopicRestore(TierContext context, Job job) {
+record TopicRestore(TierContext context, Job job, ObjectStore store) {
 
-    /** A restorer that tells the job what it sees. */
-    Restorer restorer(ObjectStore store) {
+    /** A restorer that tells the job what it sees. A folder without a manifest has no name, so it fails only a restore of all topics. */
+    Restorer restorer(boolean ofAllTopics) {
         return new Restorer(
                 store,
                 found -> {
                     job.sawPartition();
                     return found.outline();
                 },
-                (folder, why) -> job.skip("folder", folder, why));
+                (folder, why) -> job.skip("folder", folder, why),
+                (folder, why) -> job.add(
+                        ofAllTopics ? JobReport.Outcome.FAILED : JobReport.Outcome.SKIPPED, "folder", folder, why));
     }
 
     /** Whether the cluster has the topic's records afterwards, or would have them. */
-    boolean restore(FoundTopic topic, boolean takeOver) {
+    boolean restore(FoundTopic topic, boolean takeOver) throws IOException {
         Optional<TopicImage> existing = context.image().topics().topic(topic.name());
         if (existing.isPresent()) {
             return acceptExisting(topic, existing.get(), takeOver);
+        }
+        if (!topic.incomplete().isEmpty()) {
+            topic.incomplete().forEach(one -> notes(topic.name(), one));
+            job.fail("topic", topic.name(), "it is not created, because it would lack records that the store has");
+            return false;
+        }
+        if (job.executes && takeOver) {
+            topic.markTakenOver(store);
         }
         MetadataImage image = context.image();
         int wanted = topic.newest().topic().replicationFactor();
@@ -60,7 +71,14 @@ record TopicRestore(TierContext context, Job job) {
     }
 
     void notes(String topic, FoundPartition found) {
-        found.notes().forEach(note -> job.note("partition", topic + "-" + found.partition(), note));
+        String name = topic + "-" + found.partition();
+        boolean whole = found.state() == FoundPartition.State.WHOLE;
+        found.notes()
+                .forEach(note ->
+                        job.add(whole ? JobReport.Outcome.NOTE : JobReport.Outcome.FAILED, "partition", name, note));
+        if (found.state() == FoundPartition.State.DAMAGED) {
+            job.fail("partition", name, "reading the damaged offsets fails until their objects are back in the store");
+        }
     }
 
     private boolean acceptExisting(FoundTopic topic, TopicImage existing, boolean takeOver) {

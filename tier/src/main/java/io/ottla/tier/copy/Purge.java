@@ -1,6 +1,8 @@
 package io.ottla.tier.copy;
 
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.format.TakeOver;
+import io.ottla.tier.read.Indexes;
 import io.ottla.tier.store.Content;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
@@ -11,11 +13,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Empties the folders of deleted topics. */
 public final class Purge {
+    private static final Logger LOG = LoggerFactory.getLogger(Purge.class);
     private static final int KEYS_AT_ONCE = 50_000;
 
     private final ObjectStore store;
@@ -25,10 +32,12 @@ public final class Purge {
         this.store = store;
     }
 
-    /** Marks the folders of a topic whose deletion is committed, and empties them. Returns the bytes deleted. */
+    /** Marks the folders of a topic whose deletion is committed, and deletes what it owns in them. Returns the bytes deleted. */
     public long ofTopic(List<String> folders) throws IOException {
         for (String folder : folders) {
-            store.put(Keys.deleted(folder), Content.of("deleted\n".getBytes(StandardCharsets.UTF_8)));
+            if (!holdsAnotherManifest(folder)) {
+                store.put(Keys.deleted(folder), Content.of("deleted\n".getBytes(StandardCharsets.UTF_8)));
+            }
         }
         long bytes = 0;
         for (String folder : folders) {
@@ -66,14 +75,36 @@ public final class Purge {
         }
     }
 
+    /** A manifest that was not taken over can still be restored, unless its folder is marked. */
+    private boolean holdsAnotherManifest(String folder) throws IOException {
+        Optional<TakeOver> taken = Indexes.uncached(store).takeOver(folder);
+        LongAdder others = new LongAdder();
+        if (taken.isPresent()) {
+            store.list(folder, object -> {
+                if (Keys.manifestStamp(object.key()).isPresent() && !taken.get().covers(object.key())) {
+                    others.increment();
+                }
+            });
+        }
+        return others.sum() > 0;
+    }
+
     private long empty(String folder) throws IOException {
-        String marker = Keys.deleted(folder);
+        Optional<TakeOver> taken = Indexes.uncached(store).takeOver(folder);
+        Set<String> markers = Set.of(Keys.deleted(folder), Keys.takeOver(folder));
+        LongAdder kept = new LongAdder();
         long bytes = 0;
         List<StoredObject> some = new ArrayList<>();
         do {
             some.clear();
+            kept.reset();
             store.list(folder, object -> {
-                if (some.size() < KEYS_AT_ONCE && !object.key().equals(marker)) {
+                if (markers.contains(object.key())) {
+                    return;
+                }
+                if (taken.isPresent() && !taken.get().covers(object.key())) {
+                    kept.increment();
+                } else if (some.size() < KEYS_AT_ONCE) {
                     some.add(object);
                 }
             });
@@ -82,6 +113,15 @@ public final class Purge {
                 bytes += object.bytes();
             }
         } while (some.size() == KEYS_AT_ONCE);
+        if (kept.sum() > 0) {
+            LOG.warn(
+                    "{}: {} objects of the deleted topic stay in the store, because its restore did not take them over;"
+                            + " delete the folder when nothing needs them",
+                    folder,
+                    kept.sum());
+        } else if (taken.isPresent()) {
+            store.delete(Keys.takeOver(folder));
+        }
         return bytes;
     }
 }

@@ -70,7 +70,7 @@ public final class Sweep {
     /**
      * Deletes what counts no more.
      *
-     * @param adopted the partition's folders in other clusters that it owns; their versions do not matter
+     * @param adopted the partition's folders in other clusters that it has taken over
      * @param localStart as for {@link StoreHistory#objection}
      */
     public Result run(List<String> adopted, long localStart, Progress progress) throws IOException {
@@ -97,7 +97,7 @@ public final class Sweep {
         // The pointer of a deleted topic has version 0, and says nothing of the adopted folders.
         List<String> others = pointer.version() > 0 ? adopted : List.of();
         for (String listed : Stream.concat(Stream.of(folder), others.stream()).toList()) {
-            long newest = listed.equals(folder) ? pointer.version() : Long.MAX_VALUE;
+            long newest = listed.equals(folder) ? pointer.version() : takenOver(listed);
             store.list(
                     listed,
                     object -> Stamp.of(object.key())
@@ -109,6 +109,12 @@ public final class Sweep {
         unnamed.sort(
                 Comparator.comparing(object -> Keys.manifestStamp(object.key()).isEmpty()));
         return unnamed;
+    }
+
+    private long takenOver(String adopted) throws IOException {
+        return indexes.takeOver(adopted.substring(0, adopted.lastIndexOf('/')))
+                .map(taken -> taken.version(adopted))
+                .orElse(Long.MAX_VALUE);
     }
 
     /** The random parts of the stamps that count, sorted. Two equal ones could only make an object stay. */

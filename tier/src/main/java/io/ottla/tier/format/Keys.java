@@ -10,6 +10,7 @@ import org.apache.kafka.common.Uuid;
  * <pre>
  * CLUSTER/store-ID                    binds the store to the cluster
  * CLUSTER/TOPIC/deleted               stays after a topic's deletion
+ * CLUSTER/TOPIC/taken-over            what another cluster owns of the folder
  * CLUSTER/TOPIC/P/m/STAMP             a manifest
  * CLUSTER/TOPIC/P/d/STAMP.N.log       a piece of an entry: whole batches, as on disk
  * CLUSTER/TOPIC/P/d/STAMP.summary     also STAMP.page
@@ -44,6 +45,11 @@ public record Keys(String clusterId) {
     /** The marker of a deleted topic. */
     public static String deleted(String topicFolder) {
         return topicFolder + "/deleted";
+    }
+
+    /** The {@link TakeOver} of a topic's folder. */
+    public static String takeOver(String topicFolder) {
+        return topicFolder + "/taken-over";
     }
 
     /** The folder of a partition's manifests. */

@@ -9,6 +9,7 @@ import io.ottla.tier.format.Manifest;
 import io.ottla.tier.format.Page;
 import io.ottla.tier.format.PageName;
 import io.ottla.tier.format.Summary;
+import io.ottla.tier.format.TakeOver;
 import io.ottla.tier.format.TierCodec;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
@@ -96,6 +97,19 @@ public final class Indexes {
                 catalog.manifest().epochs(),
                 ByteBuffer.wrap(summary.producers()),
                 summary.aborted());
+    }
+
+    /** What was taken over of a topic's folder. Empty if nothing was, or if version 0.2.0 has taken the whole folder. */
+    public Optional<TakeOver> takeOver(String topicFolder) throws IOException {
+        String key = Keys.takeOver(topicFolder);
+        try {
+            return Optional.of(TierCodec.decode(key, bytes(key), OptionalInt.empty(), TakeOver.class));
+        } catch (StoreException failure) {
+            if (failure.kind() != StoreException.Kind.MISSING) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
     }
 
     private <T extends Record> T cached(String key, int checksum, Class<T> type) throws IOException {

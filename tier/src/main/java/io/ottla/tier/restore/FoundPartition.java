@@ -1,9 +1,7 @@
 package io.ottla.tier.restore;
 
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
-import io.ottla.tier.format.Stamp;
 import io.ottla.tier.read.Catalog;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.store.StoreException;
@@ -11,9 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * What the store has of one partition.
@@ -21,29 +17,35 @@ import java.util.TreeMap;
  * @param pointer commits the best manifest; {@link TierPointer#NONE} without one
  * @param highestEpoch the greatest leader epoch in any of its keys and in that manifest
  * @param notes what was passed over or is damaged, for the operator
+ * @param state whether it can be restored; the notes say why not
  */
 public record FoundPartition(
-        int partition, TierPointer pointer, Optional<Manifest> manifest, int highestEpoch, List<String> notes) {
-    /** The greatest manifest by version, leader epoch and end whose objects all exist (safety rule T14); else the greatest readable one. */
+        int partition,
+        TierPointer pointer,
+        Optional<Manifest> manifest,
+        int highestEpoch,
+        List<String> notes,
+        FoundPartition.State state) {
+    /** What a restore would make of the partition. */
+    public enum State {
+        /** It would have all that the store has committed. */
+        WHOLE,
+        /** It would have all offsets, and reading some of them would fail. */
+        DAMAGED,
+        /** It would lack records that the store has, and assign their offsets again. It must not be restored (safety rule T14). */
+        INCOMPLETE
+    }
+
+    /** The greatest manifest by version, leader epoch and end whose objects all exist; else the greatest readable one. */
     static FoundPartition in(Indexes indexes, String folder, int partition) throws IOException {
         Inventory inventory = new Inventory(indexes.store());
-        NavigableMap<Stamp, List<String>> ranks = new TreeMap<>(Comparator.comparingLong(Stamp::version)
-                .thenComparingInt(Stamp::leaderEpoch)
-                .reversed());
-        int highestEpoch = 0;
-        for (String key : inventory.of(folder).keySet()) {
-            highestEpoch =
-                    Math.max(highestEpoch, Stamp.of(key).map(Stamp::leaderEpoch).orElse(0));
-            Keys.manifestStamp(key)
-                    .ifPresent(stamp -> ranks.computeIfAbsent(stamp, unused -> new ArrayList<>())
-                            .add(key));
-        }
+        Survey survey = Survey.of(folder, inventory.of(folder).keySet());
         List<String> notes = new ArrayList<>();
         Optional<Choice> damaged = Optional.empty();
-        for (List<String> equals : ranks.values()) {
+        for (List<String> equals : survey.manifests()) {
             for (Choice choice : read(indexes, inventory, equals, notes)) {
                 if (choice.faults().isEmpty()) {
-                    return choice.found(partition, highestEpoch, notes);
+                    return choice.found(partition, survey, notes);
                 }
                 notes.add("manifest " + choice.pointer().version() + " is not whole: "
                         + choice.faults().get(0));
@@ -51,24 +53,44 @@ public record FoundPartition(
             }
         }
         if (damaged.isPresent()) {
-            notes.add("no manifest is whole, so reading the damaged offsets will fail");
-            return damaged.get().found(partition, highestEpoch, notes);
+            return damaged.get().found(partition, survey, notes);
         }
-        notes.add("the store has no usable manifest");
-        return new FoundPartition(partition, TierPointer.NONE, Optional.empty(), highestEpoch, notes);
+        boolean nothing = survey.highestVersion() == 0;
+        notes.add(nothing ? "the store has nothing of it, so it begins empty at offset 0" : survey.withoutManifest());
+        return new FoundPartition(
+                partition,
+                TierPointer.NONE,
+                Optional.empty(),
+                survey.highestEpoch(),
+                notes,
+                nothing ? State.WHOLE : State.INCOMPLETE);
     }
 
     /** Without the manifest's lists, of which those of thousands of partitions would fill the heap. */
     public FoundPartition outline() {
         Optional<Manifest> head = manifest.map(one -> new Manifest(
                 one.topic(), one.writtenMs(), one.start(), one.end(), List.of(), List.of(), List.of(), one.adopted()));
-        return new FoundPartition(partition, pointer, head, highestEpoch, notes);
+        return new FoundPartition(partition, pointer, head, highestEpoch, notes, state);
     }
 
     private record Choice(Manifest manifest, TierPointer pointer, List<String> faults) {
-        FoundPartition found(int partition, int highestEpoch, List<String> notes) {
+        FoundPartition found(int partition, Survey survey, List<String> notes) {
+            State state = faults.isEmpty() ? State.WHOLE : State.DAMAGED;
+            Optional<String> newer =
+                    survey.newerThan(pointer.manifest().orElseThrow().key());
+            if (newer.isPresent()) {
+                notes.add(newer.get());
+                state = State.INCOMPLETE;
+            } else if (survey.highestVersion() > pointer.version()) {
+                notes.add(survey.unfinishedRound(pointer.next()));
+            }
             return new FoundPartition(
-                    partition, pointer, Optional.of(manifest), Math.max(highestEpoch, manifest.lastEpoch()), notes);
+                    partition,
+                    pointer,
+                    Optional.of(manifest),
+                    Math.max(survey.highestEpoch(), manifest.lastEpoch()),
+                    notes,
+                    state);
         }
     }
 

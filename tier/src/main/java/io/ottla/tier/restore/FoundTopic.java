@@ -2,8 +2,14 @@ package io.ottla.tier.restore;
 
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.TierChange;
+import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
+import io.ottla.tier.format.TakeOver;
+import io.ottla.tier.format.TierCodec;
 import io.ottla.tier.format.TopicFacts;
+import io.ottla.tier.store.Content;
+import io.ottla.tier.store.ObjectStore;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,6 +25,20 @@ public record FoundTopic(String folder, Manifest newest, List<FoundPartition> pa
     /** The topic's name. */
     public String name() {
         return newest.topic().name();
+    }
+
+    /** The partitions that keep the topic from being restored. */
+    public List<FoundPartition> incomplete() {
+        return partitions.stream()
+                .filter(one -> one.state() == FoundPartition.State.INCOMPLETE)
+                .toList();
+    }
+
+    /** Puts the object that limits a take-over to what was found. It must be there before the topic is created. */
+    public void markTakenOver(ObjectStore store) throws IOException {
+        TakeOver taken = new TakeOver(
+                partitions.stream().map(one -> one.pointer().version()).toList());
+        store.put(Keys.takeOver(folder), Content.of(TierCodec.encode(taken)));
     }
 
     /** The change that creates this topic. With {@code takeOver} the cluster owns the objects from then on, and deletes them as they expire. */

@@ -29,10 +29,11 @@ public final class Restorer {
 
     private final UnaryOperator<FoundPartition> keep;
     private final BiConsumer<String, String> passedOver;
+    private final BiConsumer<String, String> unreadable;
 
     /** Looks into this store. */
     public Restorer(ObjectStore store) {
-        this(store, found -> found, (folder, why) -> {});
+        this(store, found -> found, (folder, why) -> {}, (folder, why) -> {});
     }
 
     /**
@@ -40,8 +41,14 @@ public final class Restorer {
      *
      * @param keep sees each partition of a topic, and returns what stays in memory of it
      * @param passedOver gets each topic folder that is left out although it is not deleted, with the reason
+     * @param unreadable gets each topic folder that has objects and no usable manifest, with the reason
      */
-    public Restorer(ObjectStore store, UnaryOperator<FoundPartition> keep, BiConsumer<String, String> passedOver) {
+    public Restorer(
+            ObjectStore store,
+            UnaryOperator<FoundPartition> keep,
+            BiConsumer<String, String> passedOver,
+            BiConsumer<String, String> unreadable) {
+        this.unreadable = unreadable;
         this.keep = keep;
         this.passedOver = passedOver;
         this.store = store;
@@ -124,8 +131,9 @@ public final class Restorer {
                 found.values().stream().flatMap(one -> one.manifest().stream()).toList();
         if (manifests.isEmpty()) {
             found.values().stream()
+                    .filter(one -> one.state() == FoundPartition.State.INCOMPLETE)
                     .findFirst()
-                    .ifPresent(one -> passedOver.accept(folder, String.join("; ", one.notes())));
+                    .ifPresent(one -> unreadable.accept(folder, String.join("; ", one.notes())));
         }
         int count = manifests.stream()
                 .mapToInt(one -> one.topic().partitions())

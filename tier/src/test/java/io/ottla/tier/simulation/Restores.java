@@ -42,6 +42,13 @@ final class Restores {
             }
             if (isRestorable()) {
                 String folder = store.keys.topic(journal.topicId());
+                topics.stream()
+                        .filter(topic -> topic.folder().equals(folder))
+                        .forEach(topic -> world.check(
+                                topic.incomplete().isEmpty(),
+                                T14_RESTORES_ARE_WHOLE,
+                                "the restore refuses {}",
+                                topic.incomplete()));
                 compare(topics.stream()
                         .filter(topic -> topic.folder().equals(folder))
                         .map(topic -> topic.partitions().get(0).pointer())

@@ -1,0 +1,111 @@
+package io.ottla.server.cli;
+
+import static io.ottla.integration.tier.TieredTopic.PATIENCE;
+import static io.ottla.integration.tier.TieredTopic.files;
+import static io.ottla.integration.tier.TieredTopic.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.integration.tier.TieredTopic;
+import io.ottla.testkit.OttlaCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restores from a store that lacks something: no intact object is deleted, and no offset or id is given twice. */
+class TierRestoreTest {
+    @TempDir
+    Path folder;
+
+    private Path store() {
+        return folder.resolve("store");
+    }
+
+    private OttlaCluster.Builder nodes() throws IOException {
+        return TieredTopic.nodesWithStore(Files.createDirectories(store()))
+                .set("offsets.topic.num.partitions", "1")
+                .set("transaction.state.log.num.partitions", "1");
+    }
+
+    private static Admin admin(OttlaCluster cluster) {
+        return Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
+    }
+
+    private static Path last(List<Path> files) {
+        return files.get(files.size() - 1);
+    }
+
+    @Test
+    void anUnfinishedCopyOfTheStoreLosesNothing() throws Exception {
+        String restore;
+        Path topic;
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            restore = "restore --execute --take-over --from "
+                    + admin.describeCluster().clusterId().get();
+            TieredTopic events =
+                    TieredTopic.create(cluster, admin, "events", List.of(1), "file.delete.delay.ms=3600000");
+            topic = events.folderIn(store());
+            admin.createPartitions(Map.of("events", NewPartitions.increaseTo(2)))
+                    .all()
+                    .get();
+            events.write(0, 1_000).flushToStore().write(1_000, 3_000).flushToStore();
+            await().atMost(PATIENCE)
+                    .until(() -> !files(topic.resolve("1/m"), "").isEmpty());
+        }
+        Path manifests = topic.resolve("0/m");
+        Path hidden = folder.resolve("hidden");
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            Files.move(manifests, hidden);
+            assertThat(operator.tier(1, 1, restore))
+                    .contains("failed partition events-0: the store has records of it, and no usable manifest");
+            Path others = Files.move(topic.resolve("1"), folder.resolve("others"));
+            assertThat(operator.tier(1, 1, restore)).contains("failed folder", "no usable manifest");
+            Files.move(others, topic.resolve("1"));
+
+            Path oldest = files(hidden, "").get(0);
+            Files.copy(oldest, Files.createDirectory(manifests).resolve(oldest.getFileName()));
+            assertThat(operator.tier(1, 1, restore)).contains("failed partition events-0", "is missing");
+            Files.delete(manifests.resolve(oldest.getFileName()));
+            Files.delete(manifests);
+            Files.move(hidden, manifests);
+
+            Path piece = last(files(topic, ".log"));
+            Files.move(piece, hidden);
+            assertThat(operator.tier(1, 1, restore)).contains("failed partition events-0", "is not whole");
+            Files.move(hidden, piece);
+            assertThat(admin.listTopics().names().get()).doesNotContain("events");
+
+            // The copy brings a partition only after the restore, which has made it empty.
+            Files.move(topic.resolve("0"), hidden);
+            assertThat(operator.tier(1, 0, restore)).contains("events-0: the store has nothing of it");
+            Files.move(hidden, topic.resolve("0"));
+            List<Path> late = files(topic.resolve("0"), "");
+            TieredTopic events = new TieredTopic(cluster, admin, "events");
+            events.set("file.delete.delay.ms=1");
+            events.write(0, 10).flushToStore();
+            Path own = events.folderIn(store());
+            Path garbage = Files.createFile(own.resolve("0/d/" + "0".repeat(19) + "1-0-" + "0".repeat(16) + ".0.log"));
+            cluster.stopBroker(1);
+            cluster.startBroker(1);
+            await("a sweep").atMost(PATIENCE).until(() -> Files.notExists(garbage));
+
+            admin.deleteTopics(List.of("events")).all().get();
+            await().atMost(PATIENCE)
+                    .until(() -> files(own, "").equals(List.of(own.resolve("deleted")))
+                            && files(topic.resolve("1"), "").isEmpty());
+
+            assertThat(files(topic.resolve("0"), "")).isEqualTo(late);
+            assertThat(operator.tier(1, 0, restore)).contains("restored topic events");
+            assertThat(events.readFrom(0)).isEqualTo(numbers(0, 3_000));
+        }
+    }
+}

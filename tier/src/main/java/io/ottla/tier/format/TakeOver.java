@@ -1,0 +1,25 @@
+package io.ottla.tier.format;
+
+import java.util.List;
+
+/**
+ * What a restore has taken over of a topic's folder. Later objects are not the new cluster's: an unfinished copy of the store has
+ * brought them, or the old cluster has written them, and no manifest that was restored accounts for them (safety rule R12).
+ *
+ * @param versions of the restored manifest of partition n at index n; 0 without one
+ */
+public record TakeOver(List<Long> versions) {
+    /** The greatest version that was taken over in this folder of a partition. */
+    public long version(String partitionFolder) {
+        String name = partitionFolder.substring(partitionFolder.lastIndexOf('/') + 1);
+        int partition = name.matches("\\d{1,9}") ? Integer.parseInt(name) : versions.size();
+        return partition < versions.size() ? versions.get(partition) : 0;
+    }
+
+    /** Whether this object of a partition was taken over. */
+    public boolean covers(String key) {
+        return Stamp.of(key)
+                .filter(stamp -> stamp.version() <= version(Keys.partitionOf(key)))
+                .isPresent();
+    }
+}
