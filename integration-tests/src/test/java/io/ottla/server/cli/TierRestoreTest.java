@@ -8,7 +8,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.integration.tier.TieredTopic;
 import io.ottla.testkit.OttlaCluster;
+import io.ottla.web.Json;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Restores from a store that lacks something: no intact object is deleted, and no offset or id is given twice. */
 class TierRestoreTest {
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
     @TempDir
     Path folder;
 
@@ -106,6 +115,72 @@ class TierRestoreTest {
             assertThat(files(topic.resolve("0"), "")).isEqualTo(late);
             assertThat(operator.tier(1, 0, restore)).contains("restored topic events");
             assertThat(events.readFrom(0)).isEqualTo(numbers(0, 3_000));
+        }
+    }
+
+    private static int register(OttlaCluster cluster, String subject, String type) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(cluster.httpUrl() + "/subjects/" + subject + "/versions"))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"schema\":\"\\\"" + type + "\\\"\"}"))
+                .build();
+        HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return Json.first(response.body()).path("id").asInt();
+    }
+
+    @Test
+    void aRestoreGivesNoSchemaIdAgain() throws Exception {
+        String restore;
+        Path states;
+        int saved;
+        int unsaved;
+        int ofNewContext;
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            restore = "restore --execute --from "
+                    + admin.describeCluster().clusterId().get();
+            TieredTopic events = TieredTopic.create(cluster, admin, "events", List.of(1))
+                    .write(0, 10)
+                    .flushToStore();
+            states = events.folderIn(store()).resolveSibling("state");
+            register(cluster, "first", "int");
+            await().atMost(PATIENCE).until(() -> !files(states, "index").isEmpty());
+            saved = register(cluster, "second", "string");
+            await("a save long before its interval is over")
+                    .atMost(PATIENCE)
+                    .until(() -> files(states, "/0").stream()
+                            .anyMatch(part -> has(part, "second") && Files.exists(part.resolveSibling("index"))));
+            Files.move(states, folder.resolve("saved"));
+            unsaved = register(cluster, "third", "long");
+            ofNewContext = register(cluster, ":.late:first", "long");
+        }
+        Files.move(Files.createDirectories(states), folder.resolve("later"));
+        try (OttlaCluster cluster = nodes().start()) {
+            Operator operator = new Operator(cluster);
+            assertThat(operator.tier(1, 0, restore + " --topic events")).contains("no saved state");
+            assertThat(register(cluster, "other", "bytes")).isGreaterThan(unsaved);
+        }
+        Files.move(folder.resolve("saved"), states);
+        try (OttlaCluster cluster = nodes().start()) {
+            Operator operator = new Operator(cluster);
+            operator.tier(1, 0, restore + " --topic events");
+            assertThat(operator.tier(1, 0, restore)).contains("restored schemas: 2 records");
+
+            assertThat(register(cluster, "second", "string")).isEqualTo(saved);
+            assertThat(register(cluster, ":.late:other", "bytes")).isGreaterThan(ofNewContext);
+            int next = register(cluster, "other", "bytes");
+            assertThat(next).isGreaterThan(unsaved);
+            assertThat(operator.tier(1, 0, restore)).contains("schemas: they are restored already");
+            assertThat(register(cluster, "another", "double")).isEqualTo(next + 1);
+        }
+    }
+
+    private static boolean has(Path file, String text) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1).contains(text);
+        } catch (IOException replaced) {
+            return false;
         }
     }
 }

@@ -40,6 +40,9 @@ public sealed interface LogEntry {
      * @param highest by context
      */
     record IdsUsed(Map<String, Integer> highest) implements LogEntry {
+        /** Stands for every context, also one that does not exist yet. A restore writes it. No context has this name. */
+        public static final String EVERY_CONTEXT = "*";
+
         /** Takes an immutable copy. */
         public IdsUsed {
             highest = Map.copyOf(highest);

@@ -192,7 +192,8 @@ public final class Registration {
             content = content.withContract(Metadata.withVersion(content.metadata(), version), content.ruleSet());
         }
         ContextIds ids = image.ids(subject.context());
-        int id = ids.idOf(content).orElse(ids.highest() + 1);
+        int highest = Math.max(ids.highest(), image.highestId(LogEntry.IdsUsed.EVERY_CONTEXT));
+        int id = ids.idOf(content).orElse(highest + 1);
         if (id <= 0) {
             throw Refused.notPermitted("All ids of context " + subject.context() + " have been used");
         }

@@ -77,17 +77,18 @@ record ClusterRestore(TierContext context, String from, Optional<String> topic, 
         }
         SavedStates states = new SavedStates(store, lost);
         Optional<StateIndex> index = states.newest(note -> job.note("state", "", note));
-        if (index.isEmpty()) {
-            job.note("state", "", "the store has no saved state, so offsets, schemas, quotas and ACLs are lost");
-            return;
-        }
         job.note(
                 "state",
                 "",
-                "it was saved at " + Instant.ofEpochMilli(index.get().savedMs()));
+                index.map(one -> "it was saved at " + Instant.ofEpochMilli(one.savedMs()))
+                        .orElse("the store has no saved state, so offsets, schemas, quotas and ACLs are lost"));
         try (Admin admin = context.openAdmin()) {
-            OffsetRestore offsets = new OffsetRestore(admin, job, ends, id -> folders.contains(lost.topic(id)), topic);
-            restoreState(job, admin, states, index.get(), offsets);
+            new SavedSchemas(context, admin).skipIds(job, states, index, false);
+            if (index.isPresent()) {
+                OffsetRestore offsets =
+                        new OffsetRestore(admin, job, ends, id -> folders.contains(lost.topic(id)), topic);
+                restoreState(job, admin, states, index.get(), offsets);
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import io.ottla.tier.format.Keys;
 import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 
@@ -58,6 +60,11 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
             topics.restore(one, true);
         }
         if (job.hasChanges()) {
+            SavedStates states = new SavedStates(store, keys);
+            try (Admin admin = context.openAdmin()) {
+                new SavedSchemas(context, admin)
+                        .skipIds(job, states, states.newest(note -> job.note("state", "", note)), true);
+            }
             job.note(
                     "cluster",
                     "",

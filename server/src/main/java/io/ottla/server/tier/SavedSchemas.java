@@ -1,8 +1,10 @@
 package io.ottla.server.tier;
 
+import io.ottla.actors.metadata.TopicImage;
 import io.ottla.clients.CompactedTopic;
 import io.ottla.clients.TopicState;
 import io.ottla.registry.store.RegistrySettings;
+import io.ottla.registry.store.UsedIds;
 import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.saved.StateIndex;
 import io.ottla.tier.saved.StatePart;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
@@ -26,6 +29,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Saves and restores the registry's topic record by record, so that ids, versions, modes and deletions stay. Blocks. */
 record SavedSchemas(TierContext context, Admin admin) {
     private static final String KIND = "schemas";
+    private static final String IDS = "schema ids";
     private static final int FETCH_WAIT_MS = 5;
 
     void save(StateWriter writer) {
@@ -78,7 +82,9 @@ record SavedSchemas(TierContext context, Admin admin) {
     void restore(Job job, SavedStates states, StateIndex index) throws IOException {
         Set<Long> saved = new HashSet<>();
         states.visit(
-                index, StateIndex.Kind.SCHEMAS, part -> part.schemas().forEach(one -> saved.add(fingerprint(one))));
+                index,
+                StateIndex.Kind.SCHEMAS,
+                part -> withoutIds(part.schemas()).forEach(one -> saved.add(fingerprint(one))));
         try {
             if (saved.isEmpty() || (context.node().hasTopic(RegistrySettings.TOPIC) && isInUse(job, saved))) {
                 return;
@@ -97,7 +103,7 @@ record SavedSchemas(TierContext context, Admin admin) {
 
     private boolean isInUse(Job job, Set<Long> saved) {
         Set<Long> here = new HashSet<>();
-        read(record -> here.add(fingerprint(record)));
+        read(record -> withoutIds(List.of(record)).forEach(one -> here.add(fingerprint(one))));
         if (here.containsAll(saved)) {
             job.skip(KIND, "", "they are restored already");
         } else if (!here.isEmpty()) {
@@ -110,35 +116,98 @@ record SavedSchemas(TierContext context, Admin admin) {
         return !here.isEmpty();
     }
 
-    /** It writes as the registry does: in one transaction, after it has fenced all other writers. */
     private boolean write(Job job, Set<Long> saved, SavedStates states, StateIndex index) throws IOException {
+        try (Producer<byte[], byte[]> producer = fencingProducer()) {
+            producer.initTransactions();
+            if (isInUse(job, saved)) {
+                return false;
+            }
+            producer.beginTransaction();
+            states.visit(
+                    index,
+                    StateIndex.Kind.SCHEMAS,
+                    part -> withoutIds(part.schemas()).forEach(one -> send(producer, one)));
+            producer.commitTransaction();
+            return true;
+        }
+    }
+
+    /** {@link #skipIds} writes the record of the highest ids, and an older one must not replace it. */
+    private static Stream<StatePart.SchemaRecord> withoutIds(List<StatePart.SchemaRecord> records) {
+        return records.stream().filter(one -> !one.key().equals(UsedIds.KEY));
+    }
+
+    /**
+     * Makes the registry go on far above the ids of a lost one. Restored records may name ids that no saved state has, and a new schema
+     * with such an id would decode them wrongly.
+     *
+     * @param wentBack whether the lost registry is a later state of this one, so that it had this one's ids too
+     */
+    void skipIds(Job job, SavedStates states, Optional<StateIndex> index, boolean wentBack) throws IOException {
+        if (context.image()
+                .topics()
+                .topic(RegistrySettings.TOPIC)
+                .flatMap(TopicImage::writeRefusal)
+                .isPresent()) {
+            job.skip(IDS, "", "the registry is a mirror, and gives out none");
+            return;
+        }
+        UsedIds lost = new UsedIds();
+        if (index.isPresent()) {
+            states.visit(
+                    index.get(), StateIndex.Kind.SCHEMAS, part -> part.schemas().forEach(into(lost)));
+        }
+        try {
+            UsedIds own = new UsedIds();
+            if (context.node().hasTopic(RegistrySettings.TOPIC)) {
+                read(wentBack ? into(own).andThen(into(lost)) : into(own));
+            }
+            if (own.areFarAbove(lost)) {
+                return;
+            }
+            if (job.executes) {
+                writeIds(lost);
+            }
+            job.changed(IDS, "", "new schemas get ids far above those that restored records may name");
+        } catch (KafkaException failure) {
+            job.fail(IDS, "", TierContext.reason(failure) + "; register no schema until the command has succeeded");
+        }
+    }
+
+    private static Consumer<StatePart.SchemaRecord> into(UsedIds ids) {
+        return record -> ids.add(record.key(), record.value().orElse(null));
+    }
+
+    private void writeIds(UsedIds lost) {
+        try (Producer<byte[], byte[]> producer = fencingProducer()) {
+            producer.initTransactions();
+            UsedIds own = new UsedIds();
+            read(into(own));
+            producer.beginTransaction();
+            String value = own.skipping(lost, context.broker().clock().instant());
+            send(producer, new StatePart.SchemaRecord(UsedIds.KEY, Optional.of(value), -1));
+            producer.commitTransaction();
+        }
+    }
+
+    /** It writes as the registry does: in one transaction, after it has fenced all other writers. */
+    private Producer<byte[], byte[]> fencingProducer() {
         RegistrySettings registry = RegistrySettings.of(context.node().clients());
         new CompactedTopic(registry.topic(), registry.replicas(), registry.recordLimit()).ensure(admin);
         Map<String, Object> settings = Map.of(
                 "transactional.id", registry.transactionalId(),
                 "max.request.size", registry.recordLimit(),
                 "buffer.memory", registry.recordLimit());
-        try (Producer<byte[], byte[]> producer = context.node().clients().producer(TierContext.CLIENT_ID, settings)) {
-            producer.initTransactions();
-            if (isInUse(job, saved)) {
-                return false;
-            }
-            producer.beginTransaction();
-            states.visit(index, StateIndex.Kind.SCHEMAS, part -> {
-                for (StatePart.SchemaRecord one : part.schemas()) {
-                    // The commit fails if any record does.
-                    var unused = producer.send(new ProducerRecord<>(
-                            registry.topic(),
-                            0,
-                            one.timestampMs() < 0 ? null : one.timestampMs(),
-                            one.key().getBytes(StandardCharsets.UTF_8),
-                            one.value()
-                                    .map(value -> value.getBytes(StandardCharsets.UTF_8))
-                                    .orElse(null)));
-                }
-            });
-            producer.commitTransaction();
-            return true;
-        }
+        return context.node().clients().producer(TierContext.CLIENT_ID, settings);
+    }
+
+    private static void send(Producer<byte[], byte[]> producer, StatePart.SchemaRecord one) {
+        // The commit fails if any record does.
+        var unused = producer.send(new ProducerRecord<>(
+                RegistrySettings.TOPIC,
+                0,
+                one.timestampMs() < 0 ? null : one.timestampMs(),
+                one.key().getBytes(StandardCharsets.UTF_8),
+                one.value().map(value -> value.getBytes(StandardCharsets.UTF_8)).orElse(null)));
     }
 }

@@ -6,6 +6,7 @@ import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.time.Uptime;
 import io.ottla.registry.store.RegistrySettings;
 import io.ottla.tier.TierAdmin;
@@ -16,10 +17,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 
 /**
- * Saves the cluster's state in the store while a topic is tiered. The first broker that has found the store does it; two may overlap.
+ * Saves the cluster's state in the store while a topic is tiered. The first broker that has found the store does it at an
+ * interval. The leader of the registry's topic does it after each change there, because records name their schemas. Two may overlap.
  * Thread-safe.
  */
 final class StateSaver implements WarningSource {
@@ -30,7 +33,14 @@ final class StateSaver implements WarningSource {
 
     private static final long HANGS_AFTER_MS = 5 * 60_000;
 
+    /** Changes of the registry make saves take at most about a tenth of the time. */
+    private static final int PAUSE_PER_SAVING = 10;
+
+    private static final TopicPartition SCHEMAS = new TopicPartition(RegistrySettings.TOPIC, 0);
+
     private final TierContext context;
+    private long savedSchemasEnd;
+    private long pauseMs;
     private long waitingSinceMs = Uptime.ms();
     private boolean saved;
     private OptionalLong runningSinceMs = OptionalLong.empty();
@@ -46,16 +56,21 @@ final class StateSaver implements WarningSource {
         }
         TiersImage tiers = context.image().tiers();
         Optional<TierAdmin> admin = context.admin().get();
-        if (admin.isEmpty()
-                || !tiers.isInUse()
-                || !context.firstWithStore().equals(Optional.of(context.broker().nodeId()))) {
+        int nodeId = context.broker().nodeId();
+        boolean isFirst = context.firstWithStore().equals(Optional.of(nodeId));
+        long schemasEnd = tiers.reachedBy().contains(nodeId) ? ledSchemasEnd() : 0;
+        if (admin.isEmpty() || !tiers.isInUse() || (!isFirst && schemasEnd == 0)) {
             waitingSinceMs = Uptime.ms();
             saved = false;
             failure = Optional.empty();
             return;
         }
         long intervalMs = context.broker().settings().get().getLong(INTERVAL);
-        if (Uptime.ms() - waitingSinceMs >= (saved ? intervalMs : Math.min(intervalMs, SOON_MS))) {
+        long waitedMs = Uptime.ms() - waitingSinceMs;
+        long soonMs = Math.min(intervalMs, SOON_MS);
+        boolean changed = schemasEnd > 0 && schemasEnd != savedSchemasEnd;
+        if ((isFirst && waitedMs >= (saved ? intervalMs : soonMs))
+                || (changed && waitedMs >= (failure.isEmpty() ? pauseMs : soonMs))) {
             runningSinceMs = OptionalLong.of(Uptime.ms());
             admin.get()
                     .onStore((store, keys) -> {
@@ -63,9 +78,17 @@ final class StateSaver implements WarningSource {
                                 .save(tiers.storeId().orElseThrow(), System.currentTimeMillis(), this::fill);
                         return true;
                     })
-                    .whenComplete(
-                            (done, thrown) -> ended(Optional.ofNullable(thrown).map(TierContext::reason)));
+                    .whenComplete((done, thrown) ->
+                            ended(schemasEnd, Optional.ofNullable(thrown).map(TierContext::reason)));
         }
+    }
+
+    /** Where the committed records of the registry end; 0 unless this broker leads its topic. */
+    private long ledSchemasEnd() {
+        return Optional.ofNullable(context.broker().partitions().find(SCHEMAS))
+                .map(PartitionHandle::leadingView)
+                .map(view -> view.log().lastStableOffset())
+                .orElse(0L);
     }
 
     private void fill(StateWriter writer) throws IOException {
@@ -84,7 +107,9 @@ final class StateSaver implements WarningSource {
         }
     }
 
-    private synchronized void ended(Optional<String> reason) {
+    private synchronized void ended(long schemasEnd, Optional<String> reason) {
+        pauseMs = Math.min(SOON_MS, PAUSE_PER_SAVING * (Uptime.ms() - runningSinceMs.orElseThrow()));
+        savedSchemasEnd = reason.isEmpty() ? schemasEnd : savedSchemasEnd;
         runningSinceMs = OptionalLong.empty();
         waitingSinceMs = Uptime.ms();
         saved = reason.isEmpty();
