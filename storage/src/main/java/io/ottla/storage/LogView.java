@@ -180,6 +180,11 @@ public final class LogView {
         return epochs.endOffsetFor(epoch, logEndOffset);
     }
 
+    /** Where each known leader epoch starts, in rising order. */
+    public List<EpochStart> epochStarts() {
+        return epochs.starts();
+    }
+
     /** The newest leader epoch known. */
     public OptionalInt latestEpoch() {
         return epochs.latest();

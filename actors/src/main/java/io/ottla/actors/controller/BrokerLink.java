@@ -76,6 +76,9 @@ public final class BrokerLink {
     /** What a broker saw; nothing is answered by one that cannot look. */
     public record Seen(boolean gone) implements ControlMessage {}
 
+    /** Asks a process for its logs of partitions without a leader (safety rule M13). Sent only to a process that reads level 4. */
+    public record AskLogs(UUID incarnation, ActorRef<LogsReported> replyTo) implements ToNode {}
+
     /** What the balancer tells a broker. Sent only to a process that reads level 3. */
     public sealed interface FromBalancer extends ToNode {
         /** The epoch of the balancer's controller. */

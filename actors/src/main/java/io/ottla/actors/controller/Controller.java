@@ -38,6 +38,9 @@ public final class Controller {
     /** What is told the controller without waiting for an answer; whoever needs the effect tells it again. */
     public sealed interface Notice extends Command, ControlMessage {}
 
+    /** What a broker answers to a question of the controller. */
+    public sealed interface Report extends Command, ControlMessage permits LogsReported {}
+
     /** What the controller tells itself; never leaves its node. */
     public non-sealed interface Internal extends Command {}
 

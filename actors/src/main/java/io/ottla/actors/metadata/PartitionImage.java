@@ -5,6 +5,7 @@ import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One partition as the controller last decided it.
@@ -24,6 +25,8 @@ import java.util.Optional;
  * @param copies how many replicas an operator gave it, 0 for as many as its topic is to have
  * @param mover who began the reassignment under way; empty without one, and for one that began below level 3
  * @param pinned whether an operator placed it, so that the balancer leaves it alone (safety rule B4)
+ * @param departed the replicas that have left the ISR, the last to leave first (safety rule M13). Replay derives it, so an image of an
+ *     older version lacks it
  */
 public record PartitionImage(
         int partition,
@@ -39,7 +42,8 @@ public record PartitionImage(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> emptied,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int copies,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Mover> mover,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pinned) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pinned,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> departed) {
     /** The leader of a partition that has none. */
     public static final int NO_LEADER = -1;
 
@@ -51,6 +55,7 @@ public record PartitionImage(
         removingReplicas = List.copyOf(removingReplicas);
         // Images of the first version lack it.
         emptied = List.copyOf(Objects.requireNonNullElse(emptied, List.of()));
+        departed = List.copyOf(Objects.requireNonNullElse(departed, List.of()));
     }
 
     /** A partition of which no copy was lost, and that has as many as its topic. */
@@ -79,7 +84,8 @@ public record PartitionImage(
                 List.of(),
                 0,
                 Optional.empty(),
-                false);
+                false,
+                List.of());
     }
 
     /** A partition as it is born: all replicas in sync, the first one leading in epoch 0. */
@@ -138,7 +144,17 @@ public record PartitionImage(
                 adding.isEmpty() && removing.isEmpty()
                         ? Optional.empty()
                         : change.mover().or(() -> mover),
-                change.pinned().orElse(pinned));
+                change.pinned().orElse(pinned),
+                departedAfter(change));
+    }
+
+    private List<Integer> departedAfter(PartitionChange change) {
+        List<Integer> assigned = change.replicas().orElse(replicas);
+        return change.isr().containsAll(assigned)
+                ? List.of()
+                : Stream.concat(isr.stream(), departed.stream())
+                        .filter(id -> assigned.contains(id) && !change.isr().contains(id))
+                        .toList();
     }
 
     PartitionImage skipLeaderEpochs(int count) {
@@ -156,6 +172,7 @@ public record PartitionImage(
                 emptied,
                 copies,
                 mover,
-                pinned);
+                pinned,
+                departed);
     }
 }

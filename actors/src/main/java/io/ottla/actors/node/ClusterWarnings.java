@@ -1,6 +1,7 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.controller.state.UpkeepSettings;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.VoterCount;
@@ -77,11 +78,25 @@ final class ClusterWarnings implements WarningSource {
                     findings.add(Finding.of(
                             WarningKind.NO_LEADER,
                             new TopicPartition(topic.name(), partition.partition()),
-                            "none of the replicas " + partition.replicas() + " is both online and known to be complete",
+                            whyNoLeader(image, partition),
                             0));
                 }
             }
         }
         return findings;
+    }
+
+    private static String whyNoLeader(MetadataImage image, PartitionImage partition) {
+        List<Integer> missing = partition.replicas().stream()
+                .filter(id -> image.liveBroker(id).isEmpty())
+                .toList();
+        boolean waits = partition.elr().isEmpty()
+                && image.liveBroker(partition.lastKnownLeader()).isPresent()
+                && !partition.emptied().contains(partition.lastKnownLeader())
+                && !missing.isEmpty();
+        return waits
+                ? "its last leader has crashed, and the nodes " + missing
+                        + " may have more records: start them, or wait for " + UpkeepSettings.ELECTION_WAIT
+                : "none of the replicas " + partition.replicas() + " is both online and known to be complete";
     }
 }

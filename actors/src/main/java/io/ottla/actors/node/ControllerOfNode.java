@@ -58,7 +58,8 @@ final class ControllerOfNode {
                 new UpkeepSettings(
                         settings.getLong("ottla.self.heal.after.ms"),
                         settings.getBoolean("auto.leader.rebalance.enable"),
-                        TimeUnit.SECONDS.toMillis(settings.getLong("leader.imbalance.check.interval.seconds"))));
+                        TimeUnit.SECONDS.toMillis(settings.getLong("leader.imbalance.check.interval.seconds")),
+                        settings.getLong(UpkeepSettings.ELECTION_WAIT)));
         return new ControllerDecisions(defaults, new SecureRandom(), membership.firstNodes());
     }
 }

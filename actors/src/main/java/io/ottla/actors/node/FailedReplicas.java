@@ -75,6 +75,11 @@ final class FailedReplicas {
         }
     }
 
+    /** Whether this one has failed and has not opened its log since. */
+    boolean isOffline(PartitionHandle replica) {
+        return failed.get(replica) == State.LOST;
+    }
+
     /** Whether something is left to do about this one. */
     private boolean isDue(PartitionHandle replica, MetadataImage image) {
         return isHere(replica) && (failed.get(replica) != State.RELEASED || !hasLeader(replica.id(), image));

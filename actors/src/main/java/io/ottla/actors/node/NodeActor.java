@@ -123,6 +123,9 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     /** The balancer of the newest controller wants something of this process. */
     record BalancerHeard(BrokerLink.FromBalancer message) implements Command {}
 
+    /** The controller wants to compare the logs of partitions without a leader. */
+    record LogsAsked(BrokerLink.AskLogs question) implements Command {}
+
     /** A replica's log is open. */
     record ReplicaOpened(PartitionHandle partition) implements Command {}
 
@@ -167,6 +170,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
                 .onMessage(MetadataArrived.class, this::onMetadata)
                 .onMessage(HeartbeatSeen.class, this::onHeartbeat)
                 .onMessage(BalancerHeard.class, this::onBalancer)
+                .onMessage(LogsAsked.class, this::onLogsAsked)
                 .onMessage(RegistrationAnswered.class, this::onRegistrationAnswered)
                 .onMessage(StoodStill.class, this::onStoodStill)
                 .onMessage(ReplicaOpened.class, this::onReplicaOpened)
@@ -243,6 +247,13 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
             load.answerIfDue(image.sequenceNr(), replicas);
         } else if (heard.message() instanceof BrokerLink.PlaceReplicas place) {
             replicas.place(place.replicas(), image);
+        }
+        return this;
+    }
+
+    private Behavior<Command> onLogsAsked(LogsAsked asked) {
+        if (contact.ready() && !replicas.hasUntoldLoss()) {
+            new LogReporter(identity).answer(asked.question(), image, replicas.all(), failedReplicas::isOffline);
         }
         return this;
     }

@@ -3,6 +3,7 @@ package io.ottla.actors.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ottla.actors.controller.BrokerLink.AskLogs;
 import io.ottla.actors.controller.BrokerLink.FromBalancer;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.HeartbeatAnswer;
@@ -58,6 +59,12 @@ final class NodeDoor {
                 })
                 .onMessage(Look.class, look -> {
                     door.onLook(look);
+                    return Behaviors.same();
+                })
+                .onMessage(AskLogs.class, question -> {
+                    if (question.incarnation().equals(identity.incarnation())) {
+                        node.accept(new NodeActor.LogsAsked(question));
+                    }
                     return Behaviors.same();
                 })
                 .onMessage(FromBalancer.class, message -> {

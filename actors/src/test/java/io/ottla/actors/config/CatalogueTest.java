@@ -99,6 +99,7 @@ class CatalogueTest {
                         "ottla.cluster.join.token.file",
                         "ottla.cluster.certificates",
                         "ottla.compaction.versions",
+                        "ottla.election.wait.ms",
                         "ottla.metadata.voters",
                         "ottla.silence.ms",
                         "ottla.move.bytes.per.second",

@@ -17,6 +17,7 @@ import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.remote.ControlMessage;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.storage.EpochStart;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -160,6 +161,16 @@ class ControllerMessagesTest {
                                 List.of(new LoadReport.DirectoryLoad("/disk", 100, 40, false, true, true)),
                                 List.of(new LoadReport.TopicLoad(
                                         TOPIC, List.of(new LoadReport.ReplicaLoad(3, 0, -1, true, 50, 7, true)))))),
+                new LogsReported(
+                        1,
+                        INCARNATION,
+                        List.of(
+                                new LogsReported.Log(TOPIC, 0, 4, Optional.empty()),
+                                new LogsReported.Log(
+                                        TOPIC,
+                                        1,
+                                        4,
+                                        Optional.of(new LogHistory(List.of(new EpochStart(2, 5)), 9, 7))))),
                 new BrokerLink.Seen(true));
     }
 
@@ -190,6 +201,7 @@ class ControllerMessagesTest {
                         Optional.of(new BrokerLink.Addressee("cluster", 2, INCARNATION)),
                         ref()),
                 new BrokerLink.Look(new NodeAddress("host", 9092), NODE, ref()),
+                new BrokerLink.AskLogs(INCARNATION, ref()),
                 new BrokerLink.AskLoad(3, INCARNATION, 1, 9, new BrokerLink.Allowance(5, 6), ref()),
                 new BrokerLink.PlaceReplicas(
                         3, INCARNATION, List.of(new BrokerLink.ReplicaDirectory("orders", 1, "/disk"))),
@@ -217,8 +229,11 @@ class ControllerMessagesTest {
 
     @Test
     void everyMessageIsTested() {
-        List<Class<?>> all = Stream.of(Controller.class, BrokerLink.class)
-                .flatMap(protocol -> Arrays.stream(protocol.getDeclaredClasses()))
+        List<Class<?>> all = Stream.of(
+                        Controller.class.getDeclaredClasses(),
+                        BrokerLink.class.getDeclaredClasses(),
+                        Controller.Report.class.getPermittedSubclasses())
+                .flatMap(Arrays::stream)
                 .filter(nested -> nested.isRecord() && ControlMessage.class.isAssignableFrom(nested))
                 .toList();
 

@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
@@ -50,6 +51,25 @@ class LostFoldersTest {
 
                 electUncleanly(nodes);
             }
+            nodes.awaitWhole(3, 100);
+        }
+    }
+
+    /** Safety rule M13. The leadership passes to the node that returns last, while it is not fenced yet. */
+    @Test
+    void theNodeThatLostPowerAndReturnsLastDoesNotCutTheWholeCopies() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 3)) {
+            nodes.start(1, 2, 3);
+            nodes.fill(2, 1, 2, 3);
+            nodes.awaitWhole(3, 100);
+            IntStream.of(1, 2, 3).forEach(nodes::kill);
+            cut(folder(nodes, 3).resolve(FIRST_SEGMENT), 50_000);
+            Files.deleteIfExists(folder(nodes, 3).resolveSibling(".kafka_cleanshutdown"));
+            Files.deleteIfExists(folder(nodes, 3).resolveSibling("recovery-point-offset-checkpoint"));
+
+            nodes.start(1, 2);
+            nodes.start(3);
+
             nodes.awaitWhole(3, 100);
         }
     }

@@ -13,6 +13,7 @@ import io.ottla.actors.controller.BrokerLink.HeartbeatAnswer;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.LivenessBook;
 import io.ottla.actors.controller.state.LivenessTiming;
+import io.ottla.actors.controller.state.ReportedLogs;
 import io.ottla.actors.courier.Courier;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.state.VoterCandidate;
@@ -47,6 +48,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     private final Courier courier;
     private final LivenessBook book;
     private final VoterDuty voters;
+    private final LogQuestions questions = new LogQuestions();
 
     /** The highest level of ottla.version that registered processes have said they read. */
     private final Map<UUID, Integer> reads = new HashMap<>();
@@ -176,6 +178,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             }
         }
         image.nodes().values().forEach(this::beat);
+        questions.due(image, now).forEach(id -> image.node(id).ifPresent(this::askForLogs));
         if (now >= tendAtMs) {
             tendAtMs = now + TEND_EVERY_MS;
             guardian.tell(new Controller.Tend(now, reads, book.answering(now)));
@@ -184,6 +187,13 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             }
         }
         return this;
+    }
+
+    private void askForLogs(BrokerImage broker) {
+        if (reads.getOrDefault(broker.incarnation(), 0) >= ReportedLogs.LEVEL) {
+            NodeActors.<BrokerLink.AskLogs>at(getContext().getSystem(), broker.control(), BrokerLink.NODE)
+                    .tell(new BrokerLink.AskLogs(broker.incarnation(), guardian.narrow()));
+        }
     }
 
     private Behavior<Command> onLooksGone(LooksGone looks) {

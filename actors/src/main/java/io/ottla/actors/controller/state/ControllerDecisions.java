@@ -2,6 +2,7 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.Links;
@@ -31,6 +32,8 @@ public final class ControllerDecisions {
     private final RegistrationDecisions registrations;
     private final IsrDecisions isrs;
     private final ElectionDecisions elections;
+    private final ReportedLogs reportedLogs = new ReportedLogs();
+    private final LogDecisions logs;
     private final ReassignmentDecisions reassignments;
     private final SecurityDecisions security = new SecurityDecisions();
     private final FirstLevel firstLevel = new FirstLevel();
@@ -56,7 +59,9 @@ public final class ControllerDecisions {
      */
     public ControllerDecisions(ControllerDefaults defaults, RandomGenerator random, int firstNodes) {
         this.firstNodes = firstNodes;
-        PartitionRules rules = defaults.rules();
+        PartitionRules rules = new PartitionRules(
+                defaults.rules().minInSync(), defaults.rules().unclean(), reportedLogs);
+        logs = new LogDecisions(rules, defaults.upkeep());
         topics = new TopicDecisions(defaults, random, loads);
         configs = new ConfigDecisions(rules);
         tiers = new TierDecisions(topics);
@@ -133,6 +138,8 @@ public final class ControllerDecisions {
             return changed(brokers.unregister(image, unregister.id()), unregister.replyTo()::tell);
         } else if (command instanceof Controller.ReplicaFailed failed) {
             return silent(brokers.replicaFailed(image, failed));
+        } else if (command instanceof LogsReported reported) {
+            return silent(logs.reported(image, reported));
         } else if (command instanceof Controller.ReportMirrors mirrors) {
             return silent(MirrorReportDecisions.decide(image, mirrors.reports()));
         } else if (command instanceof Controller.AlterPartitions alter) {
@@ -175,6 +182,7 @@ public final class ControllerDecisions {
     }
 
     private Verdict register(MetadataImage image, Controller.RegisterBroker broker) {
+        reportedLogs.reads(broker.incarnation(), broker.level());
         List<MetadataEvent> events = new ArrayList<>(firstLevel.asked(image, broker));
         MetadataImage settled = MetadataReplay.replay(image, events);
         Verdict verdict = security.register(settled, broker, registrations.register(settled, broker));
@@ -187,6 +195,7 @@ public final class ControllerDecisions {
         loads.count(image);
 
         List<MetadataEvent> events = new ArrayList<>(firstLevel.tend(image, tend));
+        events.addAll(logs.tend(MetadataReplay.replay(image, events), tend));
         events.addAll(upkeep.tend(MetadataReplay.replay(image, events), tend.answering(), tend.nowMs()));
         events.addAll(SecretDecisions.advance(image));
         events.addAll(moveThrottle.lift(image, tend.nowMs()));

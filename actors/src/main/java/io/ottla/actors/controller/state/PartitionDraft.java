@@ -44,6 +44,7 @@ final class PartitionDraft {
     private boolean elrCleared;
     private boolean preferred;
     private boolean unclean;
+    private boolean asked;
     private boolean forced;
     private int returned = PartitionImage.NO_LEADER;
 
@@ -197,6 +198,7 @@ final class PartitionDraft {
     /** An operator accepts that records are lost. */
     PartitionDraft uncleanly() {
         unclean = true;
+        asked = true;
         return this;
     }
 
@@ -235,7 +237,8 @@ final class PartitionDraft {
 
     private void elect() {
         boolean leaderCanStay = isr.contains(leader);
-        Optional<Elected> elected = new LeaderElection(replicas, isr, elr(), leader, candidateOfOld(), incomplete())
+        Optional<Elected> elected = new LeaderElection(
+                        replicas, isr, elr(), leader, candidateOfOld(), incomplete(), this::logs)
                 .elect(this::mayLead, preferred, unclean && !leaderCanStay);
         if (elected.isPresent()) {
             Ground ground = elected.get().ground();
@@ -249,6 +252,12 @@ final class PartitionDraft {
             leader = leaderCanStay ? leader : PartitionImage.NO_LEADER;
             isr = leaderCanStay ? List.of(leader) : List.of();
         }
+    }
+
+    /** An operator's election does not wait for reports. */
+    private LogComparison logs() {
+        LogComparison known = rules.logs().of(place(), before, brokers);
+        return asked ? known.atOnce() : known;
     }
 
     /** Who led before there was no leader; while there was one until now, it may yet be missing. */
@@ -267,13 +276,15 @@ final class PartitionDraft {
     }
 
     /**
-     * Whether the last leader lives, and yet the last look at the partition elected nobody: then it has said that it cannot
-     * read its log.
+     * Whether the last leader has said that it cannot read its log, and has not reported the log since. Level 1 does not store that. There it
+     * shows in that the last leader lives, and yet the last look at the partition elected nobody.
      */
     private boolean isStillOffline(int id) {
         boolean wasLast = !before.hasLeader() && before.lastKnownLeader() == id;
-        boolean wasNext = before.elr().isEmpty() || before.emptied().contains(id);
-        return wasLast && wasNext && returned != id;
+        boolean failed = brokers.read(SAYS_MORE)
+                ? before.emptied().contains(id)
+                : before.elr().isEmpty();
+        return wasLast && failed && returned != id && !logs().logs().containsKey(id);
     }
 
     /**

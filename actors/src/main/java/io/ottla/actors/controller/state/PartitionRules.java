@@ -11,8 +11,9 @@ import java.util.function.Function;
  *
  * @param minInSync min.insync.replicas as configured; {@link io.ottla.actors.metadata.PartitionImage#minInSync} clamps it
  * @param unclean whether a replica that misses records may lead when nobody else is left
+ * @param logs what elections know of the replicas' logs
  */
-public record PartitionRules(int minInSync, boolean unclean) {
+public record PartitionRules(int minInSync, boolean unclean, ReportedLogs logs) {
     static final String MIN_IN_SYNC = "min.insync.replicas";
     static final String UNCLEAN = "unclean.leader.election.enable";
 
@@ -21,13 +22,19 @@ public record PartitionRules(int minInSync, boolean unclean) {
     /** Kafka's defaults. */
     public static final PartitionRules DEFAULT = new PartitionRules(1, false);
 
+    /** Rules that know of no log. */
+    public PartitionRules(int minInSync, boolean unclean) {
+        this(minInSync, unclean, ReportedLogs.NONE);
+    }
+
     /** The rules of a topic: its own values over those of the cluster over this node's. */
     public PartitionRules of(MetadataImage image, String topic) {
         Map<String, String> own = image.config(ConfigResource.topic(topic));
         Map<String, String> cluster = image.config(ALL_BROKERS);
         return new PartitionRules(
                 find(MIN_IN_SYNC, own, cluster, Integer::valueOf).orElse(minInSync),
-                find(UNCLEAN, own, cluster, Boolean::valueOf).orElse(unclean));
+                find(UNCLEAN, own, cluster, Boolean::valueOf).orElse(unclean),
+                logs);
     }
 
     /** Whether partitions have to be looked at again when a setting of this name changes. */

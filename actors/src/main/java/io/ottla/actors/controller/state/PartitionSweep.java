@@ -46,6 +46,22 @@ final class PartitionSweep {
         return event(changes);
     }
 
+    /** The same for these partitions alone. */
+    List<MetadataEvent> at(Collection<TopicPlace> places, UnaryOperator<PartitionDraft> cause) {
+        BrokerStates brokers = new BrokerStates(image);
+        List<PartitionChange> changes = new ArrayList<>();
+        for (TopicPlace place : places) {
+            image.topics()
+                    .topic(place.topicId())
+                    .ifPresent(topic -> topic.partition(place.partition())
+                            .map(partition -> new PartitionDraft(
+                                    topic.id(), partition, defaults.of(image, topic.name()), brokers))
+                            .flatMap(draft -> cause.apply(draft).change())
+                            .ifPresent(changes::add));
+        }
+        return event(changes);
+    }
+
     /** One event for these changes; none for none. */
     static List<MetadataEvent> event(List<PartitionChange> changes) {
         return changes.isEmpty() ? List.of() : List.of(new PartitionsChanged(List.copyOf(changes)));

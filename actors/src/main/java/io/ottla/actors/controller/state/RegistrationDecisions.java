@@ -70,7 +70,7 @@ final class RegistrationDecisions {
                 sequenceNr -> wanted.replyTo().tell(new BrokerRegistration(Errors.NONE, "", epoch, true, sequenceNr)));
     }
 
-    /** An id with replicas must stay free for a broker, also after it was unregistered (M11). */
+    /** An id with replicas must stay free for a broker, also after it was unregistered (M14). */
     private static Optional<String> whyNotWithoutBroker(MetadataImage image, RegisterBroker wanted) {
         if (wanted.brokerless().isEmpty()) {
             return Optional.empty();

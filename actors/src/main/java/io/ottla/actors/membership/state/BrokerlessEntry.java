@@ -3,7 +3,7 @@ package io.ottla.actors.membership.state;
 import java.util.Optional;
 
 /**
- * Decides whether a node without a broker may join through a member (safety rule M11). It has to know before it is in: an
+ * Decides whether a node without a broker may join through a member (safety rule M14). It has to know before it is in: an
  * older node would expect the controller on it once it is the oldest, and an older controller would give it replicas.
  */
 public final class BrokerlessEntry {

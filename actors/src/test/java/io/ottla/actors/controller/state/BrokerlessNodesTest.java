@@ -20,7 +20,7 @@ import java.util.UUID;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** Safety rule M11, as far as the controller decides it. Brokers 1 and 2 serve; node 3 has no broker. */
+/** Safety rule M14, as far as the controller decides it. Brokers 1 and 2 serve; node 3 has no broker. */
 class BrokerlessNodesTest {
     private static final UUID PROCESS = new UUID(3, 3);
 

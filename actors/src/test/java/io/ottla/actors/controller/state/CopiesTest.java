@@ -130,7 +130,7 @@ class CopiesTest {
 
     /** What the controller would do by itself. */
     private static List<MetadataEvent> upkeep(MetadataImage image) {
-        return new Upkeep(new UpkeepSettings(10_000, false, 1_000), PartitionRules.DEFAULT, new BrokerLoads())
+        return new Upkeep(new UpkeepSettings(10_000, false, 1_000, 60_000), PartitionRules.DEFAULT, new BrokerLoads())
                 .tend(image, Set.of(), 0);
     }
 }

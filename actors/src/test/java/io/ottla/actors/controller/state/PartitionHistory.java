@@ -34,7 +34,7 @@ import java.util.function.BiFunction;
 /** A random life of a cluster, from one seed, with the invariants checked after every step. */
 final class PartitionHistory {
     private static final PartitionRules RULES = PartitionRules.DEFAULT;
-    private static final UpkeepSettings UPKEEP = new UpkeepSettings(10_000, true, 30_000);
+    private static final UpkeepSettings UPKEEP = new UpkeepSettings(10_000, true, 30_000, 60_000);
     private static final ConfigResource CLUSTER = new ConfigResource(ConfigResource.Type.BROKER, "");
 
     private final Random random;

@@ -369,6 +369,7 @@ class UpkeepTest {
     }
 
     private static Upkeep newController() {
-        return new Upkeep(new UpkeepSettings(HEAL_AFTER_MS, false, 1_000), PartitionRules.DEFAULT, new BrokerLoads());
+        return new Upkeep(
+                new UpkeepSettings(HEAL_AFTER_MS, false, 1_000, 60_000), PartitionRules.DEFAULT, new BrokerLoads());
     }
 }

@@ -97,7 +97,7 @@ final class BalancedCluster {
     }
 
     void changeController() {
-        UpkeepSettings upkeep = new UpkeepSettings(HEAL_AFTER_MS, true, 300_000);
+        UpkeepSettings upkeep = new UpkeepSettings(HEAL_AFTER_MS, true, 300_000, 60_000);
         decisions =
                 new ControllerDecisions(new ControllerDefaults(1, 3, 10_000, PartitionRules.DEFAULT, upkeep), random);
         balancer = new Balancer();

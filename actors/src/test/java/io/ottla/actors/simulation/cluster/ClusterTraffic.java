@@ -2,6 +2,7 @@ package io.ottla.actors.simulation.cluster;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
@@ -77,6 +78,14 @@ final class ClusterTraffic {
                 world.controller.heard(term, node.id(), incarnation, knows, world.time.nowMs());
             }
         });
+        LogsReported logs = node.logsWithoutLeader();
+        if (!logs.logs().isEmpty() && world.rules.keeps(Rule.COMPARE_LOGS)) {
+            world.network.send(node.id(), host, () -> {
+                if (world.node(host).isRunning()) {
+                    world.controller.reported(term, logs, world.time.nowMs());
+                }
+            });
+        }
     }
 
     private void tick(SimulatedNode node) {
@@ -121,7 +130,7 @@ final class ClusterTraffic {
                 List.of(node.logDir()),
                 node.cleanEpoch(),
                 0,
-                3,
+                world.rules.reads(),
                 logs,
                 Optional.of(new Controller.LogChanges(List.of(), List.of())),
                 Optional.empty(),

@@ -8,11 +8,12 @@ import java.util.Set;
 
 /**
  * Which replicas lost something with the power or the disk, until they are in sync again; and so, of which partitions nothing is promised any more because
- * nobody could have kept it.
+ * the best replica that could be elected lacks committed records.
  */
 final class Damages {
     private final SimulatedWorld world;
     private final Set<Damage> damaged = new HashSet<>();
+    private final Set<Integer> atRisk = new HashSet<>();
 
     private record Damage(int node, int partition) {}
 
@@ -27,7 +28,7 @@ final class Damages {
                 damaged.add(new Damage(node.id(), partition));
             }
         }
-        excuse(world.controller.committed());
+        noteRisks(world.controller.committed());
     }
 
     /** The metadata has changed. */
@@ -37,10 +38,22 @@ final class Damages {
                 image.topics()
                         .topic(topic.id())
                         .flatMap(after -> after.partition(partition.partition()))
-                        .ifPresent(after -> forget(partition, after));
+                        .ifPresent(after -> changed(partition, after, image));
             }
         }
-        excuse(image);
+        noteRisks(image);
+    }
+
+    private void changed(PartitionImage before, PartitionImage after, MetadataImage image) {
+        forget(before, after);
+        int partition = after.partition();
+        boolean noneIsComplete = !before.hasLeader() && !before.elr().contains(after.leader());
+        if (noneIsComplete && after.hasLeader() && !world.invariants.isExcused(partition)) {
+            boolean complete = new Elections(world).check(before, after, image);
+            if (atRisk.remove(partition) && !complete) {
+                world.invariants.excuse(partition);
+            }
+        }
     }
 
     /** A replica that joins the replicas in sync has everything again, unless it lost it after it was proposed. */
@@ -52,18 +65,18 @@ final class Damages {
                 .forEach(id -> damaged.remove(new Damage(id, after.partition())));
     }
 
-    private void excuse(MetadataImage image) {
-        image.topics().all().forEach(topic -> topic.partitions().forEach(this::excuse));
+    private void noteRisks(MetadataImage image) {
+        image.topics().all().forEach(topic -> topic.partitions().forEach(this::noteRisk));
     }
 
-    /** With no clean member left, and one among the others that lost something and has not been made whole since, nothing is promised. */
-    private void excuse(PartitionImage partition) {
+    /** With no clean member left, and one among the others that lost something and has not been made whole since, records may be gone. */
+    private void noteRisk(PartitionImage partition) {
         Set<Integer> members = new HashSet<>(partition.isr());
         members.addAll(partition.elr());
         boolean nobodyClean = members.stream().allMatch(id -> world.node(id).isUnclean());
         members.add(partition.lastKnownLeader());
         if (nobodyClean && members.stream().anyMatch(id -> damaged.contains(new Damage(id, partition.partition())))) {
-            world.invariants.excuse(partition.partition());
+            atRisk.add(partition.partition());
         }
     }
 }

@@ -24,6 +24,8 @@ enum Invariant {
     FENCED_FOR_ITS_OWN_SILENCE,
     /** M7: whoever knows that it is fenced takes nothing. */
     FENCED_LEADS_NOTHING,
+    /** M13: a leader among crashed replicas has all that the last leader has, and all that is committed if one that contains that has. */
+    MOST_COMPLETE_LOG_LEADS,
     /** R6: without an operator's word a partition never has fewer copies in sync because of a move. */
     HEALING_DROPS_NOBODY_NEEDED,
     /** After the faults every partition is whole again. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the {@link Invariant}s of logs and processes, each at the step at which it could be broken. */
@@ -180,6 +181,15 @@ final class Invariants {
             }
         }
         compared.put(log, new Compared(log.cuts(), all.size(), answers.size()));
+    }
+
+    /** Whether this log has everything that was ever below a watermark. */
+    boolean isComplete(int partition, SimulatedLog log) {
+        List<SimulatedLog.@Nullable Entry> all = shown.getOrDefault(partition, List.of());
+        return all.size() <= log.endOffset()
+                && IntStream.range(0, all.size())
+                        .allMatch(offset ->
+                                all.get(offset) == null || log.at(offset).equals(all.get(offset)));
     }
 
     private static String lacks(int partition, int node, SimulatedLog log, String what) {

@@ -38,6 +38,8 @@ enum Rule {
     STOP_WHEN_FENCED(Invariant.FENCED_LEADS_NOTHING),
     /** M8: a broker that did not shut down cleanly is in sync nowhere. */
     FORGET_UNCLEAN_BROKERS(Invariant.ACKNOWLEDGED_IS_KEPT),
+    /** M13: where no replica is known to be complete, the logs are compared. */
+    COMPARE_LOGS(Invariant.MOST_COMPLETE_LOG_LEADS),
     /** C1: whoever was superseded as the controller commits nothing more. */
     ONE_WRITER(Invariant.EPOCHS_GO_UP),
     /** C3, C5: what is older than what is known is ignored. */

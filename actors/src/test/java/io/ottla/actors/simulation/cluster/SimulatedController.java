@@ -2,7 +2,7 @@ package io.ottla.actors.simulation.cluster;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ottla.actors.controller.Controller;
-import io.ottla.actors.controller.state.BrokerDecisions;
+import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
 import io.ottla.actors.controller.state.LivenessBook;
@@ -36,7 +36,6 @@ final class SimulatedController {
     private static final long HEAL_AFTER_MS = 1_500;
 
     private final ControllerDecisions decisions;
-    private final BrokerDecisions brokers;
     private final SimulationRules rules;
     private final Invariants invariants;
     private final BiConsumer<MetadataImage, MetadataImage> onCommit;
@@ -69,9 +68,8 @@ final class SimulatedController {
                         3,
                         ControllerDefaults.MAX_PARTITIONS_PER_REQUEST,
                         partitions,
-                        new UpkeepSettings(HEAL_AFTER_MS, true, 1_000)),
+                        new UpkeepSettings(HEAL_AFTER_MS, true, 1_000, rules.waitsForAllReplicas() ? 60_000 : 300)),
                 random);
-        brokers = new BrokerDecisions(partitions);
         this.rules = rules;
         this.invariants = invariants;
         this.onCommit = onCommit;
@@ -137,6 +135,13 @@ final class SimulatedController {
         }
     }
 
+    /** A broker has reported its logs. */
+    void reported(long ofTerm, LogsReported logs, long nowMs) {
+        if (!isSuperseded(ofTerm)) {
+            decide(committed, logs, nowMs);
+        }
+    }
+
     /** What the controller does every {@code TIMING.intervalMs()} while it runs. */
     void tick(long nowMs) {
         if (nowMs - tickedMs > TIMING.intervalMs() + TIMING.ownPauseMs()) {
@@ -156,7 +161,12 @@ final class SimulatedController {
 
     /** Fences a broker, rightly or not. */
     void fence(int broker, long nowMs) {
-        List<MetadataEvent> events = brokers.fence(committed, broker);
+        List<MetadataEvent> events = committed
+                .liveBroker(broker)
+                .map(live -> decisions
+                        .decide(committed, new Controller.FenceBroker(broker, live.incarnation(), "by the simulation"))
+                        .events())
+                .orElse(List.of());
         commit(
                 rules.keeps(Rule.REFUSE_THE_FENCED)
                         ? events

@@ -1,7 +1,9 @@
 package io.ottla.actors.simulation.cluster;
 
+import io.ottla.actors.controller.LogHistory;
 import io.ottla.actors.partition.state.FollowerState;
 import io.ottla.storage.EpochEndOffset;
+import io.ottla.storage.EpochStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,15 @@ final class SimulatedLog implements FollowerState.OwnLog {
         Integer found = epochStarts.floorKey(epoch);
         Map.Entry<Integer, Long> next = epochStarts.higherEntry(epoch);
         return new EpochEndOffset(found == null ? epoch : found, next == null ? endOffset() : next.getValue());
+    }
+
+    LogHistory history(long highWatermark) {
+        return LogHistory.of(
+                epochStarts.entrySet().stream()
+                        .map(start -> new EpochStart(start.getKey(), start.getValue()))
+                        .toList(),
+                endOffset(),
+                highWatermark);
     }
 
     Entry at(long offset) {

@@ -1,12 +1,16 @@
 package io.ottla.actors.simulation.cluster;
 
+import io.ottla.actors.controller.LogsReported;
+import io.ottla.actors.controller.state.ReportedLogs;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.state.Brokers;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -215,6 +219,23 @@ final class SimulatedNode implements Brokers {
         SimulatedLog log = disk.computeIfAbsent(partition, unused -> new SimulatedLog());
         long checkpoint = Math.max(0, checkpoints.getOrDefault(partition, 0L));
         return new SimulatedReplica(id, partition, log, checkpoint, sessions + 1, rules, invariants);
+    }
+
+    /** What this process says of its logs of partitions without a leader (rule M13). */
+    LogsReported logsWithoutLeader() {
+        List<LogsReported.Log> logs = new ArrayList<>();
+        for (TopicImage topic : image.topics().all()) {
+            for (PartitionImage partition : topic.partitions()) {
+                replica(partition.partition())
+                        .filter(replica -> ReportedLogs.areWanted(partition))
+                        .ifPresent(replica -> logs.add(new LogsReported.Log(
+                                topic.id(),
+                                partition.partition(),
+                                replica.leaderEpoch(),
+                                Optional.of(replica.log().history(replica.highWatermark())))));
+            }
+        }
+        return new LogsReported(id, incarnation(), logs);
     }
 
     /** Its own registration, if this very process is the registered one. */

@@ -35,13 +35,15 @@ final class SimulatedWorld {
         this.partitions = partitions;
         random = new Random(seed);
         network = new SimulatedNetwork(time, random);
-        rules = new SimulationRules(MAX_LAG_MS, random.nextInt(10) < FORCED_OF_TEN || isAboutForcing(broken), broken);
+        rules = new SimulationRules(
+                MAX_LAG_MS, random.nextInt(10) < FORCED_OF_TEN || isAboutForcing(broken), seed / 4 % 2 == 0, broken);
         int count = random.nextBoolean() ? 3 : 5;
         nodes = IntStream.rangeClosed(1, count)
                 .mapToObj(id -> new SimulatedNode(id, rules, invariants, random))
                 .toList();
         damages = new Damages(this);
-        controller = new SimulatedController(rules, invariants, this::onCommit, 1 + Math.floorMod(seed, 3), random);
+        controller = new SimulatedController(
+                rules, invariants, this::onCommit, 1 + Math.floorMod(seed, rules.reads()), random);
     }
 
     private static boolean isAboutForcing(Set<Rule> broken) {

@@ -8,12 +8,18 @@ import java.util.Set;
  *
  * @param maxLagMs replica.lag.time.max.ms
  * @param forced whether acknowledgements wait for disks (flush.messages=1), so that no failing power takes what they cover
+ * @param waitsForAllReplicas whether an election among crashed replicas waits longer than the faults last
  * @param broken the rules that are broken on purpose
  */
-record SimulationRules(long maxLagMs, boolean forced, Set<Rule> broken) {
+record SimulationRules(long maxLagMs, boolean forced, boolean waitsForAllReplicas, Set<Rule> broken) {
     /** What a leader judges its followers by. */
     ReplicationRules replication(int minInSync) {
         return new ReplicationRules(keeps(Rule.STAND_WHILE_TOO_FEW_ARE_IN_SYNC) ? minInSync : 1, maxLagMs);
+    }
+
+    /** The level that every process reads. One that reads level 3 is not asked for its logs. */
+    int reads() {
+        return keeps(Rule.COMPARE_LOGS) ? 4 : 3;
     }
 
     boolean keeps(Rule rule) {

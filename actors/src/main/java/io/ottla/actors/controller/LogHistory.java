@@ -1,0 +1,62 @@
+package io.ottla.actors.controller;
+
+import io.ottla.storage.EpochStart;
+import java.util.List;
+
+/**
+ * What a replica says of its log: where the newest leader epochs start, and where the log ends. Two logs that have a record of the
+ * same epoch at the same offset are equal up to there (KIP-101).
+ *
+ * @param epochs in rising order; each has at least one offset of the log
+ * @param highWatermark what the replica knows to be committed; after a crash that is an older one
+ */
+public record LogHistory(List<EpochStart> epochs, long endOffset, long highWatermark) {
+    /** Keeps the report of many partitions within one message. */
+    private static final int MAX_EPOCHS = 32;
+
+    private static final int NO_EPOCH = -1;
+
+    public LogHistory {
+        epochs = List.copyOf(epochs);
+    }
+
+    /** The history of a log with these epochs, some of which may have no record. */
+    public static LogHistory of(List<EpochStart> epochs, long endOffset, long highWatermark) {
+        List<EpochStart> written =
+                epochs.stream().filter(start -> start.offset() < endOffset).toList();
+        return new LogHistory(
+                written.subList(Math.max(0, written.size() - MAX_EPOCHS), written.size()), endOffset, highWatermark);
+    }
+
+    /** The epoch of the last record; -1 without records. */
+    public int lastEpoch() {
+        return epochs.isEmpty() ? NO_EPOCH : epochs.get(epochs.size() - 1).epoch();
+    }
+
+    /** Whether this log contains the other and is longer. A log that ends before this history begins counts as its beginning. */
+    public boolean continues(LogHistory other) {
+        if (epochs.isEmpty() || endOffset <= other.endOffset) {
+            return false;
+        }
+        if (other.endOffset <= epochs.get(0).offset()) {
+            return other.lastEpoch() <= epochs.get(0).epoch();
+        }
+        return other.epochs.isEmpty() || epochAt(other.endOffset - 1) == other.lastEpoch();
+    }
+
+    /** Whether this log has another record at an offset that the other knows to be committed. */
+    public boolean contradicts(LogHistory other) {
+        long offset = Math.min(endOffset, other.highWatermark) - 1;
+        int own = epochAt(offset);
+        int committed = other.epochAt(offset);
+        return own != NO_EPOCH && committed != NO_EPOCH && own != committed;
+    }
+
+    private int epochAt(long offset) {
+        int epoch = NO_EPOCH;
+        for (EpochStart start : epochs) {
+            epoch = start.offset() <= offset ? start.epoch() : epoch;
+        }
+        return epoch;
+    }
+}

@@ -1,0 +1,34 @@
+package io.ottla.actors.controller.state;
+
+import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.LogsReported;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataImage;
+import java.util.List;
+
+/** Holds the elections that wait for the replicas' reports of their logs (safety rule M13). */
+final class LogDecisions {
+    private final PartitionRules rules;
+    private final UpkeepSettings settings;
+    private boolean awaited = true;
+
+    LogDecisions(PartitionRules rules, UpkeepSettings settings) {
+        this.rules = rules;
+        this.settings = settings;
+    }
+
+    /** Elects where these reports were the last ones awaited. */
+    List<MetadataEvent> reported(MetadataImage image, LogsReported reported) {
+        return new PartitionSweep(image, rules).at(rules.logs().add(image, reported), draft -> draft);
+    }
+
+    /** Time has passed. When an older process has appeared, the elections that wait are held at once. */
+    List<MetadataEvent> tend(MetadataImage image, Controller.Tend tend) {
+        rules.logs().tend(image, tend.reads(), tend.nowMs(), settings.electionWaitMs(image));
+        boolean before = awaited;
+        awaited = rules.logs().areAwaited(new BrokerStates(image));
+        return before && !awaited
+                ? new PartitionSweep(image, rules).every(ReportedLogs::areWanted, draft -> draft)
+                : List.of();
+    }
+}

@@ -1,0 +1,59 @@
+package io.ottla.actors.node;
+
+import io.ottla.actors.controller.BrokerLink;
+import io.ottla.actors.controller.LogHistory;
+import io.ottla.actors.controller.LogsReported;
+import io.ottla.actors.controller.state.ReportedLogs;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionView;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Tells the controller of this node's logs whose partitions have no leader (safety rule M13). It reads published views only. */
+record LogReporter(NodeIdentity identity) {
+    /**
+     * Answers in as many messages as it takes.
+     *
+     * @param failed whether the node counts a replica as offline; a log that was just reopened may yet turn out shortened
+     */
+    void answer(
+            BrokerLink.AskLogs question,
+            MetadataImage image,
+            Collection<PartitionHandle> replicas,
+            Predicate<PartitionHandle> failed) {
+        List<LogsReported.Log> logs = new ArrayList<>();
+        for (PartitionHandle replica : replicas) {
+            image.topics()
+                    .topic(replica.id().topicId())
+                    .flatMap(topic -> topic.partition(replica.id().partition()))
+                    .filter(ReportedLogs::areWanted)
+                    .flatMap(partition -> report(replica, partition, failed.test(replica)))
+                    .ifPresent(logs::add);
+        }
+        for (int first = 0; first < logs.size(); first += LogsReported.MAX_LOGS) {
+            List<LogsReported.Log> piece = logs.subList(first, Math.min(logs.size(), first + LogsReported.MAX_LOGS));
+            question.replyTo().tell(new LogsReported(identity.nodeId(), identity.incarnation(), List.copyOf(piece)));
+        }
+    }
+
+    /** Nothing until the replica knows of the epoch without a leader: before that its log may still grow or be cut. */
+    private static Optional<LogsReported.Log> report(
+            PartitionHandle replica, PartitionImage partition, boolean failed) {
+        PartitionView view = replica.view();
+        if (!failed && (view == null || view.leaderEpoch() != partition.leaderEpoch())) {
+            return Optional.empty();
+        }
+        Optional<LogHistory> history = Optional.ofNullable(failed ? null : view)
+                .map(shown -> LogHistory.of(
+                        shown.log().epochStarts(),
+                        shown.log().logEndOffset(),
+                        shown.log().highWatermark()));
+        return Optional.of(
+                new LogsReported.Log(replica.id().topicId(), partition.partition(), partition.leaderEpoch(), history));
+    }
+}
