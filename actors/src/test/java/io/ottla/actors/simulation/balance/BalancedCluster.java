@@ -24,6 +24,7 @@ import io.ottla.actors.controller.state.balance.Move;
 import io.ottla.actors.controller.state.balance.Round;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -137,7 +138,7 @@ final class BalancedCluster {
                 List.of(new Uuid(1, broker.id)),
                 epoch,
                 0,
-                3,
+                Feature.OTTLA_VERSION.max(),
                 NOBODY.narrow()));
         decide(new Controller.BrokerReady(broker.id, broker.incarnation));
     }
