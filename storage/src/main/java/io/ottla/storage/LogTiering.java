@@ -40,8 +40,13 @@ public final class LogTiering {
 
     /** Deletes every local record, and goes on where the handover was taken. */
     public void rebuild(Handover handover) {
+        rebuild(handover, Long.MAX_VALUE, 0);
+    }
+
+    /** The same for a log whose records from {@code lostFrom} on are not the store's. They become a {@link StrayLogs stray log}. */
+    public void rebuild(Handover handover, long lostFrom, long nowMs) {
         try {
-            new LogTruncation(log).rebuild(handover);
+            new LogTruncation(log).rebuild(handover, lostFrom, nowMs);
         } catch (IOException failure) {
             throw log.failed("rebuilding at offset " + handover.offset(), failure);
         }

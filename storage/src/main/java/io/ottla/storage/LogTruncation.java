@@ -49,11 +49,23 @@ final class LogTruncation {
      * Replaces the log by an empty one that knows the epochs and producers before it (safety rule T9). The old epochs go after the
      * old records, and the new ones are written last. So a crash leaves the old log with its epochs, perhaps shorter, or an empty log
      * that has either everything or no epochs.
+     *
+     * @param lostFrom the segments with records from this offset on are set aside instead of deleted (safety rule R12)
      */
-    void rebuild(Handover handover) throws IOException {
+    void rebuild(Handover handover, long lostFrom, long nowMs) throws IOException {
         Disk disk = log.context.disk();
         long offset = handover.offset();
-        deleteNewestFirst(beginEmpty(offset));
+        long end = log.endOffset;
+        int firstLost = log.segments.floorIndex(lostFrom);
+        List<Segment> segments = beginEmpty(offset);
+        if (lostFrom < end) {
+            List<Segment> lost = new ArrayList<>(segments.subList(firstLost, segments.size()));
+            Collections.reverse(lost);
+            String why = "the log goes on from tiered storage, which lacks its records at offsets " + lostFrom + " to "
+                    + (end - 1);
+            StrayLogs.setAside(log, lost, why, nowMs);
+        }
+        deleteNewestFirst(segments);
         disk.syncDirectory(log.directory);
         log.replaceEpochs(LeaderEpochs.EMPTY);
         log.replay.deleteSnapshotsAfter(-1);

@@ -3,6 +3,7 @@ package io.ottla.storage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
@@ -15,6 +16,11 @@ import org.slf4j.LoggerFactory;
  * <p>Methods may be called from any thread.
  */
 public final class StrayLogs {
+    /** The steps by which an operator reads the records of a kept folder. */
+    public static final String HOW_TO_READ = "To read its records: create a topic with one replica"
+            + " on this node and retention.ms=-1, stop the node, delete all files but partition.metadata in"
+            + " the new partition folder, move the kept *.log files there, and start the node";
+
     private static final Logger LOG = LoggerFactory.getLogger(StrayLogs.class);
 
     private final LogDirectory directory;
@@ -51,6 +57,31 @@ public final class StrayLogs {
         rename(partition, folder, PartitionFolder.strayName(partition));
     }
 
+    /**
+     * Moves the record files of segments out of a log that is about to lose them, in the order given. They are kept like an unclaimed log.
+     *
+     * @param why what they hold, for the warning
+     */
+    static void setAside(LogState log, List<Segment> segments, String why, long nowMs) throws IOException {
+        Disk disk = log.context.disk();
+        Path kept = log.context.root().resolve(PartitionFolder.strayName(log.partition, Instant.ofEpochMilli(nowMs)));
+        disk.createDirectories(kept);
+        disk.syncDirectory(log.context.root());
+        LOG.warn(
+                "{}: {}. They are kept in {} until ottla.unclaimed.logs.retention.ms has passed. {}",
+                log.directory,
+                why,
+                kept,
+                HOW_TO_READ);
+        for (Segment segment : segments) {
+            segment.markGone();
+            disk.rename(
+                    SegmentFiles.path(log.directory, segment.baseOffset(), SegmentFiles.LOG),
+                    SegmentFiles.path(kept, segment.baseOffset(), SegmentFiles.LOG));
+        }
+        disk.syncDirectory(kept);
+    }
+
     /** Deletes the logs that have been unclaimed since before this time. */
     public void deleteOlderThan(long beforeMs) {
         try {
@@ -76,15 +107,14 @@ public final class StrayLogs {
                 return;
             }
             LOG.warn(
-                    "{}: no replica claims this log of {}. It is kept as {} {}. To read its records: create the topic with one replica"
-                            + " on this node and retention.ms=-1, stop the node, delete all files but partition.metadata in"
-                            + " the new partition folder, move the kept *.log files there, and start the node",
+                    "{}: no replica claims this log of {}. It is kept as {} {}. {}",
                     folder,
                     partition,
                     name,
                     PartitionFolder.straySince(name).isPresent()
                             ? "until ottla.unclaimed.logs.retention.ms has passed"
-                            : "until you delete it");
+                            : "until you delete it",
+                    HOW_TO_READ);
             context.disk().rename(folder, context.root().resolve(name));
             context.disk().syncDirectory(context.root());
         } catch (IOException failure) {

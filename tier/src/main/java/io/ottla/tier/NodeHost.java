@@ -96,6 +96,11 @@ final class NodeHost implements WorkerHost {
     }
 
     @Override
+    public void storeAhead(TopicIdPartition id, Optional<PartitionHandle.StoreAhead> found) {
+        handle(id).ifPresent(handle -> handle.setStoreAhead(found.orElse(null)));
+    }
+
+    @Override
     public Optional<DiskRelief.Disk> disk(Path directory) {
         try {
             long total = Disk.real().totalBytes(directory) - Disk.real().reservedBytes(directory);

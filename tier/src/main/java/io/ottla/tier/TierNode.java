@@ -9,11 +9,14 @@ import io.ottla.actors.node.CoordinationContext;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.Disk;
 import io.ottla.storage.Handover;
+import io.ottla.storage.LogView;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sizes;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.read.CacheFolder;
+import io.ottla.tier.read.Comparison;
 import io.ottla.tier.read.IndexCache;
+import io.ottla.tier.read.Indexes;
 import io.ottla.tier.read.TierReader;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
@@ -24,6 +27,7 @@ import io.ottla.tier.work.TierWorker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -83,14 +87,27 @@ final class TierNode implements AutoCloseable {
     }
 
     CompletableFuture<Handover> handover(TierPointer pointer, long leastOffset) {
-        CompletableFuture<Handover> result = new CompletableFuture<>();
+        return forRebuild(indexes -> indexes.handover(pointer, leastOffset));
+    }
+
+    CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log) {
+        return forRebuild(indexes ->
+                new Comparison(indexes, indexes.catalog(pointer.manifest().orElseThrow()), log).firstDifference());
+    }
+
+    private interface Question<T> {
+        T ask(Indexes indexes) throws IOException;
+    }
+
+    private <T> CompletableFuture<T> forRebuild(Question<T> question) {
+        CompletableFuture<T> result = new CompletableFuture<>();
         lanes.execute(Lane.REBUILD, () -> {
             if (result.isDone()) {
                 return;
             }
             rebuilds.increment();
             try {
-                result.complete(binding.forReads(Priority.REBUILD).handover(pointer, leastOffset));
+                result.complete(question.ask(binding.forReads(Priority.REBUILD)));
             } catch (IOException | RuntimeException failure) {
                 failedRebuilds.increment();
                 result.completeExceptionally(new IOException(Reasons.of(failure), failure));

@@ -5,9 +5,11 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.node.CoordinationContext;
 import io.ottla.actors.partition.Tiering;
 import io.ottla.storage.Handover;
+import io.ottla.storage.LogView;
 import io.ottla.storage.RemoteLog;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicIdPartition;
@@ -31,7 +33,7 @@ public final class Tiers implements Tiering, AutoCloseable {
     /**
      * Begins the work of a broker that serves. A broker that has lost its settings tells the cluster so.
      *
-     * @return completes when the cluster knows whether the broker has found the store
+     * @return completes when the cluster knows whether the broker has found the store, and its leaders whether that is ahead
      */
     public CompletionStage<@Nullable Void> start() {
         boolean reported = node.node()
@@ -74,6 +76,11 @@ public final class Tiers implements Tiering, AutoCloseable {
     @Override
     public CompletableFuture<Handover> handover(TopicIdPartition partition, TierPointer pointer, long leastOffset) {
         return started().handover(pointer, leastOffset);
+    }
+
+    @Override
+    public CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log) {
+        return started().firstDifference(pointer, log);
     }
 
     @Override

@@ -30,6 +30,12 @@ final class Leading extends LeaderRole {
     private static final AppendReply.Refused HANDING_OVER = new AppendReply.Refused(
             Errors.KAFKA_STORAGE_ERROR, "the leader's disk is full; another replica takes over", List.of(), -1L);
 
+    private static final AppendReply.Refused STORE_AHEAD = new AppendReply.Refused(
+            Errors.KAFKA_STORAGE_ERROR,
+            "tiered storage has records at this offset already; 'ottla tier restore --in-place' adopts them",
+            List.of(),
+            -1L);
+
     private final TransactionGate gate;
     private final FirstSequences firstSequences = new FirstSequences();
     private Partition.Lead current;
@@ -112,6 +118,10 @@ final class Leading extends LeaderRole {
             append.reply().complete(AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
             return this;
         }
+        if (wouldAssignStoredOffset()) {
+            log.refuseForNow(append, STORE_AHEAD);
+            return this;
+        }
         if (leadership.isHandingOver()) {
             log.refuseForNow(append, HANDING_OVER);
             return this;
@@ -132,6 +142,14 @@ final class Leading extends LeaderRole {
             return this;
         }
         return write(append, transactional, behindRefused.isPresent());
+    }
+
+    /** Safety rule T7. */
+    private boolean wouldAssignStoredOffset() {
+        PartitionHandle.StoreAhead ahead = replica.handle().storeAhead();
+        return ahead != null
+                && ahead.history() == log.tier().history()
+                && log.view().logEndOffset() < ahead.end();
     }
 
     private Behavior<Partition.Command> write(

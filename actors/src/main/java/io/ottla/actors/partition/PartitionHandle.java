@@ -37,10 +37,24 @@ public final class PartitionHandle {
     private volatile @Nullable MirrorProgress mirrorProgress;
     private @Nullable MirrorProgress lastMirrorProgress;
     private volatile boolean everFailed;
+    private volatile @Nullable StoreAhead storeAhead;
 
     /** A handle that has neither actor nor view yet. */
     public PartitionHandle(TopicIdPartition id) {
         this.id = id;
+    }
+
+    /** The store has offsets below this end that the metadata does not know, until the pointer's history changes. */
+    public record StoreAhead(int history, long end) {}
+
+    /** Tells a leader what a listing of the store has shown; null if the store is not ahead. From any thread. */
+    public void setStoreAhead(@Nullable StoreAhead found) {
+        storeAhead = found;
+    }
+
+    @Nullable
+    StoreAhead storeAhead() {
+        return storeAhead;
     }
 
     /** The partition this is a replica of. */

@@ -12,6 +12,7 @@ import io.ottla.actors.partition.state.TierAlignment.Need;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -37,12 +38,15 @@ final class Rebuilding extends OnlineReplica {
     private final Partition.Command role;
     private final int leaderEpoch;
     private final long toldLeast;
-    private @Nullable CompletableFuture<Handover> request;
+    private @Nullable CompletableFuture<Answer> request;
     private boolean pausing;
+
+    /** What the store has told. The difference is null unless the log was compared. */
+    record Answer(Handover handover, @Nullable OptionalLong difference) {}
 
     /** The store has answered a request, or has failed to. */
     record HandedOver(
-            CompletableFuture<Handover> request,
+            CompletableFuture<Answer> request,
             int history,
             @Nullable Throwable failure) implements Partition.Internal {}
 
@@ -126,10 +130,19 @@ final class Rebuilding extends OnlineReplica {
         TierPointer tier = log.tier();
         Tiering tiering = replica.replication().tiering();
         long least = toldLeast == UNTOLD || tiering.skipsToTail() ? tier.end() : toldLeast;
-        CompletableFuture<Handover> asked = tiering.handover(replica.handle().id(), tier, least)
+        CompletableFuture<Handover> handover = tiering.handover(replica.handle().id(), tier, least);
+        CompletableFuture<OptionalLong> difference = need == Need.COMPARE
+                ? tiering.firstDifference(tier, log.view())
+                : CompletableFuture.completedFuture(OptionalLong.empty());
+        CompletableFuture<Answer> asked = handover.thenCombine(
+                        difference, (loaded, found) -> new Answer(loaded, need == Need.COMPARE ? found : null))
                 .orTimeout(need == Need.SHORTCUT ? SHORTCUT_PATIENCE_MS : PATIENCE_MS, TimeUnit.MILLISECONDS);
+        var unused = asked.whenComplete((answer, failure) -> {
+            handover.cancel(false);
+            difference.cancel(false);
+        });
         request = asked;
-        getContext().pipeToSelf(asked, (handover, failure) -> new HandedOver(asked, tier.history(), failure));
+        getContext().pipeToSelf(asked, (answer, failure) -> new HandedOver(asked, tier.history(), failure));
     }
 
     private Behavior<Partition.Command> onHandedOver(HandedOver answer) {
@@ -137,16 +150,21 @@ final class Rebuilding extends OnlineReplica {
             return this;
         }
         request = null;
-        Need need = need();
         Throwable failure = answer.failure();
         if (failure != null) {
-            return need == Need.SHORTCUT ? takeRole() : pause(reason(failure));
+            return need() == Need.SHORTCUT ? takeRole() : pause(reason(failure));
         }
-        Handover handover = answer.request().join();
+        Handover handover = answer.request().join().handover();
         TierPointer tier = log.tier();
+        OptionalLong difference = answer.request().join().difference();
+        if (difference != null && answer.history() == tier.history()) {
+            log.compared(difference);
+        }
+        Need need = need();
         boolean leads = role instanceof Partition.Lead;
         if (need == Need.NOTHING
                 || need == Need.WAIT
+                || need == Need.COMPARE
                 || answer.history() != tier.history()
                 || !tier.hasRecords()
                 || (leads && handover.offset() != tier.end())) {
@@ -161,7 +179,7 @@ final class Rebuilding extends OnlineReplica {
 
     private void rebuild(Handover handover, boolean leads) {
         long endBefore = log.view().logEndOffset();
-        log.rebuild(handover);
+        log.rebuild(handover, leads);
         getContext()
                 .getLog()
                 .atLevel(leads && endBefore > 0 ? Level.WARN : Level.INFO)
@@ -245,7 +263,7 @@ final class Rebuilding extends OnlineReplica {
     }
 
     private void giveUpRequest() {
-        CompletableFuture<Handover> asked = request;
+        CompletableFuture<Answer> asked = request;
         request = null;
         if (asked != null) {
             asked.cancel(false);

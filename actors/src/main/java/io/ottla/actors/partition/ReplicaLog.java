@@ -4,6 +4,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.marker.MarkerBatch;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.partition.state.Adoption;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.TierAlignment;
@@ -29,6 +30,7 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +50,7 @@ final class ReplicaLog implements MirrorLog {
     private final RefusedBatches refused = new RefusedBatches();
     private PartitionLog log;
     private PartitionActor.Settings settings;
+    private Adoption adoption = Adoption.NONE;
     private boolean forcing;
     /** Whether the log is the one that the last compaction began in, not moved or copied since. */
     private boolean compacting;
@@ -131,6 +134,7 @@ final class ReplicaLog implements MirrorLog {
     @Override
     public void restartAt(long offset) {
         log.truncateFullyAndStartAt(offset);
+        adoption = Adoption.NONE;
         cutCopy();
     }
 
@@ -231,14 +235,14 @@ final class ReplicaLog implements MirrorLog {
 
     Need needToLead(Partition.Lead lead) {
         boolean endsTransactions = isTiered() && endsTransactions(lead);
-        return TierAlignment.ofLeader(log.view(), tier(), endsTransactions ? producers() : List.of());
+        return adoption.need(TierAlignment.ofLeader(log.view(), tier(), endsTransactions ? producers() : List.of()));
     }
 
     Need needToFollow() {
-        return TierAlignment.ofFollower(
+        return adoption.need(TierAlignment.ofFollower(
                 log.view(),
                 tier(),
-                isTiered() && replica.replication().tiering().skipsToTail());
+                isTiered() && replica.replication().tiering().skipsToTail()));
     }
 
     /** A mirror gets its markers from its source, until it fails over. */
@@ -246,8 +250,17 @@ final class ReplicaLog implements MirrorLog {
         return lead.mirror().filter(mirror -> mirror.state().linked()).isEmpty();
     }
 
-    void rebuild(Handover handover) {
-        log.tiering().rebuild(handover);
+    void compared(OptionalLong difference) {
+        adoption = adoption.compared(difference);
+    }
+
+    /** Sets aside what the store lacks, unless that lies above a follower's watermark (safety rule R12). */
+    void rebuild(Handover handover, boolean leads) {
+        LogView view = log.view();
+        long lostFrom = Math.min(adoption.lostFrom(), TierAlignment.firstUnstored(view, tier(), handover));
+        boolean keeps = leads || lostFrom < view.highWatermark();
+        log.tiering().rebuild(handover, keeps ? lostFrom : Adoption.NOTHING_LOST, replica.nowMs());
+        adoption = Adoption.NONE;
         ReplicaMove under = move;
         if (under != null) {
             under.cutTo(0);
@@ -270,7 +283,9 @@ final class ReplicaLog implements MirrorLog {
     }
 
     void trim(Partition.Trim trim) {
-        discard(log.tiering().trim(trim.belowOffset()));
+        if (!adoption.holdsRecords()) {
+            discard(log.tiering().trim(trim.belowOffset()));
+        }
         log.tiering().roll(trim.rollAt(), replica.nowMs());
     }
 
@@ -285,6 +300,7 @@ final class ReplicaLog implements MirrorLog {
 
     void configure(PartitionActor.Settings changed) {
         boolean advanced = changed.tier().start() > tier().start();
+        adoption = adoption.moved(tier(), changed.tier(), log.view());
         settings = changed;
         log.updateConfig(changed.log());
         attachTier();
@@ -295,6 +311,9 @@ final class ReplicaLog implements MirrorLog {
 
     /** Rolls and deletes what is due. Returns whether the view has changed. */
     boolean maintain(long nowMs) {
+        if (adoption.holdsRecords()) {
+            return false;
+        }
         LogView before = log.view();
         long fullBefore = log.timesDiskWasFull();
         WorkWatch watch = replica.handle().work().retention();

@@ -2,7 +2,9 @@ package io.ottla.actors.partition;
 
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.storage.Handover;
+import io.ottla.storage.LogView;
 import io.ottla.storage.RemoteLog;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -17,6 +19,11 @@ public interface Tiering {
 
         @Override
         public CompletableFuture<Handover> handover(TopicIdPartition partition, TierPointer pointer, long leastOffset) {
+            return CompletableFuture.failedFuture(new IllegalStateException("this node has no tiered storage"));
+        }
+
+        @Override
+        public CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log) {
             return CompletableFuture.failedFuture(new IllegalStateException("this node has no tiered storage"));
         }
 
@@ -36,6 +43,9 @@ public interface Tiering {
 
     /** Loads the handover at the first end of an entry that is at or above this offset. Completing the future gives the attempt up. */
     CompletableFuture<Handover> handover(TopicIdPartition partition, TierPointer pointer, long leastOffset);
+
+    /** The first offset at which the log has another record than the store. Completing the future gives the attempt up. */
+    CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log);
 
     /** Has the controller raise the log start, for as long as this node leads in the epoch. The new pointer comes with the metadata. */
     void advance(TopicIdPartition partition, int leaderEpoch, long start);

@@ -4,6 +4,7 @@ import static io.ottla.integration.tier.TieredTopic.PATIENCE;
 import static io.ottla.integration.tier.TieredTopic.files;
 import static io.ottla.integration.tier.TieredTopic.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.integration.tier.TieredTopic;
@@ -14,13 +15,19 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -181,6 +188,98 @@ class TierRestoreTest {
             return Files.readString(file, StandardCharsets.ISO_8859_1).contains(text);
         } catch (IOException replaced) {
             return false;
+        }
+    }
+
+    private static Path logsOf(Admin admin) throws Exception {
+        return Path.of(admin.describeLogDirs(List.of(1))
+                .allDescriptions()
+                .get()
+                .get(1)
+                .keySet()
+                .iterator()
+                .next());
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        for (Path file : files(from, "")) {
+            Path target = to.resolve(from.relativize(file));
+            Files.createDirectories(target.getParent());
+            Files.copy(file, target);
+        }
+    }
+
+    /** The keys of the records that are set aside of a topic. */
+    private static List<String> setAside(Path logs, String topic) throws IOException {
+        List<String> keys = new ArrayList<>();
+        for (Path file : files(logs, ".log")) {
+            if (file.getParent().getFileName().toString().matches(topic + "-0\\..*-stray")) {
+                MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(file)))
+                        .records()
+                        .forEach(one -> keys.add(Utils.utf8(one.key())));
+            }
+        }
+        return keys;
+    }
+
+    private static List<String> keys(int from, int to) {
+        return numbers(from, to).stream().map(number -> "k" + number).toList();
+    }
+
+    @Test
+    void aNodeFromABackupAssignsNoOffsetOfTheStoreAndKeepsWhatItDrops() throws Exception {
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            List<TieredTopic> topics = new ArrayList<>();
+            for (String name : List.of("idle", "few", "many")) {
+                topics.add(TieredTopic.create(cluster, admin, name, List.of(1))
+                        .write(0, 1_000)
+                        .flushToStore()
+                        .write(1_000, 1_010));
+            }
+            Path logs = logsOf(admin);
+            Path marker = files(topics.get(0).folderIn(store()).getParent(), "").stream()
+                    .filter(file -> file.getFileName().toString().startsWith("store-"))
+                    .findFirst()
+                    .orElseThrow();
+            cluster.stopBroker(1);
+            copy(logs.getParent(), folder.resolve("backup"));
+            cluster.startBroker(1);
+            for (TieredTopic topic : topics) {
+                topic.write(1_010, 1_300).flushToStore();
+            }
+            cluster.stopBroker(1);
+            Files.move(logs.getParent(), folder.resolve("lost"));
+            copy(folder.resolve("backup"), logs.getParent());
+
+            // Without its store the node cannot know. It leads in the same epochs as the lost one did.
+            Files.move(marker, folder.resolve("marker"));
+            cluster.startBroker(1);
+            topics.get(1).write(10_000, 10_100);
+            topics.get(2).write(10_000, 15_000);
+            Files.move(folder.resolve("marker"), marker);
+            await().atMost(PATIENCE).until(() -> operator.tier(1, 0, "status").split("ahead:").length == 4);
+
+            try (Producer<String, String> producer =
+                    topics.get(0).producer(Map.of("retries", 0, "enable.idempotence", false))) {
+                assertThatThrownBy(producer.send(new ProducerRecord<>("idle", "refused"))::get)
+                        .hasMessageContaining("ottla tier restore --in-place");
+            }
+            topics.get(2).write(15_000, 15_010);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(operator.tier(1, 0, "restore --in-place"))
+                            .contains("few-0: this drops 100 records", "many-0: this drops 5010 records", "-stray")
+                            .doesNotContain("idle-0: this drops"));
+            assertThat(operator.tier(1, 0, "restore --in-place --execute"))
+                    .contains("many-0: this drops 5010 records", "restored schema ids");
+
+            for (TieredTopic topic : topics) {
+                assertThat(topic.write(1_300, 1_310).readFrom(0)).isEqualTo(numbers(0, 1_310));
+            }
+            assertThat(setAside(logs, "idle")).isEmpty();
+            assertThat(setAside(logs, "few")).containsAll(keys(10_000, 10_100));
+            assertThat(setAside(logs, "many")).containsAll(keys(10_000, 15_010));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.server.tier;
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.storage.StrayLogs;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.restore.FoundPartition;
@@ -13,8 +14,8 @@ import io.ottla.tier.state.Blockage;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicIdPartition;
@@ -27,10 +28,9 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
     public void run(Job job, ObjectStore store, Keys keys) throws IOException {
         TopicRestore topics = new TopicRestore(context, job, store);
         Restorer restorer = topics.restorer(topic.isEmpty());
-        Set<TopicPartition> refusing = statuses.collect(topic).join().partitions().stream()
+        Map<TopicPartition, TierStatus.PartitionRow> refusing = statuses.collect(topic).join().partitions().stream()
                 .filter(row -> Blockage.Reason.AHEAD.label().equals(row.blocked()))
-                .map(row -> new TopicPartition(row.topic(), row.partition()))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toMap(row -> new TopicPartition(row.topic(), row.partition()), row -> row));
         List<TopicImage> known = context.tieredTopics(topic);
         for (TopicImage one : known) {
             if (Purge.isMarked(store, keys.topic(one.id()))) {
@@ -41,7 +41,7 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
             for (TopicIdPartition id : TierContext.partitions(one)) {
                 FoundPartition found = restorer.partition(keys.partition(id), id.partition());
                 job.sawPartition();
-                fits &= !adopt(topics, id, found, refusing.contains(id.topicPartition()));
+                fits &= !adopt(topics, id, found, Optional.ofNullable(refusing.get(id.topicPartition())));
             }
             if (store.folders(keys.topic(one.id()))
                     .contains(String.valueOf(one.partitions().size()))) {
@@ -76,7 +76,12 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
     }
 
     /** Whether the store and the journal disagree. The next version alone may be a round under way, or a deposed leader's. */
-    private boolean adopt(TopicRestore topics, TopicIdPartition id, FoundPartition found, boolean leaderRefuses) {
+    private boolean adopt(
+            TopicRestore topics,
+            TopicIdPartition id,
+            FoundPartition found,
+            Optional<TierStatus.PartitionRow> ofLeader) {
+        boolean leaderRefuses = ofLeader.isPresent();
         TierPointer here = context.pointer(id);
         String name = id.topicPartition().toString();
         if (found.pointer().version() <= here.version() + (leaderRefuses ? 0 : 1)) {
@@ -103,8 +108,24 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
                             name,
                             "the store ends at offset " + found.pointer().next() + ", and the metadata knew "
                                     + here.next());
+            warnOfLoss(topics.job(), name, ofLeader.map(TierStatus.PartitionRow::dropped));
         }
         topics.notes(id.topic(), found);
         return true;
+    }
+
+    /** Safety rule R12. */
+    private static void warnOfLoss(Job job, String partition, Optional<Long> dropped) {
+        String loss = dropped.map(count ->
+                        "this drops " + Job.count(count, "record") + " that the leader has and the store lacks")
+                .orElse(
+                        "its leader has not compared its log with the store, so this may drop records that the store lacks");
+        if (dropped.orElse(1L) > 0) {
+            job.note(
+                    "partition",
+                    partition,
+                    loss + ". Each replica keeps them in its log directory, in a folder " + partition
+                            + ".*-stray, for ottla.unclaimed.logs.retention.ms. " + StrayLogs.HOW_TO_READ);
+        }
     }
 }

@@ -77,7 +77,8 @@ record StatusCollector(TierContext context, PeerClient peers) {
                 open ? status.lagBytes() : null,
                 open ? status.lagMs() : null,
                 blockage.map(one -> one.reason().label()).orElse(null),
-                blockage.map(Blockage::text).orElse(null));
+                blockage.map(Blockage::text).orElse(null),
+                status.dropped().orElse(null));
     }
 
     /** It never fails: a broker that does not answer is a part of the status. */
@@ -161,6 +162,7 @@ record StatusCollector(TierContext context, PeerClient peers) {
                 null,
                 null,
                 "leader",
-                partition.hasLeader() ? "its leader tells nothing of it" : "it has no leader");
+                partition.hasLeader() ? "its leader tells nothing of it" : "it has no leader",
+                null);
     }
 }

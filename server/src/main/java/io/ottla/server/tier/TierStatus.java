@@ -1,5 +1,6 @@
 package io.ottla.server.tier;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -30,6 +31,7 @@ public record TierStatus(@Nullable String problem, List<BrokerRow> brokers, List
      * @param lagBytes of the sealed segments that the store lacks
      * @param lagMs for how long the oldest of them has been due
      * @param blocked the kind of the reason: one of {@link Blockage.Reason}, or {@code leader}
+     * @param dropped how many records of the leader a restore in place would drop; null unless the store is ahead
      */
     public record PartitionRow(
             String topic,
@@ -43,7 +45,10 @@ public record TierStatus(@Nullable String problem, List<BrokerRow> brokers, List
             @Nullable Long lagBytes,
             @Nullable Long lagMs,
             @Nullable String blocked,
-            @Nullable String reason) {
+            @Nullable String reason,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Long dropped) {
 
         /** Reasons name buckets and paths. */
         PartitionRow withoutReason() {
@@ -59,7 +64,8 @@ public record TierStatus(@Nullable String problem, List<BrokerRow> brokers, List
                     lagBytes,
                     lagMs,
                     blocked,
-                    null);
+                    null,
+                    dropped);
         }
     }
 }

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -48,22 +50,27 @@ public final class Sweep {
 
     /** Lists the manifests. A listing may lag, so the committed one is also asked for. */
     public StoreHistory history() throws IOException {
-        long[] newest = {0};
-        store.list(
-                Keys.manifests(folder),
-                object -> Keys.manifestStamp(object.key())
-                        .ifPresent(stamp -> newest[0] = Math.max(newest[0], stamp.version())));
+        NavigableSet<Stamp> stamps = new TreeSet<>(Stamp.RANK.thenComparingLong(Stamp::random));
+        store.list(Keys.manifests(folder), object -> {
+            Keys.manifestStamp(object.key()).ifPresent(stamps::add);
+            if (stamps.size() > MAX_KEYS) {
+                stamps.pollFirst();
+            }
+        });
+        long newestVersion = stamps.isEmpty() ? 0 : stamps.last().version();
+        Optional<String> newest =
+                stamps.descendingSet().stream().findFirst().map(stamp -> Keys.manifest(folder, stamp));
         TierPointer pointer = committed.get();
         try {
             if (pointer.manifest().isPresent()) {
                 store.get(pointer.manifest().get().key(), 0, 1, OutputStream.nullOutputStream());
             }
-            return new StoreHistory(newest[0], false);
+            return new StoreHistory(newestVersion, newest, false);
         } catch (StoreException failure) {
             if (failure.kind() != StoreException.Kind.MISSING) {
                 throw failure;
             }
-            return new StoreHistory(newest[0], committed.get().version() == pointer.version());
+            return new StoreHistory(newestVersion, newest, committed.get().version() == pointer.version());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.tier.format;
 
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -12,6 +13,10 @@ import java.util.regex.Pattern;
  * @param random drawn for each manifest, entry and page
  */
 public record Stamp(long version, int leaderEpoch, long random) {
+    /** The order in which a restore prefers manifests: by version, then by leader epoch. */
+    public static final Comparator<Stamp> RANK =
+            Comparator.comparingLong(Stamp::version).thenComparingInt(Stamp::leaderEpoch);
+
     private static final Pattern FORM = Pattern.compile("(\\d{20})-(\\d{1,10})-(\\p{XDigit}{16})(\\..*)?");
 
     /** The stamp that the last part of a key begins with. */

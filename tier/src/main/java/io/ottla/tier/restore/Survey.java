@@ -4,7 +4,6 @@ import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Stamp;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -17,13 +16,12 @@ import java.util.TreeMap;
  * @param highestVersion in any key; 0 without objects
  */
 record Survey(String folder, List<List<String>> manifests, long highestVersion, int highestEpoch) {
-    private static final Comparator<Stamp> RANK =
-            Comparator.comparingLong(Stamp::version).thenComparingInt(Stamp::leaderEpoch);
+
     private static final String REMEDY =
             ". Complete the copy of the store, and run the command again. If that is impossible, give up";
 
     static Survey of(String folder, Collection<String> keys) {
-        NavigableMap<Stamp, List<String>> ranks = new TreeMap<>(RANK.reversed());
+        NavigableMap<Stamp, List<String>> ranks = new TreeMap<>(Stamp.RANK.reversed());
         long version = 0;
         int epoch = 0;
         for (String key : keys) {

@@ -25,7 +25,8 @@ final class Lags {
                     before.lagSegments(),
                     before.lagBytes(),
                     before.lagMs(),
-                    blockage);
+                    blockage,
+                    Optional.empty());
         }
         Situation.Log log = now.log().get();
         List<LocalSegment> lacking = log.local().sealed().stream()
@@ -39,7 +40,8 @@ final class Lags {
                 lacking.size(),
                 lacking.stream().mapToLong(LocalSegment::bytes).sum(),
                 awaiting.isEmpty() ? 0 : Math.max(0, wallMs - dueSinceMs(log.local(), awaiting.get(0))),
-                blockage);
+                blockage,
+                Optional.empty());
     }
 
     /** A segment is sealed at about the time when the next one begins. */

@@ -2,14 +2,15 @@ package io.ottla.tier.work;
 
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.storage.LocalSegment;
+import io.ottla.storage.LogView;
 import io.ottla.tier.copy.Progress;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.state.Expiry;
 import io.ottla.tier.state.LocalLog;
-import io.ottla.tier.state.StoreHistory;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class LedPartition {
     private final List<String> abandoned = new ArrayList<>();
 
     private Queue<String> ofLastRound = new ConcurrentLinkedQueue<>();
-    private Optional<StoreHistory> listed = Optional.empty();
+    private Optional<Listing> listed = Optional.empty();
     private Optional<Blockage> failure = Optional.empty();
     private long wantedStart;
     private boolean advancing;
@@ -72,7 +73,7 @@ final class LedPartition {
         this.lookAgain = lookAgain;
         this.folder = shared.binding().keys().partition(id);
         this.sweeps = new PartitionSweeps(shared, janitor, id, () -> ended);
-        this.status = new PartitionStatus(id, -1, 0, 0, 0, 0, Optional.empty());
+        this.status = new PartitionStatus(id, -1, 0, 0, 0, 0, Optional.empty(), Optional.empty());
     }
 
     boolean isOf(int epoch, TierPointer pointer) {
@@ -89,6 +90,11 @@ final class LedPartition {
         return status;
     }
 
+    /** Whether its first listing is still to come, and has not failed. */
+    boolean isUnlisted() {
+        return listed.isEmpty() && failure.isEmpty();
+    }
+
     /** The replica wants this log start. */
     void wantStart(long start) {
         wantedStart = Math.max(wantedStart, start);
@@ -100,7 +106,8 @@ final class LedPartition {
         if (!now.topic().enabled()) {
             return;
         }
-        Optional<String> objection = listed.flatMap(found -> found.objection(now.pointer(), now.localStart()));
+        Optional<String> objection =
+                listed.flatMap(found -> found.history().objection(now.pointer(), now.localStart()));
         now.log().ifPresent(log -> wantStart(start(now, log, listed.isPresent() && objection.isEmpty())));
         advance(now.pointer());
         List<LocalSegment> awaiting = now.log()
@@ -112,7 +119,8 @@ final class LedPartition {
         boolean roundIsDue = now.pointer().cut().isPresent()
                 || (now.log().isPresent() && !now.hasGap() && (!due.isEmpty() || now.manifestIsOutdated(folder)));
         if (!working && host.uptimeMs() >= retryAtMs && shared.keeper().isUsable()) {
-            if (objection.isPresent() || (listed.isEmpty() && (roundIsDue || now.hasGap()))) {
+            if (objection.isPresent()
+                    || (listed.isEmpty() && (roundIsDue || now.log().isPresent()))) {
                 list(now);
             } else if (roundIsDue) {
                 round(now, due);
@@ -120,11 +128,18 @@ final class LedPartition {
                 failure = Optional.empty();
             }
         }
+        Optional<Listing.Ahead> ahead = listed.flatMap(Listing::ahead);
+        Optional<LogView> view = now.log().map(Situation.Log::view);
+        boolean refuses = ahead.isPresent()
+                && view.isPresent()
+                && view.get().logEndOffset() < ahead.get().end();
         Optional<Blockage> blockage = objection
+                .map(text -> refuses ? text + "; writes are refused until then" : text)
                 .or(sweeps::objection)
                 .map(text -> continued(Blockage.Reason.AHEAD, text))
                 .or(() -> blockage(now, roundIsDue || now.hasGap(), due.isEmpty() && !awaiting.isEmpty()));
-        status = Lags.of(status, now, awaiting, blockage, host.wallMs());
+        status = Lags.of(status, now, awaiting, blockage, host.wallMs())
+                .dropping(ahead.flatMap(found -> view.map(found::droppedRecords)));
     }
 
     /** Where the log is to start. Records in a gap are given up only once the store is known not to have them. */
@@ -167,15 +182,25 @@ final class LedPartition {
         return taken;
     }
 
-    /** Safety rule T13. */
+    /** Safety rule T13. A leader lists at once, so that it soon refuses writes at offsets that the store has (T7). */
     private void list(Situation now) {
-        work(indexes -> new Sweep(indexes, folder, now::pointer).history(), found -> {
-            listed = Optional.of(found);
-            working = false;
-            boolean objects = found.objection(now.pointer(), now.localStart()).isPresent();
-            retryAtMs = host.uptimeMs() + (objects ? RECHECK_MS : 0);
-            lookAgain.run();
-        });
+        Optional<Listing> earlier = listed;
+        work(
+                indexes -> Listing.of(indexes, new Sweep(indexes, folder, now::pointer).history(), now, earlier),
+                found -> {
+                    listed = Optional.of(found);
+                    failure = Optional.empty();
+                    if (!ended) {
+                        host.storeAhead(
+                                id, found.ahead().map(one -> new PartitionHandle.StoreAhead(history, one.end())));
+                    }
+                    working = false;
+                    boolean objects = found.history()
+                            .objection(now.pointer(), now.localStart())
+                            .isPresent();
+                    retryAtMs = host.uptimeMs() + (objects ? RECHECK_MS : 0);
+                    lookAgain.run();
+                });
     }
 
     private void round(Situation now, List<LocalSegment> due) {

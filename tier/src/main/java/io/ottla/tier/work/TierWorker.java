@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicIdPartition;
@@ -58,6 +59,7 @@ public final class TierWorker {
     private final Map<TopicIdPartition, Watched> replicas = new ConcurrentHashMap<>();
     private final Map<Uuid, Situation.Topic> topics = new HashMap<>();
     private final Map<TopicIdPartition, Wish> wishes = new HashMap<>();
+    private final CompletableFuture<@Nullable Void> firstListings = new CompletableFuture<>();
     private Set<Path> fullDisks = Set.of();
     private MetadataImage placement = MetadataImage.EMPTY;
     private Set<Uuid> placedTopics = Set.of();
@@ -101,9 +103,23 @@ public final class TierWorker {
             }
         }
         quickTicks = growing ? QUICK_TICKS : Math.max(0, quickTicks - 1);
+        if (!firstListings.isDone() && !shared.keeper().isStarting() && !awaitsListing()) {
+            firstListings.complete(null);
+        }
         boolean quick = shared.keeper().isStarting() || (quickTicks > 0 && turns == 1);
         return Math.min(
                 quick ? QUICK_TICK_MS : SLOW_TICK_MS, host.settings().getLong("remote.log.manager.task.interval.ms"));
+    }
+
+    private boolean awaitsListing() {
+        TiersImage tiers = host.image().tiers();
+        return shared.keeper().isUsable()
+                && replicas.entrySet().stream().anyMatch(one -> {
+                    LedPartition led = one.getValue().led;
+                    return led != null
+                            && led.isUnlisted()
+                            && tiers.topic(one.getKey().topicId()).enabled();
+                });
     }
 
     @SuppressWarnings("ReferenceEquality") // every change of a log publishes another view
@@ -276,9 +292,12 @@ public final class TierWorker {
                 .sum();
     }
 
-    /** Completes when the cluster knows whether this node has found the store; from any thread. */
+    /** Completes when the cluster knows whether this node has found the store, and its leaders have listed their folders; from any thread. */
     public CompletionStage<@Nullable Void> firstCheck() {
-        return shared.keeper().firstCheck();
+        return shared.keeper()
+                .firstCheck()
+                .thenCompose(checked ->
+                        host.image().tiers().isInUse() ? firstListings : CompletableFuture.completedFuture(null));
     }
 
     /** How the work stands; from any thread. */

@@ -5,6 +5,7 @@ import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.tier.state.DiskRelief;
 import java.nio.file.Path;
@@ -38,6 +39,9 @@ public interface WorkerHost {
 
     /** Tells a replica what to give up. */
     void trim(TopicIdPartition id, Partition.Trim trim);
+
+    /** Tells a replica that the store is ahead of its metadata, or that it is not. */
+    void storeAhead(TopicIdPartition id, Optional<PartitionHandle.StoreAhead> found);
 
     /** How full the disk of a log directory is; empty if it cannot be measured. */
     Optional<DiskRelief.Disk> disk(Path directory);

@@ -11,6 +11,7 @@ import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.tier.copy.Round;
@@ -163,6 +164,11 @@ final class NodeProcess implements WorkerHost {
     @Override
     public void trim(TopicIdPartition id, Partition.Trim trim) {
         after(world.delayMs(), () -> replica().filter(one -> one.id.equals(id)).ifPresent(one -> one.trim(trim)));
+    }
+
+    @Override
+    public void storeAhead(TopicIdPartition id, Optional<PartitionHandle.StoreAhead> found) {
+        // The producers of the simulation write to the log, past the actor that would refuse them.
     }
 
     @Override

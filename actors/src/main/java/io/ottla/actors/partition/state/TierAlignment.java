@@ -4,12 +4,15 @@ import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.FollowerState.Remedy;
+import io.ottla.storage.EpochStart;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
 import io.ottla.storage.TieredView;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Decides what a replica must do to its log so that it continues tiered storage (safety rules T7 to T9). Pure, and without memory. */
 public final class TierAlignment {
@@ -24,6 +27,8 @@ public final class TierAlignment {
         RESTART,
         /** The log is replaced by an empty one at the store's end. */
         REBUILD,
+        /** The log's records must be compared with those of an {@link Adoption adopted} store. */
+        COMPARE,
         /** The log has lost markers of transactions that have records in the store. */
         MARKERS,
         /** A rebuild would save a follower from copying what the store has. */
@@ -92,6 +97,28 @@ public final class TierAlignment {
             offset = cut.offset();
         }
         return log.tiered().isPresent() && offset > tier.start() && offset <= tier.end();
+    }
+
+    /** The first offset whose record a rebuild would delete although the store has another epoch there, or nothing. */
+    public static long firstUnstored(LogView log, TierPointer tier, Handover handover) {
+        long from = Math.max(tier.start(), log.localStartOffset());
+        List<EpochStart> own = log.tiered().orElseThrow().epochs(from, log.logEndOffset());
+        return LongStream.concat(
+                        LongStream.of(from),
+                        Stream.concat(own.stream(), handover.epochs().stream()).mapToLong(EpochStart::offset))
+                .filter(offset -> offset >= from
+                        && offset < tier.end()
+                        && epochAt(own, offset) != epochAt(handover.epochs(), offset))
+                .min()
+                .orElse(Math.max(from, tier.end()));
+    }
+
+    private static int epochAt(List<EpochStart> epochs, long offset) {
+        return epochs.stream()
+                .filter(one -> one.offset() <= offset)
+                .mapToInt(EpochStart::epoch)
+                .max()
+                .orElse(-1);
     }
 
     /** The markers that end the log's open transactions as they ended in the store (safety rule T8). */
