@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * @param leader the leading broker, or {@link #NO_LEADER}
  * @param leaderEpoch counts leaders
  * @param partitionEpoch counts changes; the token of compare-and-set (KIP-497)
- * @param emptied brokers whose copy was lost and that have not been in sync since: an unclean election takes them last
+ * @param emptied brokers whose copy was lost, or may lack its start since tiering was switched off, and that
+ *     have not been in sync since: an unclean election takes them last
  * @param copies how many replicas an operator gave it, 0 for as many as its topic is to have
  * @param mover who began the reassignment under way; empty without one, and for one that began below level 3
  * @param pinned whether an operator placed it, so that the balancer leaves it alone (safety rule B4)

@@ -6,8 +6,10 @@ import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.controller.state.ReportedLogs;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
+import io.ottla.actors.partition.state.TierAlignment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,7 +34,7 @@ record LogReporter(NodeIdentity identity) {
                     .topic(replica.id().topicId())
                     .flatMap(topic -> topic.partition(replica.id().partition()))
                     .filter(ReportedLogs::areWanted)
-                    .flatMap(partition -> report(replica, partition, failed.test(replica)))
+                    .flatMap(partition -> report(replica, partition, failed.test(replica), image))
                     .ifPresent(logs::add);
         }
         for (int first = 0; first < logs.size(); first += LogsReported.MAX_LOGS) {
@@ -42,15 +44,19 @@ record LogReporter(NodeIdentity identity) {
     }
 
     /** Nothing until the replica knows of the epoch without a leader: before that its log may still grow or be cut. */
-    private static Optional<LogsReported.Log> report(
-            PartitionHandle replica, PartitionImage partition, boolean failed) {
+    private Optional<LogsReported.Log> report(
+            PartitionHandle replica, PartitionImage partition, boolean failed, MetadataImage image) {
         PartitionView view = replica.view();
         if (!failed && (view == null || view.leaderEpoch() != partition.leaderEpoch())) {
             return Optional.empty();
         }
+        TierPointer tier = image.tiers().topic(replica.id().topicId()).pointer(partition.partition());
+        // Without epochs a log contains no other, and one that has only the tail must not pass for the more complete.
         Optional<LogHistory> history = Optional.ofNullable(failed ? null : view)
                 .map(shown -> LogHistory.of(
-                        shown.log().epochStarts(),
+                        TierAlignment.mayLackStart(shown.log(), tier, partition, identity.nodeId())
+                                ? List.of()
+                                : shown.log().epochStarts(),
                         shown.log().logEndOffset(),
                         shown.log().highWatermark()));
         return Optional.of(

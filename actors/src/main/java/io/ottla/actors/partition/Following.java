@@ -36,6 +36,8 @@ final class Following extends OnlineReplica {
     /** Whether the leader waits for this replica to say where to go on, and that waits for the disk. */
     private boolean owesFetch;
 
+    /** Whether it waits for the leader's log start. Until then it fetches as if its disk were full, so that it cannot join the ISR. */
+    private boolean comparesStart;
     /** Why the last that the leader sent could not be appended, or null; that is logged once. */
     private @Nullable String rejection;
 
@@ -87,6 +89,7 @@ final class Following extends OnlineReplica {
         publish();
         if (partition.hasLeader()) {
             role = follow;
+            comparesStart = TierAlignment.mayLackStart(log.view(), log.tier(), partition, replica.nodeId());
             feed = replica.replication().leaders().open(partition.leader(), leaderEpoch, replica.handle());
             replica.handle().setFollowerStatus(new FollowerStatus(partition.leader(), feed, null));
             return guarded(this::fetchOnceSafe);
@@ -122,7 +125,22 @@ final class Following extends OnlineReplica {
         } else if (answer.error() == Errors.OFFSET_MOVED_TO_TIERED_STORAGE) {
             return onMoved(answer.logStartOffset());
         }
-        return guarded(() -> take(answer));
+        return guarded(() -> {
+            if (comparesStart) {
+                compareStart(answer.logStartOffset());
+            } else {
+                take(answer);
+            }
+        });
+    }
+
+    private void compareStart(long leaderStart) {
+        comparesStart = false;
+        if (TierAlignment.lacksStart(log.view(), log.tier(), leaderStart)) {
+            heal(new Remedy.RestartAt(leaderStart));
+        } else {
+            fetchOnceSafe();
+        }
     }
 
     private Behavior<Partition.Command> onMoved(long leaderLocalStart) {
@@ -241,7 +259,7 @@ final class Following extends OnlineReplica {
 
     private FetchFrom position() {
         FollowerLogView own = ownLog();
-        return new FetchFrom(own.endOffset(), own.lastEpoch(), own.startOffset(), replica.hasRoom());
+        return new FetchFrom(own.endOffset(), own.lastEpoch(), own.startOffset(), replica.hasRoom() && !comparesStart);
     }
 
     private FollowerLogView ownLog() {

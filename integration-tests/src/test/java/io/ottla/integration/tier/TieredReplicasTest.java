@@ -139,6 +139,56 @@ class TieredReplicasTest {
         assertThat(topic.flushToStore().readFrom(0)).isEqualTo(numbers(0, 1_600));
     }
 
+    /** Broker 1 leads and has every record on its disk. The others have only the tail. */
+    private static TieredTopic withShortFollowers(String name, Integer... replicas) throws Exception {
+        TieredTopic topic = TieredTopic.create(cluster, admin, name, List.of(1), "local.retention.bytes=-2")
+                .write(0, 5_100);
+        await().atMost(PATIENCE).until(() -> topic.offset(OffsetSpec.latestTiered()) > 4_000);
+        assign(topic, replicas);
+        assertThat(topic.localBytes(2)).isLessThan(2L << 20);
+        return topic;
+    }
+
+    private static void switchOff(TieredTopic topic) throws Exception {
+        topic.set("remote.storage.enable=false", "remote.log.delete.on.disable=true");
+    }
+
+    @Test
+    void afterSwitchingOffEveryReplicaInSyncHasTheLeadersLog() throws Exception {
+        TieredTopic topic = withShortFollowers("off", 1, 2, 3);
+        Path objects = topic.folderIn(store);
+        cluster.stopBroker(3);
+
+        switchOff(topic);
+
+        await().atMost(PATIENCE).until(() -> topic.localBytes(2) == topic.localBytes(1));
+        awaitInSync(topic, 1, 2);
+        assertThat(TieredTopic.files(objects, ".log"))
+                .as("while a replica lacks records")
+                .isNotEmpty();
+        cluster.startBroker(3);
+        awaitInSync(topic, 1, 2, 3);
+        await().atMost(PATIENCE).until(() -> TieredTopic.files(objects, "").isEmpty());
+        cluster.stopBroker(1);
+        awaitInSync(topic, 2, 3);
+        assertThat(topic.readFrom(0)).isEqualTo(numbers(0, 5_100));
+        assign(topic, 3);
+        assertThat(topic.readFrom(0)).isEqualTo(numbers(0, 5_100));
+    }
+
+    @Test
+    void aLeaderThatCrashesRightAfterSwitchingOffLosesNothing() throws Exception {
+        TieredTopic topic = withShortFollowers("off-crash", 1, 2);
+
+        switchOff(topic);
+        cluster.killBroker(1);
+
+        cluster.startBroker(1);
+        awaitInSync(topic, 1, 2);
+        assign(topic, 2);
+        assertThat(topic.readFrom(0)).isEqualTo(numbers(0, 5_100));
+    }
+
     /** Here, because only a large cache loads several chunks at once. */
     @Test
     void aDamagedChunkLeavesThoseBeforeItReadable() throws Exception {

@@ -49,6 +49,10 @@ final class ReplicaPlace implements ViewListener {
         logStartOffset = followersLogStart;
         owesPosition = false;
         unreported = true;
+        if (next.maxBytes() == Follower.NO_ROOM) {
+            // It fetches only to learn the watermark and the log start.
+            toldLogStart = NOTHING_TOLD;
+        }
     }
 
     /** Whether the leader has yet to be told where the follower is. */

@@ -46,9 +46,26 @@ final class PartitionSweeps {
             dueMs = nowMs + delayMs(now);
         }
         boolean knowsLog = now.log().isPresent() || !now.topic().enabled();
-        if (!running && nowMs >= dueMs && now.pointer().version() > 0 && knowsLog && janitor.isReady()) {
+        if (!running
+                && nowMs >= dueMs
+                && now.pointer().version() > 0
+                && knowsLog
+                && janitor.isReady()
+                && !awaitsFollowers(now)) {
             sweep(now);
         }
+    }
+
+    /** After switching off, the store keeps its copy until every replica has the leader's log. */
+    private boolean awaitsFollowers(Situation now) {
+        return !now.topic().enabled()
+                && shared.host()
+                        .image()
+                        .topics()
+                        .topic(id.topicId())
+                        .flatMap(topic -> topic.partition(id.partition()))
+                        .filter(partition -> !partition.emptied().isEmpty())
+                        .isPresent();
     }
 
     private static long delayMs(Situation now) {

@@ -44,6 +44,8 @@ public final class ConfigDecisions {
         try {
             if (resource.type() == ConfigResource.Type.TOPIC) {
                 events.addAll(TierSwitch.ofSettings(MetadataReplay.replay(image, events), resource.name()));
+                events.addAll(
+                        TierSwitch.ofFollowers(image, MetadataReplay.replay(image, events), resource.name(), defaults));
             }
         } catch (CommandRejectedException refusal) {
             return new Decision<>(List.of(), new ConfigResult(resource, refusal.error(), refusal.words()));

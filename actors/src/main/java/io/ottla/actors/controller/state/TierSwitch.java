@@ -7,6 +7,7 @@ import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataEvent.MirrorPartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
@@ -64,6 +65,50 @@ public final class TierSwitch {
             }
         }
         return List.of(new MetadataEvent.TiersChanged(changes));
+    }
+
+    /**
+     * What switching off does to the followers. Each may have only the tail of the leader's local log, so none is in sync or eligible
+     * until it has compared its start with the leader's, in a new leader epoch.
+     *
+     * @param before the metadata before the change of settings
+     * @throws CommandRejectedException if a partition has no leader whose log could be the measure
+     */
+    static List<MetadataEvent> ofFollowers(
+            MetadataImage before, MetadataImage after, String name, PartitionRules rules) {
+        TopicImage topic = after.topics().topic(name).orElseThrow();
+        TieredTopic tiered = before.tiers().topic(topic.id());
+        if (!tiered.enabled() || after.tiers().topic(topic.id()).enabled()) {
+            return List.of();
+        }
+        List<PartitionImage> uneven = topic.partitions().stream()
+                .filter(one -> one.replicas().size() > 1
+                        && tiered.pointer(one.partition()).highestEnd()
+                                > tiered.pointer(one.partition()).start())
+                .toList();
+        List<MetadataEvent> events = new ArrayList<>();
+        List<MetadataEvent.PartitionChange> changes = new ArrayList<>();
+        BrokerStates brokers = new BrokerStates(after);
+        PartitionRules ofTopic = rules.of(after, name);
+        for (PartitionImage partition : uneven) {
+            if (!partition.hasLeader()) {
+                throw invalid("Partition " + name + "-" + partition.partition() + " has no leader, and its replicas "
+                        + partition.replicas()
+                        + " may each lack records that only the store has. Switch tiering off when it has a leader.");
+            }
+            PartitionDraft draft = new PartitionDraft(topic.id(), partition, ofTopic, brokers);
+            partition.replicas().stream().filter(id -> id != partition.leader()).forEach(draft::lose);
+            draft.change().ifPresent(changes::add);
+        }
+        events.addAll(PartitionSweep.event(changes));
+        uneven.stream()
+                .mapToInt(PartitionImage::leaderEpoch)
+                .max()
+                .ifPresent(epoch -> events.add(new MetadataEvent.LeaderEpochRaised(
+                        topic.id(),
+                        uneven.stream().map(PartitionImage::partition).toList(),
+                        epoch + 1)));
+        return events;
     }
 
     private static void requireStore(MetadataImage image, String topic) {

@@ -2,6 +2,7 @@ package io.ottla.actors.partition.state;
 
 import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.FollowerState.Remedy;
 import io.ottla.storage.EpochStart;
@@ -74,6 +75,19 @@ public final class TierAlignment {
         // An empty log without epochs knows nothing of the producers before it.
         boolean blank = end == log.localStartOffset() && log.epochOf(end - 1).isEmpty() && tier.lastEpoch() >= 0;
         return blank ? Need.REBUILD : Need.NOTHING;
+    }
+
+    /**
+     * Whether a replica may have only the tail of its leader's log, because tiering was switched off after it had trimmed or skipped the
+     * rest. It must not count as in sync before it knows the leader's log start.
+     */
+    public static boolean mayLackStart(LogView log, TierPointer tier, PartitionImage partition, int nodeId) {
+        return tier.history() > 0 && partition.emptied().contains(nodeId) && lacksStart(log, tier, 0);
+    }
+
+    /** Whether records from the leader's log start on are neither in this log nor in the store. */
+    public static boolean lacksStart(LogView log, TierPointer tier, long leaderStart) {
+        return log.localStartOffset() > Math.max(leaderStart, tier.next());
     }
 
     /** A replica that has trimmed records which a cut has dropped from the store lacks them. */

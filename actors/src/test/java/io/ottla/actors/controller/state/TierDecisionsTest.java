@@ -11,6 +11,7 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataImageCodec;
 import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TierTotals;
@@ -43,8 +44,16 @@ class TierDecisionsTest {
 
     /** Returns the words of a refusal. */
     private String enable() {
-        Controller.ConfigChange change = new Controller.ConfigChange(
-                ConfigResource.topic("orders"), Map.of(TierSettings.ENABLE, Optional.of("true")));
+        return set(Map.of(TierSettings.ENABLE, Optional.of("true")));
+    }
+
+    private String switchOff() {
+        return set(
+                Map.of(TierSettings.ENABLE, Optional.of("false"), "remote.log.delete.on.disable", Optional.of("true")));
+    }
+
+    private String set(Map<String, Optional<String>> values) {
+        Controller.ConfigChange change = new Controller.ConfigChange(ConfigResource.topic("orders"), values);
         Decision<Controller.ConfigResult> decision = new ConfigDecisions(PartitionRules.DEFAULT).alter(image, change);
         image = MetadataReplay.replay(image, decision.events());
         return decision.answer().message();
@@ -124,6 +133,43 @@ class TierDecisionsTest {
         ask(1, new TierChange.Advance(topic, 0, 0, 3));
 
         assertThat(pointer().start()).isEqualTo(7);
+    }
+
+    @Test
+    void switchingOffLeavesOnlyTheLeaderElectableUntilTheFollowersHaveItsLog() {
+        switchOn();
+        ask(1, round(0, 1, 10));
+
+        assertThat(switchOff()).isEmpty();
+
+        PartitionImage partition = Clusters.partition(image, "orders", 0);
+        assertThat(partition.isr()).containsExactly(1);
+        assertThat(partition.elr()).isEmpty();
+        assertThat(partition.emptied()).containsExactly(2);
+        assertThat(partition.leaderEpoch()).isEqualTo(1);
+    }
+
+    @Test
+    void switchingOffBeforeTheStoreHasARecordChangesNoPartition() {
+        switchOn();
+        PartitionImage before = Clusters.partition(image, "orders", 0);
+
+        switchOff();
+
+        assertThat(Clusters.partition(image, "orders", 0)).isEqualTo(before);
+    }
+
+    @Test
+    void switchingOffNeedsALeader() {
+        switchOn();
+        ask(1, round(0, 1, 10));
+        image = MetadataReplay.replay(
+                image,
+                new MetadataEvent.PartitionsChanged(List.of(
+                        new MetadataEvent.PartitionChange(topic, 0, PartitionImage.NO_LEADER, true, List.of()))));
+
+        assertThat(switchOff()).contains("orders-0 has no leader", "[1, 2]");
+        assertThat(image.tiers().isInUse()).isTrue();
     }
 
     @Test
