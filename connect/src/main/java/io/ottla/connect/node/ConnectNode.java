@@ -7,6 +7,7 @@ import io.ottla.connect.ipc.Message;
 import io.ottla.connect.login.DelegatedLogin;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.Entry;
+import io.ottla.connect.state.NodeName;
 import io.ottla.connect.state.StatusState;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Unit;
@@ -24,6 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ public final class ConnectNode implements AutoCloseable {
     private final Optional<DelegatedLogin> login;
     private final LogLevels levels = new LogLevels();
     private final InstalledPlugins plugins;
+    private final String incarnation = Uuid.randomUuid().toString();
     private final Periodic jobs = new Periodic();
     private final CountDownLatch activated = new CountDownLatch(1);
     private volatile @Nullable Workers workers;
@@ -53,17 +56,18 @@ public final class ConnectNode implements AutoCloseable {
     /**
      * What Connect needs from its node.
      *
-     * @param url the advertised URL of the HTTP port, unique in the cluster; may block
+     * @param url the advertised URL of the HTTP port, which other nodes may have too; may block
      * @param hasTopic looks a topic up in the node's own metadata, without a request
      * @param clients the node's clients, which give the logins of connectors' owners
      * @param key the cluster's key
      */
     public record Host(
-            Supplier<String> url, Predicate<String> hasTopic, ClusterClients clients, Supplier<NodeKey> key) {
-        String workerId() {
-            return URI.create(url.get()).getAuthority();
-        }
-    }
+            String clusterId,
+            int nodeId,
+            Supplier<String> url,
+            Predicate<String> hasTopic,
+            ClusterClients clients,
+            Supplier<NodeKey> key) {}
 
     /** Creates an inactive Connect. */
     public ConnectNode(ConnectSettings settings, Host host) {
@@ -240,7 +244,7 @@ public final class ConnectNode implements AutoCloseable {
         }
         ClusterClients attempt = settings.clients(login);
         try {
-            InternalTopics internalTopics = new InternalTopics(settings, attempt, host.workerId());
+            InternalTopics internalTopics = new InternalTopics(settings, attempt, name());
             internalTopics.load(attempt, levels);
             join(internalTopics, attempt);
         } catch (RuntimeException e) {
@@ -250,8 +254,16 @@ public final class ConnectNode implements AutoCloseable {
         }
     }
 
+    private String name() {
+        return NodeName.of(
+                host.clusterId(),
+                host.nodeId(),
+                incarnation,
+                URI.create(host.url().get()).getAuthority());
+    }
+
     private synchronized void join(InternalTopics internalTopics, ClusterClients opened) {
-        Coordinator joined = new Coordinator(settings, host.workerId(), internalTopics, workers(), plugins);
+        Coordinator joined = new Coordinator(settings, name(), internalTopics, workers(), plugins);
         clients = opened;
         coordinator = joined;
         joined.start();

@@ -5,6 +5,7 @@ import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.GenerationGate;
 import io.ottla.connect.state.Leases;
+import io.ottla.connect.state.NodeName;
 import io.ottla.connect.state.Placement;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.StatusBoard;
@@ -200,12 +201,12 @@ public final class Coordinator {
 
     private Optional<String> suspension() {
         if (internalTopics.hasKafkaWorkers()) {
-            return Optional.of("node " + self + " runs nothing while Kafka Connect workers of group " + settings.group()
-                    + " are running");
+            return Optional.of("node " + NodeName.address(self) + " runs nothing while Kafka Connect workers of group "
+                    + settings.group() + " are running");
         }
         return Threads.nowMs() - lastRoundMs > ISOLATION_LIMIT_MS
-                ? Optional.of("node " + self + " runs nothing, because it cannot write and read topic "
-                        + settings.topic("placement"))
+                ? Optional.of("node " + NodeName.address(self)
+                        + " runs nothing, because it cannot write and read topic " + settings.topic("placement"))
                 : Optional.empty();
     }
 

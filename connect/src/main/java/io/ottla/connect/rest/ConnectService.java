@@ -160,6 +160,8 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
                     new ConnectSettings(
                             settings, asUser, asNode.equals(asUser) ? Map.of() : asNode, node.dataDirectory()),
                     new ConnectNode.Host(
+                            node.clusterId(),
+                            node.peers().ownId(),
                             () -> result(node.peers().url(node.peers().ownId()).toCompletableFuture()),
                             node::hasTopic,
                             node.clients(),

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.state.ConnectJson;
+import io.ottla.connect.state.NodeName;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.StatusState;
 import io.ottla.connect.state.StoredConnector;
@@ -51,7 +52,7 @@ final class Responses {
     static JsonNode unitStatus(Request request, Unit unit, String type, boolean restarting) {
         StatusState.Stored stored = request.internalTopics().status(unit);
         ObjectNode json = unit.hasTask() ? ConnectJson.object().put("id", unit.task()) : ConnectJson.object();
-        json.setAll(stored.status().json(stored.worker()));
+        json.setAll(stored.status().json(NodeName.address(stored.worker())));
         if (restarting) {
             json.put("state", Status.State.RESTARTING.name()).remove("trace");
         }

@@ -34,6 +34,10 @@ final class Liveness {
         return heard != null && round - heard <= sessionRounds;
     }
 
+    List<String> live() {
+        return lastHeard.keySet().stream().filter(this::isLive).toList();
+    }
+
     /** The live nodes, sorted, without those that are known only from the replay at start-up. */
     List<String> active() {
         return lastHeard.keySet().stream()

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * One node's view of the placement topic, and the records that it writes to it. The last owner record of a unit
- * counts, whoever wrote it, so nodes that have read equally far agree. The first active node places units. Thread-safe.
+ * counts, whoever wrote it, so nodes that have read equally far agree. The first active node places units. Nodes go by their
+ * {@link NodeName}. Thread-safe.
  */
 public final class Placement {
     private static final String NODE = "node-";
@@ -118,6 +120,11 @@ public final class Placement {
         return liveness.isLive(node);
     }
 
+    /** Whether a live node runs a release that names nodes by their addresses. */
+    synchronized boolean hasEarlierRelease() {
+        return !liveness.live().stream().allMatch(NodeName::isUnique);
+    }
+
     /** Whether no unit has an owner record. */
     public synchronized boolean isEmpty() {
         return owners.isEmpty();
@@ -137,7 +144,9 @@ public final class Placement {
             }
         });
         if (liveness.nextRound() > LISTENING_ROUNDS) {
-            List<String> nodes = liveness.active();
+            List<String> nodes = liveness.active().stream()
+                    .filter(node -> !mayBeShared(node))
+                    .toList();
             if (nodes.indexOf(self) == 0) {
                 place(units.stream().filter(Unit::hasTask).toList(), nodes, entries);
                 place(units.stream().filter(unit -> !unit.hasTask()).toList(), nodes, entries);
@@ -146,6 +155,17 @@ public final class Placement {
             previousNodes = nodes;
         }
         return entries;
+    }
+
+    /**
+     * Whether the name is the address of an earlier release, and a newer node has that address too. Then more nodes may go by it, and
+     * each would run its units.
+     */
+    private boolean mayBeShared(String node) {
+        return !NodeName.isUnique(node)
+                && liveness.live().stream()
+                        .anyMatch(other -> NodeName.isUnique(other)
+                                && NodeName.address(other).equals(node));
     }
 
     private void heard(String node, JsonNode heartbeat) {
@@ -167,13 +187,17 @@ public final class Placement {
     }
 
     private void place(List<Unit> units, List<String> nodes, List<Entry> entries) {
+        List<String> shared = liveness.live().stream().filter(this::mayBeShared).toList();
         Map<String, Integer> load = new HashMap<>();
         Map<Unit, String> settled = new LinkedHashMap<>();
         List<Unit> orphans = new ArrayList<>();
+        Map<Unit, String> misplaced = new LinkedHashMap<>();
         for (Unit unit : units) {
             Owner owner = owners.get(unit);
             if (owner == null || !liveness.isLive(owner.node())) {
                 orphans.add(unit);
+            } else if (shared.contains(owner.next())) {
+                misplaced.put(unit, owner.node());
             } else {
                 load.merge(owner.next(), 1, Integer::sum);
                 if (owner.node().equals(owner.next())) {
@@ -182,12 +206,17 @@ public final class Placement {
             }
         }
         Comparator<String> byLoad = Comparator.comparingInt(node -> load.getOrDefault(node, 0));
-        for (Unit unit : orphans) {
+        Supplier<String> emptiest = () -> {
             String node = Collections.min(nodes, byLoad);
             load.merge(node, 1, Integer::sum);
+            return node;
+        };
+        for (Unit unit : orphans) {
+            String node = emptiest.get();
             entries.add(assign(unit, node, node));
         }
-        // A running unit moves only to a node that has just joined.
+        misplaced.forEach((unit, from) -> entries.add(assign(unit, from, emptiest.get())));
+        // Otherwise a running unit moves only to a node that has just joined.
         List<String> joined =
                 nodes.stream().filter(node -> !previousNodes.contains(node)).toList();
         while (!joined.isEmpty() && !settled.isEmpty()) {

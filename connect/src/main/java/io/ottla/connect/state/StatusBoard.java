@@ -57,7 +57,7 @@ public final class StatusBoard {
                 status = observe(watch, report, nowMs);
             } else {
                 watch.absent(
-                        owner.map(node -> "node " + node + " has not started it")
+                        owner.map(node -> "node " + NodeName.address(node) + " has not started it")
                                 .orElse("no live node owns it"),
                         nowMs);
             }

@@ -22,7 +22,7 @@ public final class StatusState {
     private final Map<Unit, Long> writtenMs = new HashMap<>();
     private final Set<String> topicKeys = new TreeSet<>();
 
-    /** A status and the node that reported it. */
+    /** A status and the {@link NodeName} of the node that reported it. */
     public record Stored(String worker, Status status) {}
 
     /** Applies the next record. */
@@ -72,6 +72,8 @@ public final class StatusState {
     /** The records that publish this node's statuses, and delete those of ended units and expired nodes. */
     public synchronized List<Entry> updates(String self, Map<Unit, Status> local, Placement placement, long nowMs) {
         List<Entry> entries = new ArrayList<>();
+        // Earlier releases delete a status whose worker_id is not the name of a live node.
+        String workerId = placement.hasEarlierRelease() ? self : NodeName.address(self);
         local.forEach((unit, current) -> {
             Status status = current.lasting();
             boolean published = reported(unit, Optional.of(self))
@@ -79,7 +81,8 @@ public final class StatusState {
                     .isPresent();
             if (!published && placement.epoch(unit).isPresent()) {
                 // Generation 0 lets every status of a Kafka worker replace this one.
-                ObjectNode value = status.json(self)
+                ObjectNode value = status.json(workerId)
+                        .put("node", self)
                         .put("trace", status.trace())
                         .put("generation", 0)
                         .put("at_ms", nowMs);
@@ -127,7 +130,7 @@ public final class StatusState {
                 .findFirst()
                 .orElse(Status.State.UNASSIGNED);
         return new Stored(
-                value.path("worker_id").asText(),
+                value.path("node").asText(value.path("worker_id").asText()),
                 new Status(
                         state,
                         value.path("trace").textValue(),

@@ -29,7 +29,8 @@ class ConnectNodeTest {
 
     @Test
     void topicsAloneDoNotActivateConnect() {
-        var host = new ConnectNode.Host(() -> "", topic -> true, ClusterClients.anonymous(""), NodeKey::random);
+        var host = new ConnectNode.Host(
+                "cluster", 1, () -> "", topic -> true, ClusterClients.anonymous(""), NodeKey::random);
         try (ConnectNode node = new ConnectNode(settings(Map.of()), host)) {
             node.activateIfUsed();
             assertThat(node.obstacle()).as("an activation in progress").isEmpty();

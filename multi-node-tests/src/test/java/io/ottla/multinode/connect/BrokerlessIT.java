@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.Ottla;
@@ -66,6 +67,35 @@ class BrokerlessIT {
             assertThat(node.terminate()).isZero();
             await().untilAsserted(() -> assertThat(decommission(cluster)).contains("no longer part"));
             assertThat(describe(cluster)).doesNotContain("ROLES");
+            cluster.closeAndForget();
+        }
+    }
+
+    @Test
+    void aTaskRunsOnceAmongNodesWithOneHttpAddress() throws IOException {
+        String address = FreePorts.addresses(1).get(0);
+        NodeSettings settings = NodeSettings.named("one-address")
+                .with("offsets.topic.num.partitions", "1")
+                .with("ottla.http.advertised.url", "http://" + address)
+                .with("ottla.connect.value.converter", "org.apache.kafka.connect.storage.StringConverter");
+        try (ClusterOfProcesses cluster = ClusterOfProcesses.start(1, settings)) {
+            List<OttlaProcess> nodes =
+                    List.of(cluster.node(1), cluster.join(same -> same.with("ottla.roles", "connect")));
+            for (OttlaProcess node : nodes) {
+                Plugins.installFileConnectors(Plugins.of(node));
+            }
+            List<ConnectClient> apis = nodes.stream()
+                    .map(node -> new ConnectClient(node.addresses().http()))
+                    .toList();
+            FileCopy copy = FileCopy.create(cluster.bootstrap(), "lines", dir);
+            apis.get(0).create("copy", copy.source());
+            apis.forEach(api -> api.awaitHealthy("copy"));
+
+            awaitCopied(copy, "first");
+            awaitCopied(copy, "second");
+
+            assertThat(copy.values()).containsExactly("first", "second");
+            assertThat(apis.get(1).task("copy").path("worker_id").asText()).isEqualTo(address);
             cluster.closeAndForget();
         }
     }
