@@ -196,6 +196,13 @@ final class NodeParts {
         }
 
         @Override
+        public boolean hasRole(String role) {
+            return settings.findList(PartSettings.ROLES)
+                    .map(roles -> roles.contains(role))
+                    .orElse(true);
+        }
+
+        @Override
         public Path dataDirectory() {
             return dataDirectory;
         }

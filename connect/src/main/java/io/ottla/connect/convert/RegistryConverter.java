@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 import io.ottla.schemas.LruCache;
 import io.ottla.serdes.registry.RegistryException;
 import java.util.Map;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
@@ -23,6 +25,12 @@ import org.jspecify.annotations.Nullable;
  * @param <V> what the format's serializer takes
  */
 public abstract class RegistryConverter<S, V> implements Converter {
+    /**
+     * The error codes that blame a record's schema: it is unknown, incompatible, too large or invalid. A plain 404 comes from a server that
+     * is no registry, and 42205 from a registry that is read-only.
+     */
+    private static final Pattern ABOUT_A_SCHEMA = Pattern.compile("404\\d\\d|(409|413|422)(\\d\\d)?(?<!42205)");
+
     private final LruCache<Schema, S> translated = new LruCache<>(1000);
     private final Serializer<V> serializer;
     private final Deserializer<SchemaAndValue> deserializer;
@@ -49,6 +57,11 @@ public abstract class RegistryConverter<S, V> implements Converter {
 
     @Override
     public void configure(Map<String, ?> settings, boolean isKey) {
+        if (!settings.containsKey("schema.registry.url")) {
+            throw new ConfigException(
+                    "the converter needs a schema registry, and this node serves none: add registry to --roles,"
+                            + " or set schema.registry.url for the converter or in the worker file");
+        }
         options = Options.of(settings);
         serializer.configure(settings, isKey);
         deserializer.configure(settings, isKey);
@@ -100,13 +113,15 @@ public abstract class RegistryConverter<S, V> implements Converter {
     }
 
     private static ConnectException failure(String topic, RuntimeException error) {
-        // The registry's error codes begin with their HTTP status.
-        boolean outage = error instanceof RegistryException refusal
-                && (refusal.errorCode() == RegistryException.UNREACHABLE
-                        || Integer.toString(refusal.errorCode()).matches("(5|401|403|408|429).*"));
-        return outage
+        return isOutage(error)
                 ? new ServiceUnavailable(error)
                 : new DataException("cannot convert a record of topic " + topic + ": " + error.getMessage(), error);
+    }
+
+    private static boolean isOutage(@Nullable Throwable error) {
+        return error instanceof RegistryException refusal
+                ? !ABOUT_A_SCHEMA.matcher(Integer.toString(refusal.errorCode())).matches()
+                : error != null && isOutage(error.getCause());
     }
 
     @Override

@@ -57,6 +57,7 @@ public final class ConnectNode implements AutoCloseable {
      * What Connect needs from its node.
      *
      * @param url the advertised URL of the HTTP port, which other nodes may have too; may block
+     * @param hasRegistry whether that port serves the schema registry
      * @param hasTopic looks a topic up in the node's own metadata, without a request
      * @param clients the node's clients, which give the logins of connectors' owners
      * @param key the cluster's key
@@ -65,6 +66,7 @@ public final class ConnectNode implements AutoCloseable {
             String clusterId,
             int nodeId,
             Supplier<String> url,
+            boolean hasRegistry,
             Predicate<String> hasTopic,
             ClusterClients clients,
             Supplier<NodeKey> key) {}
@@ -162,8 +164,10 @@ public final class ConnectNode implements AutoCloseable {
     }
 
     private Map<String, String> workerDefaults() {
-        Map<String, String> defaults =
-                new HashMap<>(Map.of("schema.registry.url", host.url().get()));
+        Map<String, String> defaults = new HashMap<>();
+        if (host.hasRegistry()) {
+            defaults.put("schema.registry.url", host.url().get());
+        }
         if (host.clients().actsForUsers() && settings.needsOffsetsTicket()) {
             host.clients()
                     .as(OFFSETS_PRINCIPAL)

@@ -163,6 +163,7 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
                             node.clusterId(),
                             node.peers().ownId(),
                             () -> result(node.peers().url(node.peers().ownId()).toCompletableFuture()),
+                            node.hasRole("registry"),
                             node::hasTopic,
                             node.clients(),
                             () -> node.peers().key()));

@@ -3,8 +3,14 @@ package io.ottla.connect.convert;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
+import io.ottla.connect.convert.avro.AvroConverter;
 import io.ottla.connect.plugin.Plugins;
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Decimal;
@@ -15,6 +21,8 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RegistryConverterTest {
     @Test
@@ -30,6 +38,48 @@ class RegistryConverterTest {
     @Test
     void protobufKeepsEveryValue() {
         roundTrip("protobuf.ProtobufConverter");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "404 | {\"error_code\": 404, \"message\": \"HTTP 404 Not Found\"} | true",
+                "404 | '' | true",
+                "302 | '' | true",
+                "400 | {} | true",
+                "405 | {} | true",
+                "200 | {} | true",
+                "200 | '' | true",
+                "503 | {} | true",
+                "422 | {\"error_code\": 42205} | true",
+                "404 | {\"error_code\": 40403} | false",
+                "409 | {\"error_code\": 409} | false",
+                "422 | {\"error_code\": 42201} | false"
+            })
+    void onlyARegistrysVerdictOnASchemaBlamesTheRecord(int status, String body, boolean outage) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        try (AvroConverter converter = new AvroConverter()) {
+            converter.configure(
+                    Map.of(
+                            "schema.registry.url",
+                            "http://127.0.0.1:" + server.getAddress().getPort()),
+                    false);
+            Class<?> expected = outage ? ServiceUnavailable.class : DataException.class;
+
+            assertThatThrownBy(() -> converter.fromConnectData("t", Schema.STRING_SCHEMA, "x"))
+                    .isInstanceOf(expected);
+            assertThatThrownBy(() -> converter.toConnectData("t", new byte[] {0, 0, 0, 0, 1, 0}))
+                    .isInstanceOf(expected);
+        } finally {
+            server.stop(0);
+        }
     }
 
     private static void roundTrip(String name) {

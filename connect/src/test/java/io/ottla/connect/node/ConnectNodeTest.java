@@ -30,7 +30,7 @@ class ConnectNodeTest {
     @Test
     void topicsAloneDoNotActivateConnect() {
         var host = new ConnectNode.Host(
-                "cluster", 1, () -> "", topic -> true, ClusterClients.anonymous(""), NodeKey::random);
+                "cluster", 1, () -> "", true, topic -> true, ClusterClients.anonymous(""), NodeKey::random);
         try (ConnectNode node = new ConnectNode(settings(Map.of()), host)) {
             node.activateIfUsed();
             assertThat(node.obstacle()).as("an activation in progress").isEmpty();

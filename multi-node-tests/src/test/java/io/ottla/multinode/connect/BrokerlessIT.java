@@ -46,6 +46,7 @@ class BrokerlessIT {
             FileCopy copy = new FileCopy(cluster.bootstrap(), "lines", Files.createFile(dir.resolve("in")));
             new ConnectClient(node.addresses().http()).create("copy", copy.source());
             awaitCopied(copy, "first");
+            assertARegistryConverterIsRefused(node, copy);
 
             assertThat(cluster.seenBy(4).brokers()).containsExactlyInAnyOrder(1, 2, 3);
             assertThat(cluster.holders("lines")).containsExactlyInAnyOrder(1, 2, 3);
@@ -173,6 +174,14 @@ class BrokerlessIT {
             voter.relaunch();
             assertRefused(voter, "node 1 is a broker");
         }
+    }
+
+    private static void assertARegistryConverterIsRefused(OttlaProcess node, FileCopy copy) {
+        ConnectClient api = new ConnectClient(node.addresses().http());
+        api.create(
+                "avro", copy.source("value.converter=io.confluent.connect.avro.AvroConverter", "errors.tolerance=all"));
+        api.awaitTask("avro", "trace", "add registry to --roles");
+        assertThat(api.delete("/connectors/avro").status()).isEqualTo(204);
     }
 
     private static void assertRefused(OttlaProcess node, String reason) {

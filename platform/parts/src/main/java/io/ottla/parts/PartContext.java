@@ -39,6 +39,9 @@ public interface PartContext {
     /** The feature level {@code ottla.version} now. A part writes nothing that a node of this level cannot read. */
     int clusterLevel();
 
+    /** Whether this node has a role, such as {@code registry}. */
+    boolean hasRole(String role);
+
     /** The node's metadata and counters. */
     ClusterFacts facts();
 

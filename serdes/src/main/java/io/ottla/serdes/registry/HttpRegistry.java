@@ -46,7 +46,7 @@ public final class HttpRegistry implements RegistryClient {
         JsonNode answer = post("/subjects/" + encode(subject) + "/versions?normalize=" + normalize, schema);
         // Servers before version 7.5 answer the id alone.
         int version = answer.path("version").asInt(-1);
-        return new RegisteredSchema(answer.path("id").asInt(), version, schema, guid(answer));
+        return new RegisteredSchema(require(answer, "id").path("id").asInt(), version, schema, guid(answer));
     }
 
     @Override
@@ -103,7 +103,7 @@ public final class HttpRegistry implements RegistryClient {
     }
 
     private JsonNode getRecent(String path) {
-        return recent.get(path, connection::get);
+        return recent.get(path, unused -> require(get(path), "schema"));
     }
 
     private static SchemaDetails detailsOf(JsonNode answer) {
@@ -137,6 +137,15 @@ public final class HttpRegistry implements RegistryClient {
                 answer.path("id").asInt(), answer.path("version").asInt(), schema(answer, ""), guid(answer));
     }
 
+    private static JsonNode require(JsonNode answer, String field) {
+        if (!answer.hasNonNull(field)) {
+            throw new RegistryException(
+                    RegistryException.UNREACHABLE,
+                    "the answer has no " + field + ", so it is not a schema registry's; check the registry's URL");
+        }
+        return answer;
+    }
+
     /** Servers before version 8 return no guid. */
     private static @Nullable UUID guid(JsonNode answer) {
         try {
@@ -163,7 +172,7 @@ public final class HttpRegistry implements RegistryClient {
                         reference.path("version").asInt())));
         return new SchemaText(
                 SchemaKind.valueOf(kind.toUpperCase(Locale.ROOT)),
-                answer.path("schema").asText(),
+                require(answer, "schema").path("schema").asText(),
                 references);
     }
 }
