@@ -1,26 +1,48 @@
 package io.ottla.connect.sink;
 
+import io.ottla.connect.task.TaskScope;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/** Measures the records that a sink's consumer has yet to fetch. */
-record SinkLag(Consumer<byte[], byte[]> consumer, Duration timeout) {
+/**
+ * Measures the records that a sink's consumer has yet to fetch.
+ *
+ * @param asker asks for end offsets
+ */
+record SinkLag(Consumer<byte[], byte[]> consumer, Consumer<byte[], byte[]> asker) {
     static final long UNKNOWN = -1;
 
     /** Unknown, because a partition has no leader. */
     static final long LEADERLESS = -2;
 
-    /** A request for end offsets waits behind the fetch that is pending on its connection. */
-    static SinkLag of(Consumer<byte[], byte[]> consumer, Map<String, String> settings) {
-        long fetchWaitMs =
-                Long.parseLong(settings.getOrDefault("fetch.max.wait.ms", "500").strip());
-        return new SinkLag(consumer, Duration.ofMillis(fetchWaitMs + 1_000));
+    /** The default of fetch.max.wait.ms. */
+    private static final long SHORT_FETCH_MS = 500;
+
+    /** Well below the time that a task has to stop. */
+    private static final Duration TIMEOUT = Duration.ofMillis(SHORT_FETCH_MS + 1_000);
+
+    /** A request for end offsets waits behind the pending fetch. Where that can take long, a second consumer asks, which never fetches. */
+    static SinkLag of(TaskScope scope, Consumer<byte[], byte[]> consumer, Map<String, String> settings) {
+        String fetchWaitMs = settings.get("fetch.max.wait.ms");
+        if (fetchWaitMs == null || Long.parseLong(fetchWaitMs.strip()) <= SHORT_FETCH_MS) {
+            return new SinkLag(consumer, consumer);
+        }
+        Map<String, String> own = new HashMap<>(settings);
+        own.keySet().removeIf(name -> name.startsWith("group.") || name.equals("interceptor.classes"));
+        own.put("enable.auto.commit", "false");
+        own.put("client.id", settings.get("client.id") + "-lag");
+        Consumer<byte[], byte[]> asker =
+                scope.connector().environment().clients().consumer(own);
+        scope.control().atEnd(() -> asker.close(CloseOptions.timeout(Duration.ZERO)));
+        return new SinkLag(consumer, asker);
     }
 
     /**
@@ -35,13 +57,13 @@ record SinkLag(Consumer<byte[], byte[]> consumer, Duration timeout) {
                     .anyMatch(topic -> lacksLeader(topic, partitions))) {
                 return LEADERLESS;
             }
-            Map<TopicPartition, Long> ends = consumer.endOffsets(arriving ? consumer.paused() : partitions, timeout);
+            Map<TopicPartition, Long> ends = asker.endOffsets(arriving ? consumer.paused() : partitions, TIMEOUT);
             long total = 0;
             for (TopicPartition partition : partitions) {
                 Long end = ends.get(partition);
                 long lag = end == null
                         ? consumer.currentLag(partition).orElse(UNKNOWN)
-                        : end - consumer.position(partition, timeout);
+                        : end - consumer.position(partition, TIMEOUT);
                 if (lag < 0) {
                     return UNKNOWN;
                 }
@@ -54,7 +76,7 @@ record SinkLag(Consumer<byte[], byte[]> consumer, Duration timeout) {
     }
 
     private boolean lacksLeader(String topic, Set<TopicPartition> partitions) {
-        for (PartitionInfo known : consumer.partitionsFor(topic, timeout)) {
+        for (PartitionInfo known : consumer.partitionsFor(topic, TIMEOUT)) {
             Node leader = known.leader();
             if ((leader == null || leader.isEmpty())
                     && partitions.contains(new TopicPartition(topic, known.partition()))) {

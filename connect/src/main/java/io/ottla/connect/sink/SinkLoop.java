@@ -21,6 +21,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.FencedInstanceIdException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.runtime.InternalSinkRecord;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -64,7 +65,7 @@ public final class SinkLoop {
                 scope.connector().memberPrefix() + scope.spec().task());
         Predecessor.remove(scope, settings);
         consumer = scope.connector().environment().clients().consumer(settings);
-        lags = SinkLag.of(consumer, settings);
+        lags = SinkLag.of(scope, consumer, settings);
         context = new SinkContext(scope, errors, consumer);
         partitions = new SinkPartitions(scope, task, context, errors, consumer);
     }
@@ -88,8 +89,13 @@ public final class SinkLoop {
             task.start(scope.taskConfig());
         });
         control.atEnd(() -> partitions.release(context.assignment(), true));
+        control.onStop(consumer::wakeup);
         try {
             consume();
+        } catch (WakeupException woken) {
+            if (!control.isStopping()) {
+                throw woken;
+            }
         } catch (FencedInstanceIdException e) {
             // A flush could overwrite what the successor has written.
             control.atEnd(() -> partitions.release(context.assignment(), false));

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -198,10 +199,19 @@ final class SinkPartitions implements ConsumerRebalanceListener {
             return;
         }
         try {
-            consumer.commitSync(offsets, scope.worker().commitTimeout());
+            commitDespiteStop(offsets);
             written(offsets, began, null);
         } catch (KafkaException e) {
             finished(began, e);
+        }
+    }
+
+    /** A stop wakes the consumer once. */
+    private void commitDespiteStop(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        try {
+            consumer.commitSync(offsets, scope.worker().commitTimeout());
+        } catch (WakeupException woken) {
+            consumer.commitSync(offsets, scope.worker().commitTimeout());
         }
     }
 

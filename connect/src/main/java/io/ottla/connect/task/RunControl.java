@@ -17,6 +17,9 @@ public interface RunControl {
     /** Runs the action when the run ends, in the same order as {@link #own}. */
     void atEnd(Runnable action);
 
+    /** Runs the action on the thread that asks for a stop. It must not block. */
+    void onStop(Runnable action);
+
     /** Closes the producer when the run ends or is abandoned. Unsent records are dropped. */
     Producer<byte[], byte[]> ownProducer(Producer<byte[], byte[]> producer);
 

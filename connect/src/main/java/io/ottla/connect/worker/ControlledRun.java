@@ -11,7 +11,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.Producer;
@@ -28,6 +30,7 @@ abstract class ControlledRun implements Run, RunControl {
     private final Supplier<ConnectorDefinition> definition;
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final List<Runnable> cutOffs = new CopyOnWriteArrayList<>();
+    private final Queue<Runnable> stopActions = new ConcurrentLinkedQueue<>();
     private final Metrics metrics = new Metrics();
     private volatile boolean paused;
     private volatile boolean retry;
@@ -96,6 +99,11 @@ abstract class ControlledRun implements Run, RunControl {
     }
 
     @Override
+    public final void onStop(Runnable action) {
+        stopActions.add(action);
+    }
+
+    @Override
     public final Producer<byte[], byte[]> ownProducer(Producer<byte[], byte[]> producer) {
         Runnable close = () -> producer.close(Duration.ZERO);
         atEnd(close);
@@ -127,6 +135,9 @@ abstract class ControlledRun implements Run, RunControl {
     public final void stop() {
         stopping = true;
         wake();
+        for (Runnable action = stopActions.poll(); action != null; action = stopActions.poll()) {
+            action.run();
+        }
     }
 
     @Override

@@ -35,6 +35,7 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -71,6 +72,8 @@ class SinkTaskTest implements ClientFactory, TaskListener {
             "true"));
     private final List<Long> commits = new ArrayList<>();
     private boolean queueIsDown;
+    private boolean woken;
+    private int wakeups;
     private Predicate<List<Object>> movedAfter = accepted -> false;
     private Runnable abandon = () -> {};
     private int leaseRefusals;
@@ -82,9 +85,23 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("earliest") {
         @Override
         public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
+            if (woken) {
+                woken = false;
+                throw new WakeupException();
+            }
             commits.add(offsets.get(PARTITION).offset());
         }
+
+        /** The wake-up comes just after a poll, so the next blocking call meets it. */
+        @Override
+        public synchronized void wakeup() {
+            woken = true;
+            wakeups++;
+        }
     };
+
+    /** Has no group, and fetches nothing. */
+    private final MockConsumer<byte[], byte[]> asker = new MockConsumer<>("earliest");
 
     private final MockProducer<byte[], byte[]> letters =
             new MockProducer<>(true, null, new ByteArraySerializer(), new ByteArraySerializer()) {
@@ -170,6 +187,28 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     }
 
     @Test
+    void endOffsetsAreNotAskedForBehindAFetchThatMayWaitLong() {
+        config.put("consumer.override.fetch.max.wait.ms", "20000");
+        asker.updateEndOffsets(Map.of(PARTITION, 70L));
+        List<String> lags = new ArrayList<>();
+        arrived = () -> task.report().activity().waitsFor().contains("it has lag")
+                && lags.add(task.report().toString());
+
+        run("'a'");
+
+        assertThat(lags.get(0)).contains("lag=70");
+        assertThat(commits).containsExactly(1L);
+        assertThat(asker.closed()).isTrue();
+    }
+
+    @Test
+    void aStopWakesTheConsumerAndStillCommits() {
+        run("'a'");
+        assertThat(wakeups).isEqualTo(1);
+        assertThat(commits).containsExactly(1L);
+    }
+
+    @Test
     void unreadableAndReportedRecordsBecomeDeadLetters() {
         run("{", "'report'", "'a'");
         assertThat(letters.history())
@@ -246,7 +285,7 @@ class SinkTaskTest implements ClientFactory, TaskListener {
 
     @Override
     public Consumer<byte[], byte[]> consumer(Map<String, String> settings) {
-        return consumer;
+        return settings.containsKey("group.id") ? consumer : asker;
     }
 
     @Override
