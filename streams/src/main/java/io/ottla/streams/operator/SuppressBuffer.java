@@ -52,6 +52,7 @@ final class SuppressBuffer implements StateStore, CachedStore<Object, Object> {
     @Override
     public void init(StateStoreContext context, StateStore root) {
         task = (TaskContext) context;
+        task.opened(this);
         context.register(
                 root, (key, value) -> apply(Bytes.wrap(key), value == null ? null : BufferedUpdate.decode(value)));
     }

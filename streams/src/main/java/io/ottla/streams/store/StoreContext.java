@@ -3,6 +3,7 @@ package io.ottla.streams.store;
 import io.ottla.streams.metrics.TaskMetrics;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.streams.processor.RecordContext;
+import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.StateStoreContext;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +24,14 @@ public interface StoreContext extends StateStoreContext {
     /** Runs an action as if the given record were being processed. */
     void runWith(@Nullable RecordContext record, Runnable action);
 
-    /** The budget that the caches of this thread share. */
     /** Whether every store of the task has a changelog. */
     boolean restorable();
 
+    /** The budget that the caches of this thread share. */
     CacheBudget cacheBudget();
+
+    /** Announces a built-in store, which a store of the application may wrap. Its cache is flushed before each commit. */
+    void opened(StateStore builtIn);
 
     /** The metrics of the task. */
     TaskMetrics meters();

@@ -73,6 +73,7 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
         partition = context.taskId().partition();
         serdes = serdesIn(context);
         if (task != null) {
+            task.opened(this);
             logsPosition = Boolean.parseBoolean(String.valueOf(
                     context.appConfigs().get(StreamsConfig.InternalConfig.IQ_CONSISTENCY_OFFSET_VECTOR_ENABLED)));
             meters.register(

@@ -43,6 +43,9 @@ public final class Task {
     private final Map<String, NodeContext> nodes = new HashMap<>();
     private final List<Runnable> started = new ArrayList<>();
 
+    /** The stores that the application has written or wrapped. */
+    private final Map<String, StateStore> foreign = new LinkedHashMap<>();
+
     /** A task without stores or processors. */
     public Task(TaskId id, Subtopology topology, StreamsConfig config, TaskHost host) {
         context = new TaskContext(id, topology, config, host);
@@ -55,6 +58,8 @@ public final class Task {
             context.stores.put(name, store);
             store.init(context, store);
         });
+        foreign.putAll(context.stores);
+        context.builtIn.forEach(own -> foreign.remove(own.name(), own));
     }
 
     /** The metrics of the task. */
@@ -276,7 +281,7 @@ public final class Task {
         boolean again;
         do {
             again = false;
-            for (StateStore store : context.stores.values()) {
+            for (StateStore store : context.builtIn) {
                 if (store instanceof CachedStore<?, ?> cached) {
                     again |= cached.dirty();
                     cached.flushCache();
@@ -288,8 +293,7 @@ public final class Task {
 
     /** Whether a cache holds an update that is not logged yet. */
     public boolean cachesDirty() {
-        return context.stores.values().stream()
-                .anyMatch(store -> store instanceof CachedStore<?, ?> cached && cached.dirty());
+        return context.builtIn.stream().anyMatch(store -> store instanceof CachedStore<?, ?> cached && cached.dirty());
     }
 
     /** The offset behind the last processed or dropped record of each input that has one. */
@@ -311,11 +315,7 @@ public final class Task {
     /** Flushes the stores, given the offset of the last record of each changelog. */
     public void committed(Map<TopicPartition, Long> changelogOffsets) {
         afterCommit();
-        context.stores.forEach((name, store) -> {
-            Map<TopicPartition, Long> own = new HashMap<>(changelogOffsets);
-            own.keySet().removeIf(partition -> !partition.topic().equals(context.changelogTopic(name)));
-            store.commit(own);
-        });
+        commit(context.stores, changelogOffsets);
         for (CommitCallback callback : context.commitCallbacks) {
             try {
                 callback.onCommit();
@@ -324,6 +324,25 @@ public final class Task {
             }
         }
     }
+
+    /** Whether the application has written or wrapped a store. Such a store may hold writes back until it is flushed. */
+    public boolean hasForeignStores() {
+        return !foreign.isEmpty();
+    }
+
+    /** Flushes those stores alone. */
+    public void flushForeignStores(Map<TopicPartition, Long> changelogOffsets) {
+        commit(foreign, changelogOffsets);
+    }
+
+    private void commit(Map<String, StateStore> stores, Map<TopicPartition, Long> changelogOffsets) {
+        stores.forEach((name, store) -> {
+            Map<TopicPartition, Long> own = new HashMap<>(changelogOffsets);
+            own.keySet().removeIf(partition -> !partition.topic().equals(context.changelogTopic(name)));
+            store.commit(own);
+        });
+    }
+
     /** Closes the processors and discards buffered input. The stores stay open, and the task can start again. */
     public void stop() {
         inputs.clear();

@@ -30,6 +30,7 @@ public class TaskContext extends BaseContext implements StoreContext {
     final Failures failures;
     final TaskMetrics meters;
     final Map<String, StateStore> stores = new LinkedHashMap<>();
+    final List<StateStore> builtIn = new ArrayList<>();
     final Map<String, StateRestoreCallback> restorers = new HashMap<>();
     final List<CommitCallback> commitCallbacks = new ArrayList<>();
     final WorkingThread worker = new WorkingThread();
@@ -191,6 +192,11 @@ public class TaskContext extends BaseContext implements StoreContext {
         } finally {
             current = previous;
         }
+    }
+
+    @Override
+    public void opened(StateStore store) {
+        builtIn.add(store);
     }
 
     @Override

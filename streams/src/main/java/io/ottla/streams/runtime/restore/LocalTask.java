@@ -274,10 +274,25 @@ public final class LocalTask implements TaskHost {
 
     /** Frees write buffers. A quiet store would otherwise keep its share of the memory budget. */
     public void flushStores() {
+        core().committed(lastOffsets());
+    }
+
+    /**
+     * Lets the application's own stores log what they hold back. Under exactly once, call it only when everything in the stores is
+     * committed.
+     */
+    public void flushForeignStores() {
+        if (core().hasForeignStores()) {
+            core().flushForeignStores(lastOffsets());
+            core().flushCaches();
+        }
+    }
+
+    private Map<TopicPartition, Long> lastOffsets() {
         Map<TopicPartition, Long> last = new HashMap<>();
         positions.forEach((changelog, next) -> last.put(changelog, next - 1));
         last.values().removeIf(offset -> offset < 0);
-        core().committed(last);
+        return last;
     }
 
     /** Deletes the files of a closed task. */

@@ -290,12 +290,12 @@ final class ActiveTask implements TaskMetadata {
     }
 
     /**
-     * Whether the stores hold nothing but committed data. Writes to a store with its own changelog are seen. For other
+     * Whether the stores hold nothing but committed data. Writes to a built-in store with its own changelog are seen. For other
      * stores, and after a failure that may have interrupted a write, any call of a processor counts as a write.
      */
     boolean storesAreCommitted(boolean interrupted) {
         return !local.hasUncommittedChanges()
-                && !(ran && (interrupted || !local.restorable()))
+                && !(ran && (interrupted || !local.restorable() || local.core().hasForeignStores()))
                 && Collections.disjoint(touched, local.changelogs().keySet());
     }
 

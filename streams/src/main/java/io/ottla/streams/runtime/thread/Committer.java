@@ -37,6 +37,9 @@ final class Committer {
     /** Returns false if a rebalance postponed the commit. */
     boolean commit(List<ActiveTask> tasks) {
         tasks.forEach(task -> task.local().core().flushCaches());
+        if (!app.settings().exactlyOnce()) {
+            tasks.forEach(task -> task.local().flushForeignStores());
+        }
         if (tasks.stream().anyMatch(task -> task.local().core().holdsWrites())) {
             output.flush();
             tasks.forEach(task -> task.local().core().resultsDelivered());

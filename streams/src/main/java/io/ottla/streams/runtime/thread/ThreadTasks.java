@@ -191,6 +191,14 @@ final class ThreadTasks implements MemberTasks {
         commitOrFail();
         tasks.stream().filter(ActiveTask::running).forEach(ActiveTask::stop);
         commitOrFail();
+        if (app.settings().exactlyOnce()) {
+            // A standby sends nothing, so this is the last chance for writes that a store of the application holds
+            // back.
+            tasks.stream()
+                    .filter(ActiveTask::running)
+                    .forEach(task -> task.local().flushForeignStores());
+            commitOrFail();
+        }
         restorer.takeBack(tasks.stream().map(ActiveTask::local).toList(), SuspendReason.MIGRATED);
         Set<TopicPartition> assigned = group.consumer().assignment();
         for (ActiveTask task : tasks) {
