@@ -90,6 +90,27 @@ class SecuredMirrorTest {
     }
 
     @Test
+    void aLinkNamesTheAclsThatItLeavesBehindUntilItCopiesThem() {
+        var alter = new AccessControlEntry("User:ops", "*", AclOperation.ALTER, AclPermissionType.ALLOW);
+        AclBinding onCluster = acl(ResourceType.CLUSTER, "kafka-cluster", alter);
+        east.create("left", "a");
+        result(east.admin.createAcls(List.of(onCluster)).all());
+        json(west.tryLink("left", east, "", asAdmin("secret")));
+
+        west.awaitLink("left", "/warnings/acls", "User:ops ALLOW ALTER on CLUSTER kafka-cluster");
+
+        west.deleteLinks();
+        Map<String, String> link = new HashMap<>(asAdmin("secret"));
+        link.put("acl.resource.types", "TOPIC,CLUSTER");
+        east.create("taken", "a");
+        json(west.tryLink("taken", east, "", link));
+        soon(() -> assertThat(copiedAcls()).contains(onCluster));
+        west.deleteLinks();
+        result(east.admin.deleteAcls(List.of(onCluster.toFilter())).all());
+        result(west.admin.deleteAcls(List.of(onCluster.toFilter())).all());
+    }
+
+    @Test
     void aWildcardAclOpensOnlyTheMirrorsUnlessTheLinkAsksForMore() {
         var etl = new AccessControlEntry("User:etl", "*", AclOperation.READ, AclPermissionType.ALLOW);
         List<AclBinding> wide = List.of(acl(ResourceType.TOPIC, "*", etl), acl(ResourceType.GROUP, "*", etl));

@@ -1,12 +1,14 @@
 package io.ottla.mirror.link;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -21,6 +23,8 @@ final class AclChoice {
     /** Each has a note, and a link has room for 20,000 settings and notes. */
     private static final int MAX_NARROWED = 12_000;
 
+    private static final int MAX_NAMED = 5;
+
     private final LinkSettings settings;
     private final AclScope scope;
     private final Set<String> mirrored;
@@ -28,6 +32,7 @@ final class AclChoice {
     private final Set<String> created;
     private final Set<AclBinding> originals;
     private final Set<AclBinding> present;
+    private final List<AclBinding> leftBehind;
 
     /** Takes the link's topics, and the ACLs of the source and of this cluster. */
     AclChoice(Link link, Collection<MirrorTopic> mirrors, Set<AclBinding> atSource, Set<AclBinding> present) {
@@ -39,6 +44,10 @@ final class AclChoice {
         originals = new HashSet<>(atSource);
         originals.removeIf(acl -> !settings.selectsAcl(acl, mirrored));
         this.present = present;
+        leftBehind = atSource.stream()
+                .filter(acl -> !present.contains(acl) && settings.leavesBehind(acl, mirrored))
+                .filter(acl -> !LinkSettings.covers(acl.pattern(), failedOver))
+                .toList();
     }
 
     /**
@@ -107,7 +116,33 @@ final class AclChoice {
 
     /** Why the copies reach further than the mirrors, or less far than the clients may need. */
     Optional<String> warning() {
-        return warning(settings.aclScope(), originals);
+        return Stream.of(warning(settings.aclScope(), originals), aboutLeftBehind())
+                .flatMap(Optional::stream)
+                .reduce((first, second) -> first + "; " + second);
+    }
+
+    /** With allow.everyone.if.no.acl.found, a resource whose ACLs stay behind is open to all users here. */
+    private Optional<String> aboutLeftBehind() {
+        if (leftBehind.isEmpty()) {
+            return Optional.empty();
+        }
+        String named = leftBehind.stream()
+                .sorted(Comparator.comparing(
+                                (AclBinding acl) -> acl.pattern().resourceType().name())
+                        .thenComparing(AclChoice::words))
+                .limit(MAX_NAMED)
+                .map(AclChoice::words)
+                .collect(Collectors.joining(", "));
+        return Optional.of("ACLs of the source that are not copied: " + leftBehind.size() + ", such as " + named
+                + ": add their types to acl.resource.types, or create them here");
+    }
+
+    private static String words(AclBinding acl) {
+        ResourcePattern resource = acl.pattern();
+        return acl.entry().principal() + " " + acl.entry().permissionType() + " "
+                + acl.entry().operation() + " on "
+                + resource.resourceType() + " " + resource.name()
+                + (resource.patternType() == PatternType.PREFIXED ? "*" : "");
     }
 
     static Optional<String> warning(Optional<AclScope> scope, Set<AclBinding> originals) {

@@ -125,10 +125,7 @@ final class LinkSettings {
     /** Topic ACLs must apply to one of the link's topics, and literal group ACLs to a selected group. */
     boolean selectsAcl(AclBinding acl, Set<String> linkTopics) {
         ResourcePattern resource = acl.pattern();
-        if (acl.isUnknown()
-                || !principals.test(acl.entry().principal())
-                || !values.getList("acl.resource.types")
-                        .contains(resource.resourceType().name())) {
+        if (!selectsPrincipalOf(acl) || !selectsTypeOf(acl)) {
             return false;
         }
         boolean prefixed = resource.patternType() == PatternType.PREFIXED;
@@ -138,6 +135,24 @@ final class LinkSettings {
                     case GROUP -> prefixed || selectsGroup(resource.name());
                     default -> true;
                 };
+    }
+
+    /** Whether the ACL is not copied only because of its type, or because no topic that it is meant for exists. */
+    boolean leavesBehind(AclBinding acl, Set<String> linkTopics) {
+        ResourcePattern resource = acl.pattern();
+        boolean ofTopic = resource.resourceType() == ResourceType.TOPIC;
+        return selectsPrincipalOf(acl)
+                && !selectsAcl(acl, linkTopics)
+                && (ofTopic ? selectsTopic(resource.name()) || covers(resource, linkTopics) : !selectsTypeOf(acl));
+    }
+
+    private boolean selectsPrincipalOf(AclBinding acl) {
+        return !acl.isUnknown() && principals.test(acl.entry().principal());
+    }
+
+    private boolean selectsTypeOf(AclBinding acl) {
+        return values.getList("acl.resource.types")
+                .contains(acl.pattern().resourceType().name());
     }
 
     /** Whether an ACL with this pattern applies to one of the topics. ACLs of subjects belong to {@code _schemas}. */

@@ -60,6 +60,22 @@ class AclChoiceTest {
     }
 
     @Test
+    void namesTheAclsOfOtherTypesAndOfSelectedTopicsThatDoNotExist() {
+        AclBinding cluster = read(ResourceType.CLUSTER, "kafka-cluster", "User:ops", AclPermissionType.ALLOW);
+        Set<AclBinding> atSource = Set.of(cluster, acl("ord"), acl("other"), acl("pay"));
+        Link link = new Link("east", Map.of("topics", "o.*"), Set.of());
+        var mirrors = List.of(new MirrorTopic("orders", Map.of("state", MirrorState.MIRRORING.name())));
+
+        assertThat(new AclChoice(link, mirrors, atSource, Set.of()).warning().orElseThrow())
+                .contains("not copied: 2,", "User:ops ALLOW READ on CLUSTER kafka-cluster", "on TOPIC other*")
+                .doesNotContain("ord*", "pay");
+        assertThat(new AclChoice(link, mirrors, atSource, Set.of(cluster, acl("other")))
+                        .warning()
+                        .orElse(""))
+                .doesNotContain("not copied");
+    }
+
+    @Test
     void subjectAclsFollowTheSchemas() {
         LinkSettings all = new LinkSettings(Map.of());
         assertThat(all.selectsAcl(acl("subject:ord"), Set.of("_schemas"))).isTrue();

@@ -104,6 +104,7 @@ class MigrationIT {
 
         page.run("./ottla user add billing --password-file billing.password --bootstrap $KAFKA");
         page.run("./ottla quota set --user billing producer_byte_rate=1048576 --bootstrap $KAFKA");
+        page.run("./ottla acl add --user ops --cluster --operation alter --bootstrap $KAFKA");
         page.run("./ottla acl add --user billing --topic orders --group billing --consumer --bootstrap $KAFKA");
         JavaClients.createTopic(kafka, ORDERS.topic(), 1, Map.of("retention.ms", "864000000"));
         writeOrders(kafka);
