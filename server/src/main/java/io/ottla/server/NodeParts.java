@@ -218,6 +218,11 @@ final class NodeParts {
         }
 
         @Override
+        public void keepReplicas(String topic, int replicas) {
+            shared(PartTopics.class, () -> new PartTopics(system, broker)).keep(topic, replicas);
+        }
+
+        @Override
         public void export(MultiCollector metrics) {
             exported.add(metrics);
         }

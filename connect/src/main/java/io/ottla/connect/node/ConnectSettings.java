@@ -177,6 +177,20 @@ public final class ConnectSettings {
         return worker(store + ".storage.topic");
     }
 
+    /** The replicas that each internal topic is to have in a cluster that is large enough; -1 where the broker decides. */
+    public Map<String, Integer> topicReplicas() {
+        Map<String, Integer> replicas = new HashMap<>();
+        for (String store : List.of("config", "offset", "status", "placement")) {
+            String given = worker(store + ".storage.replication.factor");
+            if (given.isEmpty() && store.equals("placement")) {
+                given = worker("config.storage.replication.factor");
+            }
+            replicas.put(
+                    topic(store), given.matches("-?\\d{1,5}") ? Integer.parseInt(given) : TopicSetup.DEFAULT_REPLICAS);
+        }
+        return replicas;
+    }
+
     Map<String, String> topicSettings(String store) {
         return withPrefix(worker, store + ".storage.");
     }

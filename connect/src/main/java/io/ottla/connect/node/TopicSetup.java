@@ -19,7 +19,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 /** Creates and checks the internal topics. */
 record TopicSetup(Admin admin, ConnectSettings settings) {
     private static final String POLICY = "cleanup.policy";
-    private static final int DEFAULT_REPLICAS = 3;
+    static final int DEFAULT_REPLICAS = 3;
     /** Small segments let compaction keep up with heartbeats and statuses. */
     private static final String SEGMENT_BYTES = "8388608";
 
@@ -84,7 +84,7 @@ record TopicSetup(Admin admin, ConnectSettings settings) {
                 : replicas;
     }
 
-    /** Brokers that are down count too, because the topic keeps its replication factor. */
+    /** Brokers that are down count too, because another cluster's topic keeps its replication factor. */
     private int registeredBrokers() {
         try {
             return result(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))

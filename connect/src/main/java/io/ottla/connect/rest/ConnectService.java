@@ -167,6 +167,7 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
                             node::hasTopic,
                             node.clients(),
                             () -> node.peers().key()));
+            loaded.settings().topicReplicas().forEach(node::keepReplicas);
             connect = loaded;
         }
         return loaded;

@@ -5,6 +5,7 @@ import static org.apache.kafka.common.config.ConfigDef.Type.BOOLEAN;
 import static org.apache.kafka.common.config.ConfigDef.Type.INT;
 import static org.apache.kafka.common.config.ConfigDef.Type.LONG;
 
+import io.ottla.http.rest.member.MemberService;
 import io.ottla.http.rest.schema.RegistryFormats;
 import io.ottla.http.rest.settings.ProduceLimits;
 import io.ottla.http.rest.settings.RestSettings;
@@ -107,6 +108,7 @@ public final class RestPart implements Part {
                 Optional.of(new RegistryFormats(
                         RegistryPart.registry(node), node.settings(SETTINGS).getBoolean(RegistryFormats.ALLOW_NULL))));
         proxy.describeAlso(node.shared(ApiDescriptions.class, ApiDescriptions::new));
+        MemberService.topicReplicas().forEach(node::keepReplicas);
         node.peers().onNewKey(() -> proxy.members().sealAgain());
         return new Running(proxy, proxy.health(), proxy);
     }

@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One job's clients of one cluster. Closing it closes them all. */
 final class Cluster implements AutoCloseable {
+    /** The default replication factor of a flow's own topics. */
+    static final int OWN_REPLICAS = 3;
+
     /** Delivery guarantees depend on these settings, so the file cannot change them. */
     private static final Set<String> RESERVED = Set.of(
             "group.id",
@@ -216,7 +219,7 @@ final class Cluster implements AutoCloseable {
                 ? Map.of("cleanup.policy", "compact", "segment.bytes", SEGMENT_BYTES)
                 : Map.of("cleanup.policy", "compact");
         try {
-            create(new NewTopic(topic, partitions, replicas(settingPrefix + ".replication.factor", 3))
+            create(new NewTopic(topic, partitions, replicas(settingPrefix + ".replication.factor", OWN_REPLICAS))
                     .configs(configs));
         } catch (AuthorizationException e) {
             throw new KafkaException(alias + " denies creating the topic " + topic

@@ -11,12 +11,15 @@ import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.connect.mirror.DefaultReplicationPolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +38,29 @@ public final class FlowWorker {
         this.node = node;
         worker = node.worker(MirrorProcess.class, settings);
         var unused = worker.address();
+        try {
+            MirrorFile.flows(
+                            MirrorFile.read(Path.of(settings.getOrDefault(MirrorProcess.FILE, ""))),
+                            MirrorFile.list(settings.getOrDefault(MirrorProcess.TARGETS, "")))
+                    .forEach(this::keepReplicas);
+        } catch (KafkaException e) {
+            LOG.debug("The worker reports what is wrong with the file", e);
+        }
+    }
+
+    /** The names are the default policy's, because a user's policy must not run in the node. */
+    private void keepReplicas(FlowSettings flow) {
+        DefaultReplicationPolicy policy = new DefaultReplicationPolicy();
+        policy.configure(flow.values);
+        Map.of(
+                        "offset.storage", flow.progressTopic(),
+                        "checkpoints.topic", policy.checkpointsTopic(flow.sourceAlias),
+                        "heartbeats.topic", policy.heartbeatsTopic(),
+                        "offset-syncs.topic",
+                                policy.offsetSyncsTopic(
+                                        flow.syncCluster().equals(flow.source) ? flow.targetAlias : flow.sourceAlias))
+                .forEach((prefix, topic) ->
+                        node.keepReplicas(topic, flow.number(prefix + ".replication.factor", Cluster.OWN_REPLICAS)));
     }
 
     /** The worker's answer to a GET, or 503. */

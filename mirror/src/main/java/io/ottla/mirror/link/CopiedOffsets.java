@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopiedOffsets {
     static final String TOPIC = "_ottla_link_offsets";
+    static final int REPLICAS = 3;
     private static final String CLIENT_ID = "ottla-link-memory";
     private static final int RECORD_BYTES = 1 << 20;
     /** Only sealed segments are compacted, and a new keeper reads the whole topic. */
@@ -137,7 +138,7 @@ final class CopiedOffsets {
             return;
         }
         if (!topicExists) {
-            new CompactedTopic(TOPIC, 3, RECORD_BYTES).ensure(target.admin());
+            new CompactedTopic(TOPIC, REPLICAS, RECORD_BYTES).ensure(target.admin());
             var segments = new AlterConfigOp(new ConfigEntry("segment.bytes", SEGMENT_BYTES), AlterConfigOp.OpType.SET);
             var unused =
                     target.alter("", Map.of(TOPIC, List.of(segments)), false).all();

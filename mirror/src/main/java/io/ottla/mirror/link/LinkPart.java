@@ -58,6 +58,7 @@ public final class LinkPart implements Part, HealthCheck {
 
     @Override
     public Running start(PartContext node) {
+        node.keepReplicas(CopiedOffsets.TOPIC, CopiedOffsets.REPLICAS);
         Watch watch = new Watch(node);
         Cancellable timer = node.system()
                 .scheduler()

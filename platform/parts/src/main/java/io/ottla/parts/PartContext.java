@@ -66,6 +66,12 @@ public interface PartContext {
     /** Whether the node's own metadata has this topic. Sends no request. */
     boolean hasTopic(String name);
 
+    /**
+     * Raises a topic of the part to this many replicas as brokers join, whenever the node's own cluster has it. A client cannot create
+     * it with more replicas than there are brokers. Does not block.
+     */
+    void keepReplicas(String topic, int replicas);
+
     /** The links and mirrors that this node knows. */
     NodeMirrors mirrors();
 

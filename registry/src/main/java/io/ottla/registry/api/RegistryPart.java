@@ -26,7 +26,7 @@ public final class RegistryPart implements Part {
                             RegistrySettings.REPLICAS,
                             Range.between(1, 32_767),
                             MEDIUM,
-                            "The replicas of `_schemas` when the registry creates it; at most one on each" + " broker.")
+                            "The replicas of `_schemas`. It has at most one on each broker, and gains the others as brokers join.")
                     .define(
                             "timeout.ms",
                             INT,
@@ -38,6 +38,7 @@ public final class RegistryPart implements Part {
     /** The node's registry. Other parts may use it whether or not the node serves its API. */
     public static SchemaRegistry registry(PartContext node) {
         AbstractConfig settings = node.settings(SETTINGS);
+        node.keepReplicas(RegistrySettings.TOPIC, settings.getInt("replication.factor"));
         return node.shared(
                 SchemaRegistry.class,
                 () -> new SchemaRegistry(

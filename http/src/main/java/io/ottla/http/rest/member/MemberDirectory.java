@@ -33,7 +33,7 @@ final class MemberDirectory implements TopicState.Builder, AutoCloseable {
     static final String TOPIC = "_ottla_rest_members";
 
     private static final Logger log = LoggerFactory.getLogger(MemberDirectory.class);
-    private static final int REPLICAS = 3;
+    static final int REPLICAS = 3;
     private static final int MAX_RECORD_BYTES = 1 << 20;
 
     private final RestSettings settings;

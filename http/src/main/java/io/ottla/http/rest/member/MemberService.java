@@ -20,6 +20,7 @@ import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.peer.PassedCall;
 import io.ottla.web.peer.PeerClient;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -144,6 +145,11 @@ public final class MemberService implements AutoCloseable {
                 .exceptionallyCompose(failure -> isFenced(failure)
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : CompletableFuture.failedFuture(KafkaFailures.cause(failure)));
+    }
+
+    /** The topic in which the nodes share their members, and the replicas that it is to have. */
+    public static Map<String, Integer> topicReplicas() {
+        return Map.of(MemberDirectory.TOPIC, MemberDirectory.REPLICAS);
     }
 
     /** Changes the subscription or assignment; called by an action with its own consumer. */

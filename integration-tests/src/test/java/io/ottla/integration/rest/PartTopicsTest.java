@@ -1,0 +1,52 @@
+package io.ottla.integration.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.integration.SmallClusters;
+import io.ottla.testkit.OttlaCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Test;
+
+/** The topics of the parts, as a cluster grows from one node to three. */
+class PartTopicsTest {
+    @Test
+    void theyGainReplicasUpToTheirSettingAndOtherTopicsDoNot() throws Exception {
+        Map<String, Integer> wanted = Map.of(
+                "_schemas", 2,
+                "_ottla_rest_members", 3,
+                "_ottla_link_offsets", 3,
+                "_ottla-connect-configs", 3,
+                "_ottla-connect-offsets", 3,
+                "_ottla-connect-status", 3,
+                "_ottla-connect-configs-placement", 3,
+                "orders", 1);
+        try (OttlaCluster nodes = SmallClusters.builder()
+                        .set("ottla.registry.replication.factor", "2")
+                        .start();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrapServers()))) {
+            // As an earlier release has left them.
+            admin.createTopics(wanted.keySet().stream()
+                            .map(name -> new NewTopic(name, name.endsWith("status") ? 5 : 1, (short) 1)
+                                    .configs(Map.of("cleanup.policy", "compact")))
+                            .toList())
+                    .all()
+                    .get();
+
+            nodes.addBroker();
+            nodes.addBroker();
+
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> admin.describeTopics(List.copyOf(wanted.keySet()))
+                            .allTopicNames()
+                            .get()
+                            .forEach((name, topic) -> assertThat(topic.partitions())
+                                    .as(name)
+                                    .allMatch(partition -> partition.isr().size() == wanted.get(name))));
+        }
+    }
+}
