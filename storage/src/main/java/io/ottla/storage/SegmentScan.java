@@ -1,7 +1,10 @@
 package io.ottla.storage;
 
+import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.batch.ClaimedSizes;
 import io.ottla.storage.compaction.Pace;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Iterator;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
@@ -46,7 +49,7 @@ final class SegmentScan {
                                     + cursor.position() + ", offset " + cursor.baseOffset());
                 }
                 boolean isLast = cursor.position() + bytes == segment.size();
-                MemoryRecords records = MemoryRecords.readableRecords(cursor.batchBytes());
+                MemoryRecords records = MemoryRecords.readableRecords(holdable(segment, cursor));
                 Iterator<MutableRecordBatch> batches = records.batches().iterator();
                 if (!visitor.visit(records, batches.next(), isLast)) {
                     return false;
@@ -56,6 +59,19 @@ final class SegmentScan {
             return true;
         } finally {
             file.release();
+        }
+    }
+
+    /** The log may have taken the batch before it was compacted, on a larger heap, or from a leader (safety rule X2). */
+    private static ByteBuffer holdable(SegmentView segment, BatchCursor cursor) throws IOException {
+        ByteBuffer batch = cursor.batchBytes();
+        try {
+            ClaimedSizes.checkHeld(batch);
+            return batch;
+        } catch (RuntimeException refused) {
+            // Without the cause: a decompressor's IOException would count against the disk.
+            throw new StorageException(segment.segment().log().path() + ": cannot compact offset "
+                    + BatchHeader.baseOffset(batch, 0) + ": " + refused.getMessage());
         }
     }
 }

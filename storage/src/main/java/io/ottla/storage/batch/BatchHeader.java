@@ -150,6 +150,13 @@ public final class BatchHeader {
         buffer.putInt(at + 12, leaderEpoch);
     }
 
+    /** Sets the length, the codec and the checksum of a batch whose records were written anew. */
+    static void assignPayload(ByteBuffer buffer, int at, int sizeInBytes, int compressionId) {
+        buffer.putInt(at + 8, sizeInBytes - LENGTH_OVERHEAD);
+        buffer.putShort(at + 21, (short) ((attributes(buffer, at) & ~COMPRESSION_BITS) | compressionId));
+        buffer.putInt(at + 17, (int) computeCrc(buffer, at, sizeInBytes));
+    }
+
     /** Sets the largest timestamp and its type, and the checksum where that changed anything. */
     public static void assignTimestamp(ByteBuffer buffer, int at, boolean logAppendTime, long maxTimestamp) {
         if (isLogAppendTime(buffer, at) == logAppendTime && maxTimestamp(buffer, at) == maxTimestamp) {

@@ -26,6 +26,7 @@ public final class BatchValidator {
     private final BufferSupplier buffers = BufferSupplier.create();
     private final RecordReader reader = new RecordReader();
     private final RecordWalk walk = new RecordWalk(reader);
+    private final Recompressor recompressor = new Recompressor(buffers);
     private final Function<CompressionType, Optional<String>> codecProblems;
 
     /** A validator that refuses the codecs that do not load in this process. */
@@ -45,6 +46,7 @@ public final class BatchValidator {
         }
         Optional<CompressionType> target = targetCompression(config);
         boolean recompress = false;
+        boolean before1970 = false;
         for (int at = records.position(); at < records.limit(); at += BatchHeader.sizeInBytes(records, at)) {
             Optional<Rejected> rejected = checkCodecs(records, at, target);
             if (rejected.isEmpty()) {
@@ -54,20 +56,27 @@ public final class BatchValidator {
                 return new Invalid(rejected.get());
             }
             assignTimestamp(records, at, context, config);
+            before1970 |= walk.hasTimeBefore1970();
             recompress |= target.isPresent()
                     && !BatchHeader.isControl(records, at)
                     && BatchHeader.compressionId(records, at) != target.get().id;
         }
-        Optional<ByteBuffer> prepared = recompress
-                ? Recompressor.recompress(records, config, target.orElseThrow(), buffers)
-                : Optional.of(records);
-        if (prepared.isEmpty()) {
+        if (!recompress) {
+            return assignOffsets(records, context, config, nextOffset);
+        }
+        if (before1970 && config.timestampType() == TimestampType.CREATE_TIME) {
             return new Invalid(
                     new Rejected(
                             Rejection.INVALID_TIMESTAMP,
                             "a record with a time before 1970 cannot be recompressed: send it in the topic's compression.type"));
         }
-        return assignOffsets(prepared.get(), context, config, nextOffset);
+        try {
+            ByteBuffer recompressed = recompressor.recompress(records, config, target.orElseThrow());
+            return assignOffsets(recompressed, context, config, nextOffset);
+        } catch (IOException tooLarge) {
+            // The same bytes were decompressed a moment ago, so nothing else can fail.
+            return new Invalid(new Rejected(Rejection.MESSAGE_TOO_LARGE, String.valueOf(tooLarge.getMessage())));
+        }
     }
 
     private Optional<Rejected> checkCodecs(ByteBuffer records, int at, Optional<CompressionType> target) {
@@ -115,6 +124,9 @@ public final class BatchValidator {
         try (InputStream plain = Compression.of(type).build().wrapForInput(payload, BatchHeader.MAGIC, buffers)) {
             reader.startOn(plain, config.maxDecompressedBytes());
             walk.walk(count);
+        }
+        if (config.isCompacted() && !HeldSize.fits(reader.consumed(), count, walk.headers())) {
+            throw new DecompressedTooLargeException(HeldSize.tooLarge());
         }
     }
 

@@ -11,30 +11,40 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 /**
  * Checks a stored batch before Kafka's reader gets it, which allocates whatever a compressed batch claims. The records of
  * a replicated batch were never validated here, and the source of a link may send anything under a correct checksum.
- * Both checks throw an unchecked exception for a false claim.
+ * The checks throw an unchecked exception for a false claim.
  */
 public final class ClaimedSizes {
     private ClaimedSizes() {}
 
     /** Enough for a reader that skips keys and values. The buffer holds one batch, from index 0. */
     public static void checkBlocks(ByteBuffer batch) {
-        check(batch, 0);
+        check(batch, 0, false);
     }
 
     /** For a reader of whole records. Decompresses the batch once. */
     public static void checkRecords(ByteBuffer batch) {
-        check(batch, BatchHeader.recordCount(batch, 0));
+        check(batch, BatchHeader.recordCount(batch, 0), false);
     }
 
-    private static void check(ByteBuffer batch, int records) {
+    /** For a node that holds all records of the batch at once. It also throws for a batch beyond the {@link HeldSize}. */
+    public static void checkHeld(ByteBuffer batch) {
+        int count = BatchHeader.recordCount(batch, 0);
+        boolean plain = BatchHeader.compressionId(batch, 0) == CompressionType.NONE.id;
+        // A header takes at least two bytes.
+        if (!plain || !HeldSize.fits(0, count, batch.limit() / 2)) {
+            check(batch, count, true);
+        }
+    }
+
+    private static void check(ByteBuffer batch, int records, boolean held) {
         CompressionType type = CompressionType.forId(BatchHeader.compressionId(batch, 0));
         ByteBuffer payload = batch.slice(BatchHeader.BYTES, batch.limit() - BatchHeader.BYTES);
         try {
             if (type == CompressionType.SNAPPY) {
                 SnappyClaims.check(payload);
             }
-            if (type != CompressionType.NONE && records != 0) {
-                skipRecords(type, payload, records);
+            if (records != 0 && (held || type != CompressionType.NONE)) {
+                skipRecords(type, payload, records, held);
             }
         } catch (IOException malformed) {
             // Without the cause: an IOException would count against the disk.
@@ -42,14 +52,31 @@ public final class ClaimedSizes {
         }
     }
 
-    private static void skipRecords(CompressionType type, ByteBuffer payload, int count) throws IOException {
+    private static void skipRecords(CompressionType type, ByteBuffer payload, int count, boolean held)
+            throws IOException {
         try (InputStream plain =
                 Compression.of(type).build().wrapForInput(payload, BatchHeader.MAGIC, BufferSupplier.NO_CACHING)) {
             RecordReader reader = new RecordReader();
             reader.startOn(plain, Long.MAX_VALUE);
+            long headers = 0;
             for (int record = 0; record < count; record++) {
-                reader.skip(Math.max(0, reader.readVarint()));
+                long end = Math.max(0, reader.readVarint()) + reader.consumed();
+                headers += held ? skipToHeaders(reader) : 0;
+                if (held && !HeldSize.fits(type == CompressionType.NONE ? 0 : end, record + 1L, headers)) {
+                    throw new DecompressedTooLargeException(HeldSize.tooLarge());
+                }
+                reader.skip((int) Math.max(0, end - reader.consumed()));
             }
         }
+    }
+
+    /** Returns how many headers the record claims. */
+    private static int skipToHeaders(RecordReader reader) throws IOException {
+        reader.readByte();
+        reader.readVarlong();
+        reader.readVarint();
+        reader.skip(Math.max(0, reader.readVarint()));
+        reader.skip(Math.max(0, reader.readVarint()));
+        return Math.max(0, reader.readVarint());
     }
 }

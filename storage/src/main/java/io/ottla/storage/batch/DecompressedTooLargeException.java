@@ -5,6 +5,10 @@ import java.io.IOException;
 /** A compressed batch holds more than is accepted. */
 final class DecompressedTooLargeException extends IOException {
     DecompressedTooLargeException(long maxBytes) {
-        super("the batch holds more than " + maxBytes + " bytes when decompressed");
+        this("the batch holds more than " + maxBytes + " bytes when decompressed");
+    }
+
+    DecompressedTooLargeException(String message) {
+        super(message);
     }
 }

@@ -1,70 +1,76 @@
 package io.ottla.storage.batch;
 
 import io.ottla.storage.config.LogConfig;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 
-/** Rewrites checked batches with the codec that a topic's {@code compression.type} asks for. */
+/**
+ * Rewrites checked batches with the codec that a topic's {@code compression.type} asks for. The records' bytes pass through one
+ * window, so only the result takes memory (safety rule X1). One thread; reused.
+ */
 final class Recompressor {
-    private Recompressor() {}
+    private static final int WINDOW_BYTES = 16 * 1024;
 
-    /** Batches with the same records, producers and timestamps in another codec; empty if a record's time is before 1970. */
-    static Optional<ByteBuffer> recompress(
-            ByteBuffer records, LogConfig config, CompressionType type, BufferSupplier buffers) {
-        Compression compression = compression(type, config);
-        ByteBufferOutputStream out = new ByteBufferOutputStream(Math.max(512, records.remaining()));
-        for (MutableRecordBatch batch :
-                MemoryRecords.readableRecords(records.duplicate()).batches()) {
-            if (batch.isControlBatch()) {
-                batch.writeTo(out);
-            } else if (!rewrite(batch, compression, buffers, out)) {
-                return Optional.empty();
-            }
-        }
-        return Optional.of(out.buffer().flip());
+    /** Several threads may recompress at once, and a growing buffer is held twice. */
+    private static final long MAX_RESULT_BYTES = HeldSize.LIMIT_BYTES / 4;
+
+    private final byte[] window = new byte[WINDOW_BYTES];
+    private final BufferSupplier buffers;
+
+    Recompressor(BufferSupplier buffers) {
+        this.buffers = buffers;
     }
 
-    /** Kafka's builder takes no negative time. Under an append time nobody reads it, so it is dropped; otherwise this returns false. */
-    private static boolean rewrite(
-            MutableRecordBatch batch, Compression compression, BufferSupplier buffers, ByteBufferOutputStream out) {
-        TimestampType timestampType = batch.timestampType();
-        // Under an append time every record would be read with that time. As in Kafka, the bytes keep the producer's
-        // times.
-        batch.setMaxTimestamp(TimestampType.CREATE_TIME, batch.maxTimestamp());
-        try (MemoryRecordsBuilder builder = new MemoryRecordsBuilder(
-                        out,
-                        BatchHeader.MAGIC,
-                        compression,
-                        timestampType,
-                        batch.baseOffset(),
-                        batch.maxTimestamp(),
-                        batch.producerId(),
-                        batch.producerEpoch(),
-                        batch.baseSequence(),
-                        batch.isTransactional(),
-                        batch.isControlBatch(),
-                        batch.partitionLeaderEpoch(),
-                        Integer.MAX_VALUE);
-                CloseableIterator<Record> records = batch.streamingIterator(buffers)) {
-            boolean valid = true;
-            while (valid && records.hasNext()) {
-                Record record = records.next();
-                valid = record.timestamp() >= BatchHeader.NONE || timestampType != TimestampType.CREATE_TIME;
-                long timestamp = Math.max(record.timestamp(), BatchHeader.NONE);
-                builder.appendWithOffset(record.offset(), timestamp, record.key(), record.value(), record.headers());
+    /**
+     * The same batches in another codec.
+     *
+     * @throws DecompressedTooLargeException as soon as the result outgrows the topic's limit or its share of the heap
+     */
+    ByteBuffer recompress(ByteBuffer records, LogConfig config, CompressionType type) throws IOException {
+        ByteBufferOutputStream out = new ByteBufferOutputStream(Math.max(512, records.remaining()));
+        long maxBytes = Math.max(MAX_RESULT_BYTES, 2L * records.remaining());
+        for (int at = records.position(); at < records.limit(); at += BatchHeader.sizeInBytes(records, at)) {
+            ByteBuffer batch = records.slice(at, BatchHeader.sizeInBytes(records, at));
+            if (BatchHeader.isControl(batch, 0)) {
+                out.write(batch);
+            } else {
+                rewrite(batch, config, type, out, maxBytes);
             }
-            return valid;
         }
+        return out.buffer().flip();
+    }
+
+    private void rewrite(
+            ByteBuffer batch, LogConfig config, CompressionType type, ByteBufferOutputStream out, long maxBytes)
+            throws IOException {
+        int start = out.position();
+        out.write(batch.slice(0, BatchHeader.BYTES));
+        Compression source = Compression.of(CompressionType.forId(BatchHeader.compressionId(batch, 0)))
+                .build();
+        ByteBuffer payload = batch.slice(BatchHeader.BYTES, batch.limit() - BatchHeader.BYTES);
+        try (InputStream plain = source.wrapForInput(payload, BatchHeader.MAGIC, buffers);
+                OutputStream packed = compression(type, config).wrapForOutput(out, BatchHeader.MAGIC)) {
+            for (int read = plain.read(window); read >= 0; read = plain.read(window)) {
+                packed.write(window, 0, read);
+                if (out.position() - start > config.maxMessageBytes()) {
+                    throw tooLarge(type, "max.message.bytes=" + config.maxMessageBytes());
+                } else if (out.position() > maxBytes) {
+                    throw tooLarge(type, maxBytes + " bytes, which is all that this node's heap allows");
+                }
+            }
+        }
+        BatchHeader.assignPayload(out.buffer(), start, out.position() - start, type.id);
+    }
+
+    private static DecompressedTooLargeException tooLarge(CompressionType type, String limit) {
+        return new DecompressedTooLargeException(
+                "in the topic's compression.type, " + type.name + ", the batch takes more than " + limit);
     }
 
     private static Compression compression(CompressionType type, LogConfig config) {

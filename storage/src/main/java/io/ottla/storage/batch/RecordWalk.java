@@ -31,6 +31,8 @@ final class RecordWalk {
     private int recordIndex;
 
     private long maxTimestamp;
+    private boolean before1970;
+    private long headers;
     private Rejection worst = Rejection.INVALID_RECORD;
     private final List<RecordError> errors = new ArrayList<>();
 
@@ -47,6 +49,8 @@ final class RecordWalk {
         earliestMs = saturatedSubtract(nowMs, config.timestampBeforeMaxMs());
         latestMs = saturatedAdd(nowMs, config.timestampAfterMaxMs());
         maxTimestamp = BatchHeader.NONE;
+        before1970 = false;
+        headers = 0;
         worst = Rejection.INVALID_RECORD;
         errors.clear();
     }
@@ -83,6 +87,16 @@ final class RecordWalk {
     /** The largest timestamp seen, -1 when no record has one. */
     long maxTimestamp() {
         return maxTimestamp;
+    }
+
+    /** Whether a record has a negative time other than -1, which stands for none. */
+    boolean hasTimeBefore1970() {
+        return before1970;
+    }
+
+    /** How many headers the records of a compressed batch have. */
+    long headers() {
+        return headers;
     }
 
     /** The records that broke a rule; at most 10,000 are listed. */
@@ -127,6 +141,7 @@ final class RecordWalk {
         if (count < 0) {
             throw new MalformedRecordException("record " + recordIndex + " has " + count + " headers");
         }
+        headers += count;
         for (int header = 0; header < count; header++) {
             int keyLength = reader.readVarint();
             if (keyLength < 0) {
@@ -146,6 +161,7 @@ final class RecordWalk {
 
     private void check(long timestamp, int keyLength) {
         maxTimestamp = Math.max(maxTimestamp, timestamp);
+        before1970 |= timestamp < BatchHeader.NONE;
         if (keysRequired && keyLength < 0) {
             addError("a compacted topic does not accept a record without key");
         } else if (timestampsChecked

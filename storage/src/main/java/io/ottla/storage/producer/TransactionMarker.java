@@ -41,7 +41,7 @@ public record TransactionMarker(
 
     private static Optional<TransactionMarker> parse(ByteBuffer buffer, int at) {
         ByteBuffer batch = buffer.slice(at, BatchHeader.sizeInBytes(buffer, at));
-        ClaimedSizes.checkRecords(batch);
+        ClaimedSizes.checkHeld(batch);
         Iterator<Record> records =
                 MemoryRecords.readableRecords(batch).records().iterator();
         if (BatchHeader.producerId(buffer, at) < 0 || !records.hasNext()) {
