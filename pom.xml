@@ -73,7 +73,7 @@
     </tests.large>
     <!-- These break nodes of a cluster inside the JVM. `make test-system` runs them one at a time. -->
     <tests.faults>
-      broker/ChangedAddressesTest, broker/LostFoldersTest, broker/VotersTest, broker/LoginReadinessTest,
+      broker/ChangedAddressesTest, broker/LostFoldersTest, broker/LostSegmentsTest, broker/VotersTest, broker/LoginReadinessTest,
       broker/ControlledShutdownTest, broker/ControllerFailoverTest, broker/FailedDiskTest, broker/MovingToAndFroTest,
       broker/QuorumTest, broker/RacksTest, broker/ReadinessTest, broker/ReplicaAdministrationTest, broker/ReplicationTest,
       broker/VitalActorsTest, tier/TieredReplicasTest, metrics/ClusterMetricsTest, metrics/ClusterWarningsTest, testkit/FailedStartTest,

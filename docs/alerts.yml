@@ -40,6 +40,11 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: '{{ $value }} replicas of {{ $labels.instance }} cannot use their logs'}
+      - alert: OttlaDamagedReplica
+        expr: ottla_warnings{kind="damaged_replica"} > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: '{{ $value }} replicas of {{ $labels.instance }} have lost a segment and are not copied again'}
       - alert: OttlaFlushFailing
         expr: ottla_warnings{kind="flush"} > 0
         for: 2m

@@ -39,7 +39,8 @@ public final class DetachedSegment {
                 whole,
                 LeaderEpochs.EMPTY,
                 new Truncations(),
-                null);
+                null,
+                List.of());
     }
 
     /**

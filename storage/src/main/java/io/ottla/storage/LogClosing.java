@@ -10,6 +10,7 @@ final class LogClosing {
     static void run(LogState log) throws IOException {
         log.flush.awaitHandedOut();
         log.writeEpochs(log.epochs());
+        log.sealed.note(log.segments);
         if (!log.flush.isWritten()) {
             return;
         }

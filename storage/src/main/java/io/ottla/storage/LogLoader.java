@@ -4,8 +4,11 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.producer.ProducerStates;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,11 +16,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Loads a log from its folder. After a clean shutdown the files are trusted. Otherwise every batch from the recovery
  * point's segment on is checked, the log is truncated at the first damaged one, and indexes, epochs and producer state
- * are rebuilt.
+ * are rebuilt. A flushed segment that is damaged leaves a {@link Hole} instead, and the log goes on behind it.
  *
  * <pre>
  *  segment 0      segment 100    segment 200        segment 300
- * [ believed    ][ believed    ][ checked      XXXX][ deleted  ]
+ * [ believed    ][ believed    ][ checked      XXXX][ set aside]
  *                                ^ recovery ^        ^
  *                                  point     first damage: the file is cut here
  * </pre>
@@ -36,6 +39,8 @@ final class LogLoader {
     private final LeaderEpochFile epochFile;
     private final ProducerReplay replay;
     private Optional<LeaderEpochs> epochsFound = Optional.empty();
+    private final SealedSegments sealed;
+    private final Set<Long> cut = new HashSet<>();
     private long untoldBytes;
 
     LogLoader(LogContext context, TopicPartition partition, Path directory, LogConfig config, long nowMs) {
@@ -46,6 +51,12 @@ final class LogLoader {
         this.nowMs = nowMs;
         this.epochFile = new LeaderEpochFile(context.disk(), directory);
         this.replay = new ProducerReplay(context, directory);
+        this.sealed = new SealedSegments(context.disk(), directory);
+    }
+
+    /** What is known of the sealed segments of the log that was loaded. */
+    SealedSegments sealed() {
+        return sealed;
     }
 
     /** Reads the log; {@code clean} says that everything written was forced to disk and then left alone. */
@@ -64,6 +75,7 @@ final class LogLoader {
         LoadedLog log = cleanEnd.isPresent()
                 ? believe(segments, cleanEnd.get())
                 : check(segments, Math.min(firstToCheck, segments.size() - 1), clean, recoveryPoint);
+        sealed.check(segments, replay, checkpointedStart, config.tier().enabled(), cut);
         return atOrAfter(checkpointedStart, log);
     }
 
@@ -106,10 +118,17 @@ final class LogLoader {
             if (index > first && config.tier().enabled()) {
                 keepProducers(producers, segments.get(index).baseOffset());
             }
-            intact = recovery.recover(segments.get(index), endOffset, segments.nextOffset(index, Long.MAX_VALUE));
+            long next = segments.nextOffset(index, Long.MAX_VALUE);
+            intact = recovery.recover(segments.get(index), endOffset, next);
+            if (!intact && index + 1 < segments.size() && next <= flushedTo) {
+                // The later segments may be the last copies of their records (safety rule R11).
+                cut.add(segments.get(index).baseOffset());
+                intact = true;
+            }
             endOffset = recovery.endOffset();
             tellProgress(segments, first, index);
         }
+        setAsideFrom(segments, index, endOffset);
         deleteFrom(segments, index);
         segments.refreshViews();
         return new LoadedLog(
@@ -179,17 +198,27 @@ final class LogLoader {
         return epochs;
     }
 
+    /** A power failure leaves such segments, but so does a lost file above an old recovery point (safety rule R12). */
+    private void setAsideFrom(SegmentList segments, int first, long endOffset) throws IOException {
+        List<Segment> written = IntStream.range(first, segments.size())
+                .mapToObj(segments::get)
+                .filter(segment -> segment.size() > 0)
+                .toList();
+        if (!written.isEmpty()) {
+            String why =
+                    "the log is damaged at offset " + endOffset + " and ends there, without the records from offset "
+                            + written.get(0).baseOffset() + " on";
+            new KeptRecords(context, partition, directory, why, nowMs).move(written);
+        }
+    }
+
     private void deleteFrom(SegmentList segments, int first) throws IOException {
         if (first == segments.size()) {
             return;
         }
         List<Segment> behind = segments.replaceFrom(first - 1, segments.get(first - 1));
         for (int index = behind.size() - 1; index > 0; index--) {
-            Segment segment = behind.get(index);
-            LOG.warn(
-                    "{}: deleted because it follows a damaged part of the log",
-                    segment.log().path());
-            delete(segment);
+            delete(behind.get(index));
         }
     }
 
@@ -204,7 +233,10 @@ final class LogLoader {
             delete(log.segments().get(0));
             return startAt(checkpointedStart);
         }
-        long start = Math.max(checkpointedStart, log.startOffset());
+        long first = sealed.holesFrom(checkpointedStart).stream()
+                .mapToLong(Hole::from)
+                .reduce(log.startOffset(), Math::min);
+        long start = Math.max(checkpointedStart, first);
         return new LoadedLog(
                 log.segments(),
                 fromStart(log.epochs(), start),
@@ -223,6 +255,7 @@ final class LogLoader {
 
     private LoadedLog startAt(long offset) throws IOException {
         // Whatever they tell of is gone.
+        sealed.forget();
         if (config.tier().enabled()) {
             epochFile.delete();
         }

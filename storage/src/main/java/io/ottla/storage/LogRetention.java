@@ -54,6 +54,7 @@ final class LogRetention {
         if (count == 0) {
             return List.of();
         }
+        log.sealed.deleting(count, log.segments);
         List<Segment> removed = log.segments.removeFirst(count);
         log.advanceStart(log.segments.firstOffset());
         log.flush.namesChanged();

@@ -18,6 +18,7 @@ final class LogState {
     final Path directory;
     final ProducerReplay replay;
     final SegmentList segments;
+    final SealedSegments sealed;
     final LogFlush flush;
     final Truncations truncations = new Truncations();
 
@@ -39,7 +40,13 @@ final class LogState {
     private long replacements;
     private volatile LogView view;
 
-    LogState(LogContext context, LogOpening opening, LogConfig config, LoadedLog loaded, long nowMs) {
+    LogState(
+            LogContext context,
+            LogOpening opening,
+            LogConfig config,
+            LoadedLog loaded,
+            SealedSegments sealed,
+            long nowMs) {
         this.context = context;
         this.partition = opening.partition();
         this.directory = opening.directory();
@@ -47,6 +54,7 @@ final class LogState {
         this.epochFile = new LeaderEpochFile(context.disk(), directory);
         this.config = config;
         this.segments = loaded.segments();
+        this.sealed = sealed;
         this.epochs = loaded.epochs();
         this.producers = loaded.producers();
         this.startOffset = loaded.startOffset();
@@ -143,8 +151,8 @@ final class LogState {
     }
 
     /** Shows readers these segments only. */
-    void publish(SegmentView[] sealed, SegmentView active) {
-        view = newView(sealed, active);
+    void publish(SegmentView[] sealedViews, SegmentView active) {
+        view = newView(sealedViews, active);
     }
 
     StorageException failed(String what, IOException failure) {
@@ -159,9 +167,19 @@ final class LogState {
         timesDiskWasFull++;
     }
 
-    private LogView newView(SegmentView[] sealed, SegmentView active) {
+    private LogView newView(SegmentView[] sealedViews, SegmentView active) {
         OptionalLong unstable = producers.firstUnstableOffset(highWatermark);
         long stable = Math.min(highWatermark, Math.max(startOffset, unstable.orElse(highWatermark)));
-        return new LogView(startOffset, highWatermark, stable, endOffset, sealed, active, epochs, truncations, tier);
+        return new LogView(
+                startOffset,
+                highWatermark,
+                stable,
+                endOffset,
+                sealedViews,
+                active,
+                epochs,
+                truncations,
+                tier,
+                sealed.holesFrom(startOffset));
     }
 }

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Truncates a log in a crash-safe order: publish the shorter view, lower the checkpoints, then truncate the files. Used
@@ -14,19 +15,47 @@ import java.util.stream.IntStream;
  */
 final class LogTruncation {
     private final LogState log;
+    private final @Nullable KeptRecords kept;
 
     LogTruncation(LogState log) {
-        this.log = log;
+        this(log, null);
     }
 
-    /** Leaves nothing from this offset on, which lies above the log's first and below its end; a batch that holds it goes as a whole. */
-    void cutTo(long offset) throws IOException {
+    /** With {@code kept}, what is cut is set aside there instead of deleted (safety rule R12). */
+    LogTruncation(LogState log, @Nullable KeptRecords kept) {
+        this.log = log;
+        this.kept = kept;
+    }
+
+    /** Leaves nothing from this offset on; a batch that holds it goes as a whole. */
+    void truncateTo(long offset) throws IOException {
+        if (offset >= log.endOffset) {
+            return;
+        }
+        // A tiered log keeps the snapshot at its first offset, which tells of the producers in the store.
+        if (offset < log.segments.firstOffset() + (log.config.tier().enabled() ? 0 : 1)) {
+            restartAt(offset);
+            return;
+        }
         int index = log.segments.floorIndex(offset);
+        // Moving a whole segment needs no room, unlike copying it.
+        boolean moves =
+                kept != null && index > 0 && offset == log.segments.get(index).baseOffset();
+        cutTo(moves ? index - 1 : index, offset);
+    }
+
+    private void cutTo(int index, long offset) throws IOException {
         Segment last = log.segments.get(index);
-        Cut cut = find(last.view(), offset);
+        Cut cut = find(last.view(), offset, log.view().holes());
+        if (kept != null && cut.position < last.size()) {
+            kept.copy(last.view(), cut.position, cut.endOffset);
+        }
         SegmentView[] before = Arrays.copyOf(log.segments.sealedViews(), index);
         begin(cut.endOffset, last.baseOffset(), before, last.view().cutTo(cut.position));
         List<Segment> behind = log.segments.replaceFrom(index, last);
+        if (kept != null) {
+            kept.move(behind.subList(1, behind.size()));
+        }
         deleteNewestFirst(behind.subList(1, behind.size()));
         last.truncateTo(cut.position, cut.endOffset);
         finish();
@@ -34,7 +63,11 @@ final class LogTruncation {
 
     /** Leaves nothing at all; the log goes on at this offset. */
     void restartAt(long offset) throws IOException {
-        deleteNewestFirst(beginEmpty(offset));
+        List<Segment> segments = beginEmpty(offset);
+        if (kept != null) {
+            kept.move(segments);
+        }
+        deleteNewestFirst(segments);
         // They tell of producers and transactions of which nothing is left here.
         log.replay.deleteSnapshotsAfter(-1);
         if (log.config.tier().enabled()) {
@@ -59,11 +92,10 @@ final class LogTruncation {
         int firstLost = log.segments.floorIndex(lostFrom);
         List<Segment> segments = beginEmpty(offset);
         if (lostFrom < end) {
-            List<Segment> lost = new ArrayList<>(segments.subList(firstLost, segments.size()));
-            Collections.reverse(lost);
             String why = "the log goes on from tiered storage, which lacks its records at offsets " + lostFrom + " to "
                     + (end - 1);
-            StrayLogs.setAside(log, lost, why, nowMs);
+            new KeptRecords(log.context, log.partition, log.directory, why, nowMs)
+                    .move(segments.subList(firstLost, segments.size()));
         }
         deleteNewestFirst(segments);
         disk.syncDirectory(log.directory);
@@ -83,6 +115,7 @@ final class LogTruncation {
 
     /** Shows readers an empty log at this offset. Returns the segments to delete. */
     private List<Segment> beginEmpty(long offset) throws IOException {
+        log.sealed.forget();
         log.startOffset = offset;
         begin(offset, offset, new SegmentView[0], log.segments.active().view().cutTo(0));
         return IntStream.range(0, log.segments.size())
@@ -94,7 +127,7 @@ final class LogTruncation {
     private record Cut(int position, long endOffset) {}
 
     /** The log ends right after the last kept batch, even if the offset lies in a compaction gap. The next segment then starts without a gap. */
-    private static Cut find(SegmentView segment, long offset) throws IOException {
+    private static Cut find(SegmentView segment, long offset, List<Hole> holes) throws IOException {
         OpenFile file = segment.acquire();
         try {
             long endOffset = segment.baseOffset();
@@ -102,7 +135,10 @@ final class LogTruncation {
             while (cursor.next() && cursor.lastOffset() < offset) {
                 endOffset = cursor.lastOffset() + 1;
             }
-            return new Cut(segment.positionOf(file.channel(), offset), endOffset);
+            long end = endOffset;
+            // Before a hole the file may end within a batch.
+            boolean atHole = holes.stream().anyMatch(hole -> hole.from() == end);
+            return new Cut(atHole ? cursor.position() : segment.positionOf(file.channel(), offset), end);
         } finally {
             file.release();
         }
@@ -111,6 +147,7 @@ final class LogTruncation {
     private void begin(long newEnd, long cutSegment, SegmentView[] sealed, SegmentView active) throws IOException {
         log.truncations.begin();
         log.endOffset = newEnd;
+        log.sealed.truncated(newEnd);
         log.highWatermark = Math.min(log.highWatermark, newEnd);
         log.startOffset = Math.min(log.startOffset, newEnd);
         log.changeEpochs(log.epochs().truncateFromEnd(newEnd));

@@ -27,6 +27,7 @@ public final class LogView {
     private final Truncations truncationsNow;
     private final long truncations;
     private final TieredView.@Nullable Link tier;
+    private final List<Hole> holes;
 
     LogView(
             long localStartOffset,
@@ -37,7 +38,9 @@ public final class LogView {
             SegmentView active,
             LeaderEpochs epochs,
             Truncations truncations,
-            TieredView.@Nullable Link tier) {
+            TieredView.@Nullable Link tier,
+            List<Hole> holes) {
+        this.holes = holes;
         this.localStartOffset = localStartOffset;
         this.tier = tier;
         this.highWatermark = highWatermark;
@@ -84,6 +87,20 @@ public final class LogView {
         return logEndOffset;
     }
 
+    /** The offsets whose files are lost, in order. A log with any is damaged. */
+    public List<Hole> holes() {
+        return holes;
+    }
+
+    /** Throws {@link DamagedLogException} if a hole lies in {@code [from, to)}. */
+    void requireWhole(long from, long to) {
+        for (Hole hole : holes) {
+            if (from < hole.to() && to > hole.from()) {
+                throw new DamagedLogException(hole);
+            }
+        }
+    }
+
     /** How often the log had been cut; a slice read under a smaller number may lie above the cut. */
     public long truncations() {
         return truncations;
@@ -123,6 +140,7 @@ public final class LogView {
      * @param maxBytes most bytes wanted
      * @param maxOffsetExclusive nothing from this offset on is returned: the high watermark, last stable offset or log end
      * @param minOneBatch whether the first batch is returned even when it is larger than {@code maxBytes}
+     * @throws DamagedLogException if the offset lies in a hole
      */
     public ReadResult read(long offset, int maxBytes, long maxOffsetExclusive, boolean minOneBatch) {
         if (offset < logStartOffset() || offset > logEndOffset) {
@@ -130,6 +148,9 @@ public final class LogView {
         }
         if (offset < localStartOffset && offset < maxOffsetExclusive) {
             return tiered().orElseThrow().read(offset, maxBytes, maxOffsetExclusive, minOneBatch);
+        }
+        if (!holes.isEmpty() && offset < maxOffsetExclusive) {
+            requireWhole(offset, offset + 1);
         }
         try {
             int index = floorIndex(offset);
@@ -167,7 +188,18 @@ public final class LogView {
      * the high watermark, or last stable offset). Reads the disk.
      */
     public Optional<OffsetAndTimestamp> offsetForTimestamp(long timestampMs) {
-        return new TimestampLookup(this).first(timestampMs);
+        return new TimestampLookup(this).first(timestampMs).map(this::beforeHole);
+    }
+
+    /** The answer may have been in the hole before this record. A reader that starts there gets an error instead of skipping it. */
+    private OffsetAndTimestamp beforeHole(OffsetAndTimestamp found) {
+        return holes.stream()
+                .filter(hole -> hole.to() == found.offset())
+                .findFirst()
+                .map(hole -> Math.max(hole.from(), localStartOffset))
+                .map(offset -> new OffsetAndTimestamp(
+                        offset, found.timestampMs(), epochOf(offset).orElse(-1)))
+                .orElse(found);
     }
 
     /** The first local record with the largest timestamp of all; empty when no record has one. Reads the disk. */
@@ -198,8 +230,15 @@ public final class LogView {
     /**
      * The aborted transactions with records in {@code [from, to)}; reads the disk where there are any. Empty when a segment has been deleted or cut
      * meanwhile, so that not all can be told: a newer view can, or says that the records are gone.
+     *
+     * @throws DamagedLogException if a transaction of the range may have ended in a hole
      */
     public Optional<List<AbortedTransaction>> abortedTransactions(long from, long to) {
+        for (Hole hole : holes) {
+            if (hole.undecidedFrom() < hole.from() && from < hole.from() && to > hole.undecidedFrom()) {
+                throw new DamagedLogException(hole);
+            }
+        }
         try {
             List<AbortedTransaction> found = findAborted(from, to);
             return isOutdated() ? Optional.empty() : Optional.of(found);
@@ -229,7 +268,9 @@ public final class LogView {
                     .toList());
         }
         // Finding the slice's end reads the index, which most logs can do without.
-        long to = hasAbortedTransactionsFrom(from) ? Math.min(maxOffsetExclusive, endOf(slice)) : maxOffsetExclusive;
+        long to = !holes.isEmpty() || hasAbortedTransactionsFrom(from)
+                ? Math.min(maxOffsetExclusive, endOf(slice))
+                : maxOffsetExclusive;
         return abortedTransactions(from, to);
     }
 

@@ -21,6 +21,7 @@ final class LogWriter {
         try {
             if (chunk.lastOffset() - log.endOffset > Integer.MAX_VALUE) {
                 // No segment spans this gap of a leader's compaction.
+                log.sealed.allowGapBefore(chunk.baseOffset(), log.segments);
                 rollTo(chunk.baseOffset(), nowMs);
                 abortedBefore = 0;
             } else if (mustRollBefore(chunk, nowMs)) {
@@ -56,6 +57,7 @@ final class LogWriter {
         log.segments.add(Segment.create(log.context.handles(), log.directory, offset, nowMs));
         log.endOffset = offset;
         log.flush.namesChanged();
+        log.sealed.rolled(log.segments);
     }
 
     private boolean mustRollBefore(AppendChunk chunk, long nowMs) throws IOException {

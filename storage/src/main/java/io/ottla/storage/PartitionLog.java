@@ -8,6 +8,7 @@ import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.batch.Validation;
 import io.ottla.storage.compaction.Cleanable;
+import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public final class PartitionLog implements AutoCloseable {
         try {
             LogLoader loader = new LogLoader(context, opening.partition(), opening.directory(), config, nowMs);
             LoadedLog loaded = loader.load(opening.recoveryPoint(), opening.startOffset(), opening.clean());
-            LogState log = new LogState(context, opening, config, loaded, nowMs);
+            LogState log = new LogState(context, opening, config, loaded, loader.sealed(), nowMs);
             if (!opening.clean() || loaded.forcedTo() < loaded.endOffset()) {
                 // What was written before the crash may never have been forced.
                 log.flush.namesChanged();
@@ -91,6 +92,12 @@ public final class PartitionLog implements AutoCloseable {
     public LogTiering tiering() {
         requireOpen();
         return new LogTiering(log, writer);
+    }
+
+    /** The changes that give up records which may have been acknowledged. */
+    public LogCuts cuts() {
+        requireOpen();
+        return new LogCuts(log);
     }
 
     /** The settings in force. */
@@ -201,16 +208,8 @@ public final class PartitionLog implements AutoCloseable {
      */
     public void truncateTo(long offset) {
         requireOpen();
-        if (offset >= log.endOffset) {
-            return;
-        }
-        // A tiered log keeps the snapshot at its first offset, which tells of the producers in the store.
-        if (offset < log.segments.firstOffset() + (log.config.tier().enabled() ? 0 : 1)) {
-            truncateFullyAndStartAt(offset);
-            return;
-        }
         try {
-            new LogTruncation(log).cutTo(offset);
+            new LogTruncation(log).truncateTo(offset);
         } catch (IOException failure) {
             throw log.failed("truncating to offset " + offset, failure);
         }
@@ -250,6 +249,7 @@ public final class PartitionLog implements AutoCloseable {
             rollIfDue(nowMs);
         }
         try {
+            log.sealed.note(log.segments);
             return new LogRetention(log, writer).deleteExpired(nowMs);
         } catch (IOException failure) {
             log.failUnlessOutOfSpace("deleting expired segments", failure);
@@ -268,13 +268,14 @@ public final class PartitionLog implements AutoCloseable {
         log.producers.expire(nowMs, silenceMs);
     }
 
-    /** What could be compacted now; from any thread. Nothing where segments are being deleted at this moment. */
+    /** What could be compacted now; from any thread. Nothing where segments are being deleted at this moment, or where a hole would pass for compacted afterwards. */
     public Cleanable cleanable(long nowMs) {
         LogConfig config = log.config;
         LogView view = log.view();
         long cleanedTo = log.context.checkpoints().cleanedTo(log.partition);
         try {
-            return Cleanable.of(view.sealedFacts(config), cleanedTo, view.lastStableOffset(), config, nowMs);
+            List<SegmentFacts> facts = view.holes().isEmpty() ? view.sealedFacts(config) : List.of();
+            return Cleanable.of(facts, cleanedTo, view.lastStableOffset(), config, nowMs);
         } catch (SegmentGoneException meanwhile) {
             return Cleanable.of(List.of(), cleanedTo, view.lastStableOffset(), config, nowMs);
         } catch (IOException failure) {

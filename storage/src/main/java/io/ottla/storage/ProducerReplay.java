@@ -35,7 +35,7 @@ final class ProducerReplay {
         ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
         long from = Math.max(segments.firstOffset(), restoreNewest(producers, segments.firstOffset(), endOffset));
         for (int index = segments.floorIndex(from); index < segments.size(); index++) {
-            if (segments.nextOffset(index, endOffset) > from
+            if (Math.min(endOffset, segments.nextOffset(index, endOffset)) > from
                     && segments.get(index).baseOffset() < endOffset) {
                 replay(segments.get(index).view(), from, endOffset, producers);
             }
@@ -155,6 +155,10 @@ final class ProducerReplay {
             BatchCursor cursor = new BatchCursor(file.channel(), start, segment.size(), BatchCursor.SCAN_WINDOW);
             while (cursor.next() && cursor.baseOffset() < endOffset) {
                 apply(cursor, producers);
+                if (cursor.lastOffset() + 1 == endOffset) {
+                    // What follows may be the stump of a shortened file.
+                    return;
+                }
             }
             segment.requireIntact(cursor);
         } finally {

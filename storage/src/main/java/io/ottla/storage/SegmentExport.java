@@ -56,9 +56,10 @@ public final class SegmentExport implements AutoCloseable {
     /**
      * Checks every batch, and groups the batches into ranges of at most so many bytes, or of one larger batch.
      *
-     * @throws StorageException if a batch is damaged
+     * @throws StorageException if a batch is damaged or missing
      */
     public List<BatchRange> scan(int rangeBytes) throws IOException {
+        view.requireWhole(from, nextOffset);
         BatchCursor cursor =
                 new BatchCursor(channel, segment.positionOf(channel, from), segment.size(), BatchCursor.SCAN_WINDOW);
         List<BatchRange> ranges = new ArrayList<>();

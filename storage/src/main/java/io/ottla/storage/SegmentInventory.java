@@ -29,7 +29,9 @@ final class SegmentInventory {
         new SwapRecovery(context.disk(), directory).run();
         SegmentInventory inventory = new SegmentInventory(context, directory);
         for (DirectoryEntry entry : context.disk().list(directory)) {
-            if (entry.name().endsWith(SegmentFiles.DELETED) || entry.name().endsWith(AtomicFile.TEMPORARY)) {
+            boolean temporary =
+                    entry.name().endsWith(AtomicFile.TEMPORARY) && !entry.name().equals(SealedSegmentsFile.NAME);
+            if (temporary || entry.name().endsWith(SegmentFiles.DELETED)) {
                 context.disk().delete(directory.resolve(entry.name()));
             } else {
                 inventory.add(entry);

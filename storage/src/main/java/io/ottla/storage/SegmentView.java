@@ -114,6 +114,24 @@ final class SegmentView {
         return new BatchCursor(channel, 0, size, window);
     }
 
+    /** Where the whole batches of a segment end, and whether nothing follows them. */
+    record Tail(long endOffset, boolean intact) {}
+
+    /** Reads the last batches. */
+    Tail tail() throws IOException {
+        OpenFile file = acquire();
+        try {
+            BatchCursor cursor = cursorNear(file.channel(), Long.MAX_VALUE);
+            long end = baseOffset();
+            while (cursor.next()) {
+                end = cursor.lastOffset() + 1;
+            }
+            return new Tail(end, cursor.isIntact());
+        } finally {
+            file.release();
+        }
+    }
+
     void requireIntact(BatchCursor cursor) {
         if (!cursor.isIntact()) {
             throw new StorageException(segment.log().path() + ": no intact batch at position " + cursor.position()

@@ -3,7 +3,6 @@ package io.ottla.storage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
@@ -55,31 +54,6 @@ public final class StrayLogs {
     /** Keeps a log whose topic nobody can tell, or that is there a second time, for as long as nobody removes it. */
     void keep(TopicPartition partition, Path folder) {
         rename(partition, folder, PartitionFolder.strayName(partition));
-    }
-
-    /**
-     * Moves the record files of segments out of a log that is about to lose them, in the order given. They are kept like an unclaimed log.
-     *
-     * @param why what they hold, for the warning
-     */
-    static void setAside(LogState log, List<Segment> segments, String why, long nowMs) throws IOException {
-        Disk disk = log.context.disk();
-        Path kept = log.context.root().resolve(PartitionFolder.strayName(log.partition, Instant.ofEpochMilli(nowMs)));
-        disk.createDirectories(kept);
-        disk.syncDirectory(log.context.root());
-        LOG.warn(
-                "{}: {}. They are kept in {} until ottla.unclaimed.logs.retention.ms has passed. {}",
-                log.directory,
-                why,
-                kept,
-                HOW_TO_READ);
-        for (Segment segment : segments) {
-            segment.markGone();
-            disk.rename(
-                    SegmentFiles.path(log.directory, segment.baseOffset(), SegmentFiles.LOG),
-                    SegmentFiles.path(kept, segment.baseOffset(), SegmentFiles.LOG));
-        }
-        disk.syncDirectory(kept);
     }
 
     /** Deletes the logs that have been unclaimed since before this time. */

@@ -44,7 +44,7 @@ class SegmentGapsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void acceptsAGapInFlushedDataWhenIndexesAreRebuilt(boolean clean) throws IOException {
+    void acceptsAnOlderVersionsGapInFlushedDataWhenIndexesAreRebuilt(boolean clean) throws IOException {
         replicate(0, 1, 19);
         replicateIntoNewSegment(20);
         Fixture.flush(log);
@@ -55,6 +55,7 @@ class SegmentGapsTest {
         }
         dropThirdBatch();
         disk.delete(SegmentFiles.path(FOLDER, 0, SegmentFiles.OFFSET_INDEX));
+        disk.delete(FOLDER.resolve(SealedSegmentsFile.NAME));
 
         assertThat(recovered()).containsExactly("0=v", "1=v", "20=v");
     }

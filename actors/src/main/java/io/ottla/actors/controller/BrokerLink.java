@@ -1,11 +1,13 @@
 package io.ottla.actors.controller;
 
 import akka.actor.typed.ActorRef;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.ControlMessage;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -55,13 +57,24 @@ public final class BrokerLink {
      * @param ready whether its logs are open
      * @param level the highest level of {@code ottla.version} it reads; 0 from a node of the first release, which reads 1
      * @param asked whom the heartbeat was meant for; if that is another process, it is gone. Empty from an older version
+     * @param damaged its logs that have a hole; a process that reads no more than level 3 does not check
      */
     public record HeartbeatAnswer(
-            int brokerId, UUID incarnation, long has, boolean ready, int level, Optional<Addressee> asked)
+            int brokerId,
+            UUID incarnation,
+            long has,
+            boolean ready,
+            int level,
+            Optional<Addressee> asked,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DamagedLog> damaged)
             implements ControlMessage {
+        public HeartbeatAnswer {
+            damaged = Objects.requireNonNullElse(damaged, List.of());
+        }
+
         /** The answer of an older version. */
         public HeartbeatAnswer(int brokerId, UUID incarnation, long has, boolean ready, int level) {
-            this(brokerId, incarnation, has, ready, level, Optional.empty());
+            this(brokerId, incarnation, has, ready, level, Optional.empty(), List.of());
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param leader the leading broker, or {@link #NO_LEADER}
  * @param leaderEpoch counts leaders
  * @param partitionEpoch counts changes; the token of compare-and-set (KIP-497)
- * @param emptied brokers whose copy was lost, or may lack its start since tiering was switched off, and that
+ * @param emptied brokers whose copy was lost or damaged, or may lack its start since tiering was switched off, and that
  *     have not been in sync since: an unclean election takes them last
  * @param copies how many replicas an operator gave it, 0 for as many as its topic is to have
  * @param mover who began the reassignment under way; empty without one, and for one that began below level 3
@@ -98,6 +98,11 @@ public record PartitionImage(
     /** Whether somebody leads. */
     public boolean hasLeader() {
         return leader != NO_LEADER;
+    }
+
+    /** Whether this broker's copy is lost or damaged and counts for nothing, while another leads. It may then be cut and copied again. */
+    public boolean isToBeCopied(int broker) {
+        return hasLeader() && emptied.contains(broker) && !elr.contains(broker);
     }
 
     /** Whether a reassignment is under way. */

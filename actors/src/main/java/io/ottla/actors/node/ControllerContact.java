@@ -4,8 +4,10 @@ import io.ottla.actors.controller.BrokerLink.Addressee;
 import io.ottla.actors.controller.BrokerLink.FromBalancer;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.MetadataPart;
+import io.ottla.actors.controller.DamagedLog;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.time.Uptime;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -23,6 +25,7 @@ final class ControllerContact {
 
     private boolean silent;
     private volatile boolean ready;
+    private volatile List<DamagedLog> damaged = List.of();
     private volatile long heardAtMs = Uptime.ms();
 
     ControllerContact(UUID incarnation, ClusterGate cluster) {
@@ -82,5 +85,14 @@ final class ControllerContact {
 
     void ready(boolean isReady) {
         ready = isReady;
+    }
+
+    /** The logs with a hole. They are set before the node is {@link #ready}. */
+    List<DamagedLog> damaged() {
+        return damaged;
+    }
+
+    void damaged(List<DamagedLog> logs) {
+        damaged = logs;
     }
 }

@@ -46,6 +46,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     private final LoadReporter load;
     private final MaintenanceSchedule schedule;
     private final FailedReplicas failedReplicas;
+    private final DamagedReplicas damagedReplicas;
     private final TimerScheduler<Command> timers;
     private MetadataImage image = MetadataImage.EMPTY;
     private boolean ending;
@@ -79,6 +80,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
                 parts.partitions(),
                 controller::tell,
                 context.getSystem().ignoreRef());
+        this.damagedReplicas = new DamagedReplicas(parts.partitions());
         ActorRef<Command> self = context.getSelf();
         parts.disks().onFailure((directory, cause) -> self.tell(new DirectoryFailed(directory, cause)));
         Warnings warnings = Warnings.of(context.getSystem());
@@ -323,6 +325,9 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
 
     private Behavior<Command> onReplicaOpened(ReplicaOpened opened) {
         replicas.opened(opened.partition(), image);
+        if (damagedReplicas.opened(opened.partition())) {
+            contact.damaged(damagedReplicas.named());
+        }
         if (!replicas.hasUntoldLoss()) {
             failedReplicas.opened(opened.partition(), image);
         }
@@ -393,6 +398,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     private Behavior<Command> onMaintain(Maintain maintain) {
         schedule.run(replicas);
         failedReplicas.tell(image);
+        contact.damaged(damagedReplicas.named());
         load.answerIfDue(image.sequenceNr(), replicas);
         return this;
     }

@@ -87,7 +87,8 @@ final class NodeDoor {
                             metadata.image().sequenceNr(),
                             contact.ready(),
                             Feature.OTTLA_VERSION.max(),
-                            heartbeat.to()));
+                            heartbeat.to(),
+                            contact.damaged()));
         }
         // An older controller that knows another process here may be this cluster's; registering again does no harm.
         boolean concernsThisBroker = heartbeat

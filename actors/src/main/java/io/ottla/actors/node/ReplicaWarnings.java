@@ -5,15 +5,25 @@ import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
+import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.StalledFollower;
 import java.util.function.Consumer;
 
-/** Finds the replicas of this node that are offline, do not get further as followers, or fail in a background job. */
+/** Finds the replicas of this node that are offline or damaged, do not get further as followers, or fail in a background job. */
 record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
     @Override
     public void look(long nowMs, Consumer<Finding> found) {
         for (PartitionHandle replica : partitions.all()) {
             replica.work().look(replica.id().topicPartition(), nowMs, found);
+            PartitionView view = replica.view();
+            if (view != null && !view.log().holes().isEmpty()) {
+                found.accept(Finding.of(
+                        WarningKind.DAMAGED_REPLICA,
+                        replica.id().topicPartition(),
+                        view.log().holes().get(0).describe()
+                                + "; the log is copied again once an intact replica is in sync",
+                        0));
+            }
         }
         for (StalledFollower follower : partitions.stalledFollowers()) {
             found.accept(Finding.of(

@@ -78,6 +78,11 @@ final class Following extends OnlineReplica {
         }
         closeFeed();
         leaderEpoch = partition.leaderEpoch();
+        // Before the first fetch of this epoch, so that no leader has proposed the replica for the ISR.
+        Behavior<Partition.Command> after = guarded(() -> log.giveUpDamage(partition));
+        if (after != this) {
+            return after;
+        }
         return partition.hasLeader() && log.isTiered()
                 ? Rebuilding.beforeFollowing(getContext(), replica, log, follow, Rebuilding.UNTOLD)
                 : fetchFrom(follow);
@@ -137,10 +142,16 @@ final class Following extends OnlineReplica {
     private void compareStart(long leaderStart) {
         comparesStart = false;
         if (TierAlignment.lacksStart(log.view(), log.tier(), leaderStart)) {
-            heal(new Remedy.RestartAt(leaderStart));
-        } else {
-            fetchOnceSafe();
+            getContext()
+                    .getLog()
+                    .info(
+                            "{}: copying the log again from offset {}",
+                            replica.handle().id(),
+                            leaderStart);
+            log.copyAgainFrom(leaderStart);
+            publish();
         }
+        fetchOnceSafe();
     }
 
     private Behavior<Partition.Command> onMoved(long leaderLocalStart) {

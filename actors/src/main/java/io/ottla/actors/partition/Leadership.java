@@ -44,6 +44,7 @@ final class Leadership {
     }
 
     private LeaderState elected(PartitionImage partition) {
+        log.giveUpDamage(partition);
         // The log of a mirror keeps the epochs of its source (safety rule L4).
         if (!mirrored) {
             log.startLeaderEpoch(partition.leaderEpoch());

@@ -3,6 +3,7 @@ package io.ottla.actors.partition;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.marker.MarkerBatch;
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.Adoption;
 import io.ottla.actors.partition.state.RefusedBatches;
@@ -127,15 +128,35 @@ final class ReplicaLog implements MirrorLog {
 
     @Override
     public void truncateTo(long offset) {
-        log.truncateTo(offset);
+        log.cuts().truncateTo(offset, replica.nowMs());
         cutCopy();
     }
 
     @Override
     public void restartAt(long offset) {
+        log.cuts().restartAt(offset, replica.nowMs());
+        adoption = Adoption.NONE;
+        cutCopy();
+    }
+
+    /** Deletes the log, of which the leader has all and more, to copy it from this offset on. */
+    void copyAgainFrom(long offset) {
         log.truncateFullyAndStartAt(offset);
         adoption = Adoption.NONE;
         cutCopy();
+    }
+
+    /** Gives up as much of a damaged log as the controller's decision allows (safety rule R11). */
+    void giveUpDamage(PartitionImage partition) {
+        if (log.view().holes().isEmpty()) {
+            return;
+        }
+        if (partition.replicas().size() == 1) {
+            log.cuts().giveUpLostStart();
+        } else if (partition.isToBeCopied(replica.nodeId())) {
+            log.cuts().cutDamage(replica.nowMs());
+            cutCopy();
+        }
     }
 
     private void cutCopy() {

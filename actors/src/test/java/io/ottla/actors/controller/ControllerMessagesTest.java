@@ -132,7 +132,13 @@ class ControllerMessagesTest {
                 new Controller.PartitionsReassigned(List.of(result), 9),
                 new Controller.Changed(Errors.FEATURE_UPDATE_FAILED, "no", 9),
                 new BrokerLink.HeartbeatAnswer(
-                        1, INCARNATION, 9, true, 2, Optional.of(new BrokerLink.Addressee("cluster", 2, INCARNATION))),
+                        1,
+                        INCARNATION,
+                        9,
+                        true,
+                        2,
+                        Optional.of(new BrokerLink.Addressee("cluster", 2, INCARNATION)),
+                        List.of(new DamagedLog(TOPIC, 3))),
                 new Controller.BalanceDescribed(
                         Errors.NONE,
                         "",

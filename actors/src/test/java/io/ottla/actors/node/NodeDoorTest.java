@@ -50,7 +50,8 @@ class NodeDoorTest {
                 0,
                 false,
                 Feature.OTTLA_VERSION.max(),
-                heartbeat().to()));
+                heartbeat().to(),
+                List.of()));
         assertThat(heard).hasSize(1);
     }
 

@@ -85,6 +85,11 @@ public final class WarningProblems {
                         Diagnosis.CRITICAL,
                         "A replica is offline",
                         "Remove the cause. Restart the node if the replica does not return.");
+            case "damaged_replica" ->
+                new Wording(
+                        Diagnosis.CRITICAL,
+                        "A replica has lost a segment",
+                        "Start a node with an intact replica. Without one, put the file back or give the records up.");
             case "stalled_follower" ->
                 new Wording(
                         Diagnosis.WARNING,

@@ -215,7 +215,7 @@ final class OperatedNodes implements AutoCloseable {
         return contents;
     }
 
-    private String bootstrap() {
+    String bootstrap() {
         return running.values().stream().map(node -> node.kafka().toString()).collect(Collectors.joining(","));
     }
 

@@ -2,6 +2,7 @@ package io.ottla.protocol.fetch;
 
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
+import io.ottla.storage.DamagedLogException;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.LogView;
@@ -101,6 +102,10 @@ final class LogReader {
             }
             budget.spend(records.sizeInBytes());
             return Optional.of(result);
+        } catch (DamagedLogException hole) {
+            // The node's warnings say why.
+            result.release();
+            return Optional.of(failed(position.key(), result.topic(), Errors.KAFKA_STORAGE_ERROR));
         } catch (StorageException failure) {
             LOG.error("reading failed partition={} offset={}", handle.id(), position.offset(), failure);
             result.release();

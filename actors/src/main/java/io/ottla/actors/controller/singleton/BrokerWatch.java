@@ -11,6 +11,8 @@ import io.ottla.actors.controller.BrokerLink;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.HeartbeatAnswer;
 import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.DamagedLog;
+import io.ottla.actors.controller.state.KnownDamage;
 import io.ottla.actors.controller.state.LivenessBook;
 import io.ottla.actors.controller.state.LivenessTiming;
 import io.ottla.actors.controller.state.ReportedLogs;
@@ -52,6 +54,9 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
 
     /** The highest level of ottla.version that registered processes have said they read. */
     private final Map<UUID, Integer> reads = new HashMap<>();
+
+    /** The logs with a hole, of each process that checks its logs and has opened them all. */
+    private final Map<UUID, List<DamagedLog>> damage = new HashMap<>();
 
     private MetadataImage image = MetadataImage.EMPTY;
     private long tendAtMs = nowMs() + TEND_EVERY_MS;
@@ -141,6 +146,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
                     .retainAll(image.nodes().values().stream()
                             .map(BrokerImage::incarnation)
                             .toList());
+            damage.keySet().retainAll(reads.keySet());
         }
         tellBalancer();
         if (first) {
@@ -182,6 +188,9 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         if (now >= tendAtMs) {
             tendAtMs = now + TEND_EVERY_MS;
             guardian.tell(new Controller.Tend(now, reads, book.answering(now)));
+            if (damage.values().stream().anyMatch(logs -> !logs.isEmpty())) {
+                guardian.tell(new KnownDamage(damage));
+            }
             if (!image.security().tokens().isEmpty()) {
                 guardian.tell(new Controller.RemoveExpiredTokens(System.currentTimeMillis()));
             }
@@ -244,6 +253,9 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         book.heard(broker.id(), broker.incarnation(), now);
         if (reads.put(broker.incarnation(), answer.level()) == null) {
             tellBalancer();
+        }
+        if (answer.ready() && answer.level() >= ReportedLogs.LEVEL) {
+            damage.put(broker.incarnation(), answer.damaged());
         }
         feed.tell(new MetadataFeed.BrokerHas(broker.id(), broker.incarnation(), answer.has()));
         if (answer.ready()

@@ -34,6 +34,7 @@ public final class ControllerDecisions {
     private final ElectionDecisions elections;
     private final ReportedLogs reportedLogs = new ReportedLogs();
     private final LogDecisions logs;
+    private final DamageDecisions damages;
     private final ReassignmentDecisions reassignments;
     private final SecurityDecisions security = new SecurityDecisions();
     private final FirstLevel firstLevel = new FirstLevel();
@@ -62,6 +63,7 @@ public final class ControllerDecisions {
         PartitionRules rules = new PartitionRules(
                 defaults.rules().minInSync(), defaults.rules().unclean(), reportedLogs);
         logs = new LogDecisions(rules, defaults.upkeep());
+        damages = new DamageDecisions(rules);
         topics = new TopicDecisions(defaults, random, loads);
         configs = new ConfigDecisions(rules);
         tiers = new TierDecisions(topics);
@@ -174,6 +176,8 @@ public final class ControllerDecisions {
             return silent(tend(image, tend));
         } else if (command instanceof BalanceDecisions.Rebalance rebalance) {
             return balance.rebalance(image, rebalance);
+        } else if (command instanceof KnownDamage damage) {
+            return silent(damages.decide(image, damage));
         } else if (command instanceof KnownDisks disks) {
             loads.know(disks);
             return silent(List.of());

@@ -44,6 +44,8 @@ final class PartitionDraft {
     private boolean elrCleared;
     private boolean preferred;
     private boolean unclean;
+    private Optional<List<Integer>> leaders = Optional.empty();
+    private boolean endsEpoch;
     private boolean asked;
     private boolean forced;
     private int returned = PartitionImage.NO_LEADER;
@@ -174,6 +176,22 @@ final class PartitionDraft {
         return forget(id);
     }
 
+    /** One of these replicas of the ISR shall lead. */
+    PartitionDraft ledByOneOf(List<Integer> ids) {
+        leaders = Optional.of(ids);
+        return this;
+    }
+
+    /**
+     * A damaged replica shall be copied again (safety rule R11). It cuts its log before its first fetch in the new leader epoch, which
+     * voids every proposal to take it back into the ISR.
+     */
+    PartitionDraft repair(int id) {
+        endsEpoch = true;
+        emptied.add(id);
+        return forget(id);
+    }
+
     /** A broker serves again. The last leader may read what it could not read before. */
     PartitionDraft back(int id) {
         returned = id;
@@ -272,7 +290,10 @@ final class PartitionDraft {
     }
 
     private boolean mayLead(int id) {
-        return brokers.isActive(id) && !offline.contains(id) && !isStillOffline(id);
+        return brokers.isActive(id)
+                && !offline.contains(id)
+                && !isStillOffline(id)
+                && (leaders.isEmpty() || leaders.get().contains(id));
     }
 
     /**
@@ -327,7 +348,7 @@ final class PartitionDraft {
     }
 
     private Optional<PartitionChange> difference() {
-        boolean newEpoch = leader != before.leader() || !replicas.containsAll(before.replicas());
+        boolean newEpoch = endsEpoch || leader != before.leader() || !replicas.containsAll(before.replicas());
         PartitionChange change = new PartitionChange(
                 topicId,
                 before.partition(),

@@ -12,6 +12,8 @@ public enum WarningKind {
     LOG_DIRECTORY,
     /** A replica cannot use its log. */
     OFFLINE_REPLICA,
+    /** A replica's log has a hole. */
+    DAMAGED_REPLICA,
     /** A partition with a replica on this node has no leader. */
     NO_LEADER,
     /** A follower has not fetched successfully for some seconds. */

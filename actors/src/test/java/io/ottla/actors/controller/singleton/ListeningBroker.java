@@ -119,7 +119,8 @@ public final class ListeningBroker {
                             image.sequenceNr(),
                             true,
                             Feature.OTTLA_VERSION.max(),
-                            heartbeat.to()));
+                            heartbeat.to(),
+                            List.of()));
         }
     }
 

@@ -1,0 +1,72 @@
+package io.ottla.actors.controller.state;
+
+import io.ottla.actors.controller.DamagedLog;
+import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides about replicas with a hole (safety rule R11). While no intact replica is in sync, nothing changes, because each damaged one
+ * may have the last copy of some records. Otherwise an intact one leads, and the damaged ones are copied again, one at a time.
+ */
+final class DamageDecisions {
+    private final PartitionRules defaults;
+
+    DamageDecisions(PartitionRules defaults) {
+        this.defaults = defaults;
+    }
+
+    List<MetadataEvent> decide(MetadataImage image, KnownDamage damage) {
+        BrokerStates brokers = new BrokerStates(image);
+        List<PartitionChange> changes = new ArrayList<>();
+        Set<DamagedLog> changed = new HashSet<>();
+        for (BrokerImage broker : image.brokers().values()) {
+            for (DamagedLog log : damage.byProcess().getOrDefault(broker.incarnation(), List.of())) {
+                image.topics()
+                        .topic(log.topicId())
+                        .flatMap(topic -> decide(brokers, damage, topic, log, broker.id()))
+                        .filter(change -> changed.add(log))
+                        .ifPresent(changes::add);
+            }
+        }
+        return PartitionSweep.event(changes);
+    }
+
+    private Optional<PartitionChange> decide(
+            BrokerStates brokers, KnownDamage damage, TopicImage topic, DamagedLog log, int damaged) {
+        PartitionImage partition = topic.partition(log.partition()).orElse(null);
+        if (partition == null || !partition.replicas().contains(damaged) || !brokers.isActive(damaged)) {
+            return Optional.empty();
+        }
+        List<Integer> intact = partition.isr().stream()
+                .filter(brokers::isActive)
+                .filter(id ->
+                        damage.isIntact(brokers.image().node(id).orElseThrow().incarnation(), log))
+                .toList();
+        if (intact.isEmpty()) {
+            return Optional.empty();
+        }
+        PartitionRules rules = defaults.of(brokers.image(), topic.name());
+        PartitionDraft draft = new PartitionDraft(topic.id(), partition, rules, brokers).ledByOneOf(intact);
+        return (mayRepair(brokers, partition, rules, damaged) ? draft.repair(damaged) : draft).change();
+    }
+
+    /** Level 1 cannot store the order. A repair that takes the ISR below its minimum waits for the replicas that are catching up. */
+    private static boolean mayRepair(
+            BrokerStates brokers, PartitionImage partition, PartitionRules rules, int damaged) {
+        if (!brokers.read(PartitionDraft.SAYS_MORE) || partition.isToBeCopied(damaged)) {
+            return false;
+        }
+        return !partition.isr().contains(damaged)
+                || partition.isr().size() > partition.minInSync(rules.minInSync())
+                || partition.replicas().stream().filter(brokers::isActive).allMatch(partition.isr()::contains);
+    }
+}

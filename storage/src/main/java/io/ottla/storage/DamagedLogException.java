@@ -1,0 +1,10 @@
+package io.ottla.storage;
+
+/** A reader needs what was in a {@link Hole}. The disk works, and the node's warnings name the log. */
+public final class DamagedLogException extends StorageException {
+    private static final long serialVersionUID = 1;
+
+    DamagedLogException(Hole hole) {
+        super(hole.describe());
+    }
+}

@@ -1,0 +1,75 @@
+package io.ottla.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records that leave a log although they may have been acknowledged. They become a {@link StrayLogs stray log} (safety rule R12). */
+final class KeptRecords {
+    private static final Logger LOG = LoggerFactory.getLogger(KeptRecords.class);
+
+    private final Disk disk;
+    private final Path directory;
+    private final Path folder;
+    private final String why;
+
+    /**
+     * Creates the folder for records of the log in {@code directory}.
+     *
+     * @param why which records leave the log, and why
+     */
+    KeptRecords(LogContext context, TopicPartition partition, Path directory, String why, long nowMs)
+            throws IOException {
+        this.disk = context.disk();
+        this.directory = directory;
+        this.why = why;
+        this.folder = context.root().resolve(PartitionFolder.strayName(partition, Instant.ofEpochMilli(nowMs)));
+        disk.createDirectories(folder);
+        disk.syncDirectory(context.root());
+    }
+
+    /** Copies the end of a segment that stays in the log. Comes first, because a failure removes the folder. */
+    void copy(SegmentView segment, int position, long firstOffset) throws IOException {
+        Path copy = SegmentFiles.path(folder, firstOffset, SegmentFiles.LOG);
+        OpenFile source = segment.acquire();
+        try (FileChannel target = disk.open(copy, Disk.Mode.CREATE)) {
+            ByteBuffer window = ByteBuffer.allocate(BatchCursor.SCAN_WINDOW);
+            for (int at = position; at < segment.size(); at += window.limit()) {
+                Io.readFully(
+                        source.channel(), window.clear().limit(Math.min(window.capacity(), segment.size() - at)), at);
+                Io.writeFully(target, window.rewind(), at - position);
+            }
+            Io.force(target, copy);
+        } catch (IOException failure) {
+            disk.delete(copy);
+            disk.delete(folder);
+            throw failure;
+        } finally {
+            source.release();
+        }
+    }
+
+    /** Warns, and moves the record files of these segments here, the newest first. */
+    void move(List<Segment> segments) throws IOException {
+        LOG.warn(
+                "{}: {}. They are kept in {} until ottla.unclaimed.logs.retention.ms has passed. {}",
+                directory,
+                why,
+                folder,
+                StrayLogs.HOW_TO_READ);
+        for (int index = segments.size() - 1; index >= 0; index--) {
+            Segment segment = segments.get(index);
+            segment.markGone();
+            disk.rename(
+                    SegmentFiles.path(directory, segment.baseOffset(), SegmentFiles.LOG),
+                    SegmentFiles.path(folder, segment.baseOffset(), SegmentFiles.LOG));
+        }
+        disk.syncDirectory(folder);
+    }
+}

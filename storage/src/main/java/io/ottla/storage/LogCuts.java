@@ -1,0 +1,92 @@
+package io.ottla.storage;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The changes of a replica's log that may give up acknowledged records. What they cut below the high watermark is set aside, with a
+ * warning (safety rule R12). Used by the log's single writer.
+ */
+public final class LogCuts {
+    private static final Logger LOG = LoggerFactory.getLogger(LogCuts.class);
+
+    private final LogState log;
+
+    LogCuts(LogState log) {
+        this.log = log;
+    }
+
+    /** As {@link PartitionLog#truncateTo}. */
+    public void truncateTo(long offset, long nowMs) {
+        try {
+            new LogTruncation(log, keepCommitted(offset, Math.max(offset, log.startOffset), nowMs)).truncateTo(offset);
+        } catch (IOException failure) {
+            throw log.failed("truncating to offset " + offset, failure);
+        }
+    }
+
+    /** As {@link PartitionLog#truncateFullyAndStartAt}. A log that goes on at or above its watermark has been overtaken by retention. */
+    public void restartAt(long offset, long nowMs) {
+        try {
+            new LogTruncation(log, keepCommitted(offset, log.startOffset, nowMs)).restartAt(offset);
+        } catch (IOException failure) {
+            throw log.failed("truncating fully, to start at offset " + offset, failure);
+        }
+    }
+
+    private @Nullable KeptRecords keepCommitted(long offset, long from, long nowMs) throws IOException {
+        return Math.max(offset, from) < log.highWatermark
+                ? keep(
+                        "its leader or source lacks committed records, so the log loses the " + (log.endOffset - from)
+                                + " offsets from " + from + " to " + (log.endOffset - 1),
+                        nowMs)
+                : null;
+    }
+
+    /**
+     * Cuts a damaged log before its first hole, so that it can be copied again (safety rule R11). A compacted log is emptied: the
+     * leader may have removed a tombstone whose key is still here. Does nothing to a whole log.
+     */
+    public void cutDamage(long nowMs) {
+        log.view().holes().stream().findFirst().ifPresent(hole -> {
+            long offset = log.config.isCompacted() ? log.startOffset : Math.max(hole.from(), log.startOffset);
+            try {
+                LogTruncation truncation = new LogTruncation(
+                        log,
+                        keep(
+                                "the damaged log is copied again, and gives up its records from offset " + offset
+                                        + " on",
+                                nowMs));
+                if (offset == log.startOffset) {
+                    truncation.restartAt(offset);
+                } else {
+                    truncation.truncateTo(offset);
+                }
+            } catch (IOException failure) {
+                throw log.failed("cutting the damaged log at offset " + offset, failure);
+            }
+        });
+    }
+
+    /** Lets a log whose oldest segments are gone start at the next one. For a log without another copy. */
+    public void giveUpLostStart() {
+        long first = log.segments.firstOffset();
+        if (log.startOffset < first) {
+            LOG.warn(
+                    "{}: the segments with the offsets {} to {} are gone, and there is no other replica; the log starts at {}",
+                    log.directory,
+                    log.startOffset,
+                    first - 1,
+                    first);
+            log.highWatermark = Math.max(log.highWatermark, first);
+            log.advanceStart(first);
+            log.publish();
+        }
+    }
+
+    private KeptRecords keep(String why, long nowMs) throws IOException {
+        return new KeptRecords(log.context, log.partition, log.directory, why, nowMs);
+    }
+}

@@ -1,0 +1,171 @@
+package io.ottla.storage;
+
+import io.ottla.storage.SealedSegmentsFile.Content;
+import io.ottla.storage.SealedSegmentsFile.Whole;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds and remembers the holes of a log (safety rule R11). Rolls, truncations and compactions end each sealed segment where the next
+ * begins, so a segment that ends earlier has lost its tail or its successor. Used by the log's single writer.
+ *
+ * <p>The {@link SealedSegmentsFile} names the exceptions, and saves reading the tails of unchanged segments. Without it the log is
+ * believed once: it may come from an older version or from Kafka, whose compaction leaves gaps.
+ */
+final class SealedSegments {
+    private static final Logger LOG = LoggerFactory.getLogger(SealedSegments.class);
+
+    private final Path directory;
+    private final SealedSegmentsFile file;
+    private final Set<Long> gaps = new HashSet<>();
+    private List<Hole> holes = List.of();
+
+    /** The sealed segments that the file lists; null without a file. */
+    private SegmentView @Nullable [] noted;
+
+    SealedSegments(Disk disk, Path directory) {
+        this.directory = directory;
+        this.file = new SealedSegmentsFile(disk, directory);
+    }
+
+    /**
+     * Finds the holes of a log that was just loaded.
+     *
+     * @param checkpointedStart records below it were deleted on purpose
+     * @param tiered whether the store has the oldest records, so that their segments are not missed
+     * @param cut the offsets of the sealed segments that recovery has cut
+     */
+    void check(SegmentList segments, ProducerReplay replay, long checkpointedStart, boolean tiered, Set<Long> cut)
+            throws IOException {
+        Optional<Content> known = file.read();
+        List<Hole> found = new ArrayList<>();
+        known.map(content -> Math.max(content.start(), checkpointedStart))
+                .filter(start -> start < segments.firstOffset() && !tiered)
+                .ifPresent(start -> found.add(new Hole(start, segments.firstOffset(), start)));
+        known.ifPresent(content -> gaps.addAll(content.gaps()));
+        Set<Whole> whole = known.map(Content::whole).orElse(Set.of());
+        SegmentView[] sealed = segments.sealedViews();
+        for (int index = 0; index < sealed.length; index++) {
+            SegmentView segment = sealed[index];
+            long next = segments.get(index + 1).baseOffset();
+            if (whole.contains(new Whole(segment.baseOffset(), segment.size(), next))) {
+                continue;
+            }
+            SegmentView.Tail tail = segment.tail();
+            segment.segment().evict();
+            boolean mayBeGap = known.isEmpty() ? !cut.contains(segment.baseOffset()) : gaps.contains(next);
+            if (tail.endOffset() < next && tail.intact() && mayBeGap) {
+                believe(tail.endOffset(), next);
+            } else if (tail.endOffset() < next) {
+                long undecided = replay.load(segments, tail.endOffset())
+                        .firstUnstableOffset(Long.MAX_VALUE)
+                        .orElse(tail.endOffset());
+                found.add(new Hole(tail.endOffset(), next, undecided));
+            }
+        }
+        holes = List.copyOf(found);
+        holes.forEach(hole -> LOG.error("{}: {}", directory, hole.describe()));
+        if (known.isPresent() && known.get().equals(content(segments, 0))) {
+            noted = sealed;
+        } else if (known.isPresent() || sealed.length > 0) {
+            write(segments, 0);
+        }
+    }
+
+    private void believe(long end, long next) {
+        if (gaps.add(next)) {
+            LOG.info("{}: no segment has the offsets {} to {}; taking them for compacted", directory, end, next - 1);
+        }
+    }
+
+    /** The holes at or above the log's start, in order. */
+    List<Hole> holesFrom(long startOffset) {
+        if (!holes.isEmpty() && holes.get(0).to() <= startOffset) {
+            holes = holes.stream().filter(hole -> hole.to() > startOffset).toList();
+        }
+        return holes;
+    }
+
+    /** The log ends here now. */
+    void truncated(long endOffset) {
+        holes = holes.stream().filter(hole -> hole.to() <= endOffset).toList();
+    }
+
+    /** The log is about to lose all segments. */
+    void forget() throws IOException {
+        file.delete();
+        noted = null;
+        holes = List.of();
+        gaps.clear();
+    }
+
+    /** The next segment is about to begin at this offset, past the log's end. */
+    void allowGapBefore(long nextOffset, SegmentList segments) throws IOException {
+        gaps.add(nextOffset);
+        file.write(content(segments, 0));
+        noted = segments.sealedViews();
+    }
+
+    /** A segment was sealed. Later ones are noted by {@link #note}, because replacing a file makes the next append wait. */
+    void rolled(SegmentList segments) throws IOException {
+        if (noted == null) {
+            write(segments, 0);
+        }
+    }
+
+    /** Writes the file if the sealed segments have changed. */
+    void note(SegmentList segments) throws IOException {
+        if (noted == null ? segments.size() > 1 : noted != segments.sealedViews()) {
+            write(segments, 0);
+        }
+    }
+
+    /** So many of the oldest segments are about to be deleted on purpose. */
+    void deleting(int count, SegmentList segments) throws IOException {
+        holesFrom(segments.get(count).baseOffset());
+        write(segments, count);
+    }
+
+    /** On a full disk the file goes, unless it is all that tells a hole from a gap: freeing space must need none (safety rule R13). */
+    private void write(SegmentList segments, int first) throws IOException {
+        try {
+            file.write(content(segments, first));
+            noted = segments.sealedViews();
+        } catch (IOException failure) {
+            if (!DiskErrors.isOutOfSpace(failure)) {
+                throw failure;
+            }
+            if (holes.isEmpty()) {
+                file.delete();
+            }
+            noted = null;
+        }
+    }
+
+    private Content content(SegmentList segments, int first) {
+        Set<Long> behindHoles = new HashSet<>();
+        holes.forEach(hole -> behindHoles.add(hole.to()));
+        Set<Whole> whole = new HashSet<>();
+        for (int index = first; index + 1 < segments.size(); index++) {
+            Segment segment = segments.get(index);
+            long next = segments.get(index + 1).baseOffset();
+            if (!behindHoles.contains(next)) {
+                whole.add(new Whole(segment.baseOffset(), segment.size(), next));
+            }
+        }
+        long firstOffset = segments.get(first).baseOffset();
+        gaps.removeIf(next -> next <= firstOffset);
+        long start = holes.isEmpty()
+                ? firstOffset
+                : Math.min(firstOffset, holes.get(0).from());
+        return new Content(start, whole, Set.copyOf(gaps));
+    }
+}

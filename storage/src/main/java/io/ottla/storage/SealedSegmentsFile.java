@@ -1,0 +1,86 @@
+package io.ottla.storage;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The file in which a log notes what its segments must hold (safety rule R11).
+ *
+ * <pre>
+ * start 0                  the first segment's offset
+ * whole 0 1048201 977      a segment's offset and bytes, and the offset of the next one
+ * gap 5000000000           the segment before this offset may end earlier
+ * end
+ * </pre>
+ *
+ * Its name ends like that of a temporary file, so older versions delete it when they open the log. They do not keep it true.
+ */
+final class SealedSegmentsFile {
+    static final String NAME = "sealed-segments" + AtomicFile.TEMPORARY;
+
+    private static final String END = "end\n";
+
+    private final Disk disk;
+    private final Path file;
+
+    /** A sealed segment that ends where the next begins. */
+    record Whole(long baseOffset, int bytes, long nextOffset) {}
+
+    /** What the file says. */
+    record Content(long start, Set<Whole> whole, Set<Long> gaps) {}
+
+    SealedSegmentsFile(Disk disk, Path directory) {
+        this.disk = disk;
+        this.file = directory.resolve(NAME);
+    }
+
+    /** Empty if the file is missing, or if a power failure has torn it. */
+    Optional<Content> read() throws IOException {
+        try {
+            String text = StandardCharsets.UTF_8.decode(Io.readFile(disk, file)).toString();
+            return Optional.of(text).filter(all -> all.endsWith(END)).map(SealedSegmentsFile::parse);
+        } catch (NoSuchFileException | NumberFormatException | IndexOutOfBoundsException unusable) {
+            return Optional.empty();
+        }
+    }
+
+    private static Content parse(String text) {
+        List<String[]> lines = text.lines().map(line -> line.split(" ")).toList();
+        Set<Whole> whole = new HashSet<>();
+        Set<Long> gaps = new HashSet<>();
+        for (String[] words : lines.subList(1, lines.size() - 1)) {
+            if (words[0].equals("gap")) {
+                gaps.add(Long.parseLong(words[1]));
+            } else {
+                whole.add(new Whole(Long.parseLong(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3])));
+            }
+        }
+        return new Content(Long.parseLong(lines.get(0)[1]), whole, gaps);
+    }
+
+    /** An older content does no harm unless it lacks a gap, so only a file with gaps is forced. */
+    void write(Content content) throws IOException {
+        StringBuilder text = new StringBuilder("start " + content.start() + "\n");
+        content.whole().stream()
+                .sorted(Comparator.comparingLong(Whole::baseOffset))
+                .forEach(one ->
+                        text.append("whole " + one.baseOffset() + " " + one.bytes() + " " + one.nextOffset() + "\n"));
+        content.gaps().stream().sorted().forEach(next -> text.append("gap " + next + "\n"));
+        AtomicFile.replace(
+                disk,
+                file,
+                StandardCharsets.UTF_8.encode(text + END),
+                !content.gaps().isEmpty());
+    }
+
+    void delete() throws IOException {
+        disk.delete(file);
+    }
+}
