@@ -74,6 +74,9 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         if (BrokerlessResource.concerns(resource)) {
             return BrokerlessResource.describe(cluster, result);
         }
+        if (ReplicasResource.concerns(resource)) {
+            return ReplicasResource.describe(cluster, resource, result);
+        }
         if (SecretRequests.concerns(resource)) {
             return SecretRequests.describe(cluster, result);
         }
