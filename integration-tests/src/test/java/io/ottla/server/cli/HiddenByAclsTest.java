@@ -12,6 +12,10 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -20,6 +24,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -85,6 +90,60 @@ class HiddenByAclsTest {
         operator.run(0, "cluster decommission " + last + " --undo");
         showEverything();
         assertThat(cluster.awaitRecords("secret.pay", 1).get(0).value()).isEqualTo("acknowledged");
+    }
+
+    @Test
+    void searchesSayThatTopicsMayBeHidden() throws Exception {
+        assertThat(operator.run(0, "transaction hanging")).doesNotContain("ACLs");
+
+        for (PatternType type : List.of(PatternType.LITERAL, PatternType.PREFIXED)) {
+            hide(ResourceType.TOPIC, "private", type);
+            await().atMost(LIMIT).untilAsserted(() -> {
+                assertThat(operator.run(0, "transaction hanging")).contains("ACLs may hide topics");
+                assertThat(operator.run(1, "partition elect --unclean --yes")).contains("ACLs may hide");
+            });
+            showEverything();
+        }
+    }
+
+    @Test
+    void aTransactionWhoseIdIsHiddenIsNotAbortedInOnePartition() throws Exception {
+        cluster.createTopic("paid", 1);
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", cluster.bootstrapServers(1), "transactional.id", "till-1");
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("paid", "1")).get();
+            hide(ResourceType.TRANSACTIONAL_ID, "till-", PatternType.PREFIXED);
+            await().atMost(LIMIT)
+                    .until(() -> admin.listTransactions().all().get().isEmpty());
+
+            assertThat(operator.run(1, "transaction abort --topic paid --partition 0 --start-offset 0 --yes"))
+                    .contains("DESCRIBE on all transactional ids");
+            assertThat(operator.run(0, "transaction hanging --before 0s")).contains("ACLs may hide transactional ids");
+
+            showEverything();
+            await().atMost(LIMIT)
+                    .until(() -> admin.listTransactions().all().get().size() == 1);
+            producer.commitTransaction();
+        }
+    }
+
+    @Test
+    void thePlanOfADeletionSaysThatGroupsMayBeHidden() throws Exception {
+        cluster.createTopic("read", 1);
+        cluster.send("read", null, "1");
+        admin.alterConsumerGroupOffsets("audit", Map.of(new TopicPartition("read", 0), new OffsetAndMetadata(0)))
+                .all()
+                .get();
+        String plan = "topic delete-records read --all --dry-run";
+        assertThat(operator.run(0, plan)).contains("audit (1)").doesNotContain("may be missing");
+
+        hide(ResourceType.GROUP, "audit", PatternType.LITERAL);
+
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(operator.run(0, plan)).contains("Groups may be missing"));
     }
 
     private static void hide(ResourceType type, String name, PatternType pattern) throws Exception {

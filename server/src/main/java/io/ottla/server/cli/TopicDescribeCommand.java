@@ -197,7 +197,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
             groups.print(out);
         }
         if (!topic.groupsComplete()) {
-            out.println("A coordinator did not answer, so groups may be missing.");
+            out.println("Groups may be missing: ACLs hide them from you, or a coordinator did not answer.");
         }
     }
 }

@@ -99,8 +99,9 @@ final class TransactionCommand extends CommandGroup {
                     .println("--all also lists "
                             + Words.count(search.transactions().size() - rows.size(), "open transaction"));
         }
+        console.out().flush();
+        search.doubts().forEach(console.err()::println);
         if (!search.unsearched().isEmpty()) {
-            console.out().flush();
             throw new CommandFailure("not searched in full, for lack of a leader or of the right to read: "
                     + Words.commas(search.unsearched()));
         }

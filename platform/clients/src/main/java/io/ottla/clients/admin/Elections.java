@@ -58,7 +58,9 @@ public final class Elections {
                 .toList();
         if (found.isEmpty()) {
             throw new InvalidRequestException(
-                    "each of these partitions has a leader, so none needs an unclean election");
+                    topic != null || Visibility.ofAllTopics(admin)
+                            ? "each of these partitions has a leader, so none needs an unclean election"
+                            : "each partition that you may describe has a leader; ACLs may hide others from you");
         }
         return found;
     }

@@ -22,14 +22,13 @@ import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /**
  * The groups that have offsets in some partitions, with all their offsets. It has only groups that the caller may describe.
  *
  * @param byGroup sorted by name
- * @param complete false if a coordinator did not answer
+ * @param complete false if a coordinator did not answer, or if ACLs may hide a group from the caller
  */
 record GroupCommits(Map<String, GroupPositions> byGroup, boolean complete) {
     private static final int TIMEOUT_MS = 3_000;
@@ -37,7 +36,7 @@ record GroupCommits(Map<String, GroupPositions> byGroup, boolean complete) {
     /** Asks all coordinators. Blocks. */
     static GroupCommits of(Admin admin, Collection<TopicPartition> partitions) {
         ListGroupsResult listed = admin.listGroups(new ListGroupsOptions().timeoutMs(TIMEOUT_MS));
-        boolean complete = KafkaResults.result(listed.errors()).isEmpty();
+        boolean complete = KafkaResults.result(listed.errors()).isEmpty() && Visibility.ofCluster(admin);
         // Naming the partitions would multiply them by the groups in the request and in the response.
         Map<String, ListConsumerGroupOffsetsSpec> consumers = new HashMap<>();
         Map<String, ListShareGroupOffsetsSpec> shared = new HashMap<>();
@@ -67,8 +66,7 @@ record GroupCommits(Map<String, GroupPositions> byGroup, boolean complete) {
                     byGroup.put(positions.group(), positions);
                 }
             } catch (ApiException failure) {
-                complete &=
-                        failure instanceof GroupAuthorizationException || failure instanceof GroupIdNotFoundException;
+                complete &= failure instanceof GroupIdNotFoundException;
             }
         }
         return new GroupCommits(byGroup, complete);

@@ -46,8 +46,13 @@ public final class OpenTransactions {
             @Nullable String transactionalId,
             String state) {}
 
-    /** The open transactions, and the topics that were not searched in full because a leader or the right to read is missing. */
-    public record Search(List<Open> transactions, List<String> unsearched) {}
+    /**
+     * The open transactions.
+     *
+     * @param unsearched the topics that were not searched in full, because a leader or the right to read is missing
+     * @param doubts what ACLs may have hidden from the search, in sentences
+     */
+    public record Search(List<Open> transactions, List<String> unsearched, List<String> doubts) {}
 
     private record Writer(TopicPartition partition, long producerId, long startOffset) {}
 
@@ -60,8 +65,12 @@ public final class OpenTransactions {
     public Search search(@Nullable String topic, long oldMs) {
         Set<String> unsearched = new TreeSet<>();
         Map<Writer, ProducerState> before = writers(led(topic, unsearched), unsearched);
+        List<String> doubts = new ArrayList<>();
+        if (topic == null && !Visibility.ofAllTopics(admin)) {
+            doubts.add("ACLs may hide topics from you. Those were not searched.");
+        }
         if (before.isEmpty()) {
-            return new Search(List.of(), List.copyOf(unsearched));
+            return new Search(List.of(), List.copyOf(unsearched), doubts);
         }
         Map<String, String> claims = claims();
         // A transaction that has ended meanwhile has no claim either, so the partitions are asked again.
@@ -74,7 +83,10 @@ public final class OpenTransactions {
                         .thenComparingInt(Open::partition)
                         .thenComparingLong(Open::startOffset))
                 .toList();
-        return new Search(open, List.copyOf(unsearched));
+        if (open.stream().anyMatch(one -> one.transactionalId() == null) && !Visibility.ofAllTransactionalIds(admin)) {
+            doubts.add("ACLs may hide transactional ids from you, so a transaction without an id here may have one.");
+        }
+        return new Search(open, List.copyOf(unsearched), doubts);
     }
 
     private static Open open(Writer writer, long lastWriteMs, Map<String, String> claims, long oldMs) {
@@ -139,7 +151,7 @@ public final class OpenTransactions {
         return writers;
     }
 
-    /** The producer of the transaction that starts at this offset. Refuses if there is none, or if a coordinator will end it. */
+    /** The producer of the transaction that starts at this offset. Refuses if there is none, or if a coordinator may end it. */
     public ProducerState unclaimed(TopicPartition partition, long startOffset) {
         Partitions.of(admin, partition.topic(), List.of(partition.partition()));
         ProducerState producer = producer(partition, startOffset);
@@ -147,6 +159,11 @@ public final class OpenTransactions {
         if (id != null) {
             throw new InvalidRequestException("this transaction belongs to the transactional id '" + id
                     + "'; abort that id, so that it ends in all its partitions");
+        }
+        if (!Visibility.ofAllTransactionalIds(admin)) {
+            throw new InvalidRequestException(
+                    "this transaction may belong to a transactional id that ACLs hide from you,"
+                            + " and may still commit in other partitions; abort it as a user with DESCRIBE on all transactional ids");
         }
         return producer(partition, startOffset);
     }

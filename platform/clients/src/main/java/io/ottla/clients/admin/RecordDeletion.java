@@ -116,7 +116,9 @@ public record RecordDeletion(List<Cut> cuts, String loss) {
                 + (behind.size() > MAX_NAMED_GROUPS ? " and " + (behind.size() - MAX_NAMED_GROUPS) + " more" : "");
         return String.format(Locale.ROOT, "%,d record%s will be lost for good.", records, records == 1 ? "" : "s")
                 + (behind.isEmpty() ? "" : " Groups that have not read all of them: " + named + ".")
-                + (commits.complete() ? "" : " A coordinator did not answer, so groups may be missing.");
+                + (commits.complete()
+                        ? ""
+                        : " Groups may be missing: ACLs hide them from you, or a coordinator did not answer.");
     }
 
     private static long unread(Map<TopicPartition, Cut> cuts, Map<TopicPartition, Long> committed) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     leader did not answer
  * @param lastWriteMs the highest timestamp of a record; null if there is none or a leader did not answer
  * @param groups those with offsets in the topic that the caller may describe, by name
- * @param groupsComplete false if a coordinator did not answer
+ * @param groupsComplete false if a coordinator did not answer, or if ACLs may hide a group from the caller
  */
 public record TopicUse(
         @Nullable Long records, @Nullable Long lastWriteMs, List<Reader> groups, boolean groupsComplete) {

@@ -51,7 +51,7 @@ function Hanging() {
   const columns = withActions(UNCLAIMED, useRight('ALTER'), (row) =>
     rowButton('Abort', `in ${row.topic}-${row.partition}`, () => abortInPartition(row)),
   );
-  return loaded(usePolling(consoleApi('transactions/open'), 15_000), ({ transactions, unsearched }) => {
+  return loaded(usePolling(consoleApi('transactions/open'), 15_000), ({ transactions, unsearched, doubts = [] }) => {
     const rows = transactions.filter((row) => row.state !== 'open');
     return [
       unsearched.length > 0 &&
@@ -60,8 +60,9 @@ function Hanging() {
           'Some topics were not searched.',
           `A leader or your right to read is missing: ${some(unsearched)}.`,
         ),
+      doubts.length > 0 && notice('warning', 'The search may be incomplete.', doubts.join(' ')),
       rows.length === 0
-        ? notice(unsearched.length ? null : 'good', 'No hanging transaction was found.')
+        ? notice(unsearched.length + doubts.length ? null : 'good', 'No hanging transaction was found.')
         : card(
             rows.length > SHOWN ? `The first ${SHOWN} without a coordinator` : 'Without a coordinator',
             h('small', null, 'They block readers of committed records. After 15 minutes they count as hanging.'),

@@ -20,8 +20,10 @@ const CUTS = [
 function readers({ groups, groups_complete: complete }) {
   const names = groups.slice(0, MAX_NAMED_GROUPS).map(({ group }) => group);
   const more = groups.length > names.length ? ` and ${groups.length - names.length} more` : '';
-  const known = names.length > 0 ? `Groups that read it: ${names.join(', ')}${more}.` : 'No group has offsets in it.';
-  return complete ? known : `${known} A node does not answer, so groups may be missing.`;
+  const known = `Groups that read it: ${names.join(', ')}${more}.`;
+  if (complete) return names.length > 0 ? known : 'No group has offsets in it.';
+  const doubt = 'Groups may be missing: ACLs hide them from you, or a node does not answer.';
+  return names.length > 0 ? `${known} ${doubt}` : doubt;
 }
 
 function TopicLoss({ summary: { name, size_bytes: size } }) {

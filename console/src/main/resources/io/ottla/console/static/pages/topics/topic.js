@@ -82,12 +82,12 @@ function groupsCard(use) {
     'Groups with offsets in this topic',
     null,
     loaded(use, ({ groups, groups_complete: complete }) => [
-      !complete && notice('warning', 'Groups may be missing.', 'A node does not answer; see the overview.'),
+      !complete && notice('warning', 'Groups may be missing.', 'ACLs hide them from you, or a node does not answer.'),
       pagedTable(
         'Groups',
         GROUPS,
         pageOf(groups, (row) => row.group),
-        'No group has committed offsets in this topic.',
+        complete ? 'No group has committed offsets in this topic.' : 'No group was found.',
       ),
     ]),
   );
