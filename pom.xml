@@ -117,7 +117,7 @@
     <akka.version>2.8.5</akka.version>
     <akka-http.version>10.5.3</akka-http.version>
     <kafka.version>4.4.0</kafka.version>
-    <netty.version>4.2.7.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <jackson.version>2.22.4</jackson.version>
     <jose4j.version>0.9.6</jose4j.version>
     <slf4j.version>2.0.20</slf4j.version>
