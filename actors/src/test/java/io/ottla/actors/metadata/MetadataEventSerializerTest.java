@@ -115,7 +115,7 @@ class MetadataEventSerializerTest {
                                         new TierTotals(2, 1L << 33, 5, 20, 100, 4),
                                         Optional.of(15L),
                                         1L << 41)),
-                        new TierEvent.TombstoneLeft(new Uuid(3, 4), List.of()),
+                        new TierEvent.TombstoneLeft(new Uuid(3, 4), List.of(), Map.of()),
                         new TierEvent.TombstoneRemoved(new Uuid(3, 4)))),
                 new MetadataEvent.LeaderEpochRaised(new Uuid(1, 2), List.of(0, 1), 65_536),
                 new MetadataEvent.ProducerIdsAllocated(Long.MAX_VALUE));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.integration.metrics.ShownWarnings;
 import io.ottla.integration.tier.TieredTopic;
 import io.ottla.testkit.OttlaCluster;
 import io.ottla.web.Json;
@@ -19,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores from a store that lacks something: no intact object is deleted, and no offset or id is given twice. */
+/** Unfinished copies of a store, backups, and a copy of a cluster beside its original: no intact object is deleted, and no offset or id is given twice. */
 class TierRestoreTest {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -205,7 +207,7 @@ class TierRestoreTest {
         for (Path file : files(from, "")) {
             Path target = to.resolve(from.relativize(file));
             Files.createDirectories(target.getParent());
-            Files.copy(file, target);
+            Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
@@ -280,6 +282,56 @@ class TierRestoreTest {
             assertThat(setAside(logs, "idle")).isEmpty();
             assertThat(setAside(logs, "few")).containsAll(keys(10_000, 10_100));
             assertThat(setAside(logs, "many")).containsAll(keys(10_000, 15_010));
+        }
+    }
+
+    @Test
+    void aCopyOfTheClusterDeletesNothingOfTheOriginal() throws Exception {
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            TieredTopic events = TieredTopic.create(cluster, admin, "events", List.of(1))
+                    .write(0, 100)
+                    .flushToStore();
+            TieredTopic doomed = TieredTopic.create(cluster, admin, "doomed", List.of(1))
+                    .write(0, 100)
+                    .flushToStore();
+            Path ofEvents = events.folderIn(store());
+            Path ofDoomed = doomed.folderIn(store());
+            Path data = logsOf(admin).getParent();
+            cluster.stopBroker(1);
+            copy(data, folder.resolve("copy"));
+            copy(ofEvents, folder.resolve("before"));
+
+            cluster.startBroker(1);
+            events.write(100, 200).flushToStore();
+            doomed.write(100, 200).flushToStore();
+            cluster.stopBroker(1);
+            Files.move(data, folder.resolve("original"));
+
+            // The copy does the same rounds at the same time, so it finds none of the original's when it begins.
+            Files.move(ofEvents, folder.resolve("of-original"));
+            Files.move(folder.resolve("before"), ofEvents);
+            Files.move(folder.resolve("copy"), data);
+            cluster.startBroker(1);
+            events.write(500, 600).flushToStore();
+            copy(folder.resolve("of-original"), ofEvents);
+            List<Path> pieces = files(store(), ".log");
+            events.deleteBefore(150);
+            admin.deleteTopics(List.of("doomed")).all().get();
+
+            new ShownWarnings(cluster, 1).awaitRaised("tiered_storage", "events-0", "this cluster has not written");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(operator.tier(1, 1, "check"))
+                            .contains(ofDoomed.getFileName() + ": it belongs to no topic"));
+            assertThat(files(store(), ".log")).isEqualTo(pieces);
+
+            cluster.stopBroker(1);
+            Files.move(data, folder.resolve("drill"));
+            Files.move(folder.resolve("original"), data);
+            cluster.startBroker(1);
+            assertThat(events.readFrom(0)).isEqualTo(numbers(0, 200));
+            assertThat(doomed.readFrom(0)).isEqualTo(numbers(0, 200));
         }
     }
 }

@@ -58,8 +58,14 @@ public final class Round {
      *
      * @param pieceThreads put pieces beside the round's own thread
      * @param random draws stamps; any thread
+     * @param writer marks the stamps of this process
      */
-    public record Tools(Sizes sizes, Executor pieceThreads, LongSupplier random) {}
+    public record Tools(Sizes sizes, Executor pieceThreads, LongSupplier random, int writer) {
+        /** For a process that begins. */
+        public Tools(Sizes sizes, Executor pieceThreads, LongSupplier random) {
+            this(sizes, pieceThreads, random, Stamp.writer(random.getAsLong()));
+        }
+    }
 
     /**
      * What is to be committed.
@@ -111,7 +117,10 @@ public final class Round {
     }
 
     private Stamp stamp() {
-        return new Stamp(
-                task.pointer().version() + 1, task.leaderEpoch(), tools.random().getAsLong());
+        return Stamp.drawn(
+                task.pointer().version() + 1,
+                task.leaderEpoch(),
+                tools.writer(),
+                tools.random().getAsLong());
     }
 }

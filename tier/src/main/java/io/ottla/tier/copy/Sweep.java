@@ -1,9 +1,9 @@
 package io.ottla.tier.copy;
 
+import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Stamp;
-import io.ottla.tier.read.Catalog;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.state.StoreHistory;
 import io.ottla.tier.store.ObjectStore;
@@ -12,25 +12,26 @@ import io.ottla.tier.store.StoredObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds the objects of one partition that its committed manifest does not name, and deletes them (safety rule T4). */
 public final class Sweep {
+    private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
     private static final int MAX_KEYS = 50_000;
 
     private final Indexes indexes;
     private final ObjectStore store;
     private final String folder;
     private final Supplier<TierPointer> committed;
+    private final Supplier<StoreHistory.Leader> leader;
 
     /**
      * What a sweep has done.
@@ -41,7 +42,9 @@ public final class Sweep {
     public record Result(Optional<String> objection, long bytes, boolean complete) {}
 
     /** A sweep of this partition folder. Rounds may go on meanwhile, so it asks for the pointer at each step. */
-    public Sweep(Indexes indexes, String folder, Supplier<TierPointer> committed) {
+    public Sweep(
+            Indexes indexes, String folder, Supplier<TierPointer> committed, Supplier<StoreHistory.Leader> leader) {
+        this.leader = leader;
         this.indexes = indexes;
         this.store = indexes.store();
         this.folder = folder;
@@ -50,27 +53,39 @@ public final class Sweep {
 
     /** Lists the manifests. A listing may lag, so the committed one is also asked for. */
     public StoreHistory history() throws IOException {
-        NavigableSet<Stamp> stamps = new TreeSet<>(Stamp.RANK.thenComparingLong(Stamp::random));
+        NavigableSet<Stamp> stamps =
+                new TreeSet<>(Stamp.RANK.thenComparingLong(Stamp::random).reversed());
         store.list(Keys.manifests(folder), object -> {
             Keys.manifestStamp(object.key()).ifPresent(stamps::add);
             if (stamps.size() > MAX_KEYS) {
-                stamps.pollFirst();
+                stamps.pollLast();
             }
         });
-        long newestVersion = stamps.isEmpty() ? 0 : stamps.last().version();
-        Optional<String> newest =
-                stamps.descendingSet().stream().findFirst().map(stamp -> Keys.manifest(folder, stamp));
         TierPointer pointer = committed.get();
+        Optional<String> key = pointer.manifest().map(ManifestName::key);
+        return new StoreHistory(
+                stamps.stream().map(this::listed).toList(),
+                key.filter(one -> Keys.partitionOf(one).equals(folder))
+                        .flatMap(Stamp::of)
+                        .map(this::listed),
+                key.isPresent() && isMissing(key.get()) && committed.get().version() == pointer.version(),
+                leader.get());
+    }
+
+    private StoreHistory.Listed listed(Stamp stamp) {
+        return new StoreHistory.Listed(
+                Keys.manifest(folder, stamp), stamp.version(), stamp.leaderEpoch(), Stamp.writer(stamp.random()));
+    }
+
+    private boolean isMissing(String key) throws IOException {
         try {
-            if (pointer.manifest().isPresent()) {
-                store.get(pointer.manifest().get().key(), 0, 1, OutputStream.nullOutputStream());
-            }
-            return new StoreHistory(newestVersion, newest, false);
+            store.get(key, 0, 1, OutputStream.nullOutputStream());
+            return false;
         } catch (StoreException failure) {
             if (failure.kind() != StoreException.Kind.MISSING) {
                 throw failure;
             }
-            return new StoreHistory(newestVersion, newest, committed.get().version() == pointer.version());
+            return true;
         }
     }
 
@@ -81,11 +96,19 @@ public final class Sweep {
      * @param localStart as for {@link StoreHistory#objection}
      */
     public Result run(List<String> adopted, long localStart, Progress progress) throws IOException {
-        Optional<String> objection = history().objection(committed.get(), localStart);
+        StoreHistory history = history();
+        TierPointer pointer = committed.get();
+        Optional<String> objection = history.objection(pointer, localStart);
         if (objection.isPresent()) {
             return new Result(objection, 0, true);
         }
-        List<StoredObject> unnamed = unnamed(adopted);
+        Named named = Named.by(indexes, pointer, history);
+        named.rivals()
+                .forEach(key -> LOG.warn(
+                        "{}: keeping this manifest and its records until the log start has passed them."
+                                + " A former leader did not commit it, or a copy of this cluster uses the same store and must be stopped",
+                        key));
+        List<StoredObject> unnamed = unnamed(pointer, named, adopted);
         for (StoredObject object : unnamed) {
             progress.step();
             store.delete(object.key());
@@ -96,10 +119,14 @@ public final class Sweep {
                 unnamed.size() < MAX_KEYS);
     }
 
-    /** The objects to delete, manifests first, so that a restore finds none whose entries are gone. */
-    public List<StoredObject> unnamed(List<String> adopted) throws IOException {
+    /** The objects that count no more. */
+    public List<StoredObject> unnamed() throws IOException {
         TierPointer pointer = committed.get();
-        long[] named = namedStamps(pointer);
+        return unnamed(pointer, Named.by(indexes, pointer, history()), List.of());
+    }
+
+    /** The objects to delete, manifests first, so that a restore finds none whose entries are gone. */
+    private List<StoredObject> unnamed(TierPointer pointer, Named named, List<String> adopted) throws IOException {
         List<StoredObject> unnamed = new ArrayList<>();
         // The pointer of a deleted topic has version 0, and says nothing of the adopted folders.
         List<String> others = pointer.version() > 0 ? adopted : List.of();
@@ -109,8 +136,7 @@ public final class Sweep {
                     listed,
                     object -> Stamp.of(object.key())
                             .filter(stamp -> stamp.version() <= newest && unnamed.size() < MAX_KEYS)
-                            .filter(stamp ->
-                                    object.key().endsWith(".tmp") || Arrays.binarySearch(named, stamp.random()) < 0)
+                            .filter(stamp -> object.key().endsWith(".tmp") || !named.has(stamp))
                             .ifPresent(stamp -> unnamed.add(object)));
         }
         unnamed.sort(
@@ -122,21 +148,5 @@ public final class Sweep {
         return indexes.takeOver(adopted.substring(0, adopted.lastIndexOf('/')))
                 .map(taken -> taken.version(adopted))
                 .orElse(Long.MAX_VALUE);
-    }
-
-    /** The random parts of the stamps that count, sorted. Two equal ones could only make an object stay. */
-    private long[] namedStamps(TierPointer pointer) throws IOException {
-        LongStream.Builder named = LongStream.builder();
-        Consumer<String> name = key -> Stamp.of(key).ifPresent(stamp -> named.add(stamp.random()));
-        if (pointer.manifest().isPresent()) {
-            Catalog catalog = indexes.catalog(pointer.manifest().get());
-            name.accept(pointer.manifest().get().key());
-            catalog.manifest().pages().forEach(page -> name.accept(page.key()));
-            catalog.visit(span -> true, entry -> {
-                name.accept(entry.stem());
-                return true;
-            });
-        }
-        return named.build().sorted().toArray();
     }
 }

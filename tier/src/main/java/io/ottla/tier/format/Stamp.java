@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * Makes the keys of a round unique, so that no key is written with two contents (safety rule T3).
  *
  * @param version of the manifest that the round writes
- * @param random drawn for each manifest, entry and page
+ * @param random drawn for each manifest, entry and page, but for the first 16 bits, which mark the process that writes
  */
 public record Stamp(long version, int leaderEpoch, long random) {
     /** The order in which a restore prefers manifests: by version, then by leader epoch. */
@@ -18,6 +18,18 @@ public record Stamp(long version, int leaderEpoch, long random) {
             Comparator.comparingLong(Stamp::version).thenComparingInt(Stamp::leaderEpoch);
 
     private static final Pattern FORM = Pattern.compile("(\\d{20})-(\\d{1,10})-(\\p{XDigit}{16})(\\..*)?");
+
+    private static final int DRAWN_BITS = 48;
+
+    /** A stamp of this writer. */
+    public static Stamp drawn(long version, int leaderEpoch, int writer, long random) {
+        return new Stamp(version, leaderEpoch, (long) writer << DRAWN_BITS | (random & ((1L << DRAWN_BITS) - 1)));
+    }
+
+    /** The mark of a process, from a random number. */
+    public static int writer(long random) {
+        return (int) (random >>> DRAWN_BITS);
+    }
 
     /** The stamp that the last part of a key begins with. */
     public static Optional<Stamp> of(String key) {

@@ -8,6 +8,7 @@ import io.ottla.tier.read.Catalog;
 import io.ottla.tier.read.Chunks;
 import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
+import io.ottla.tier.state.StoreHistory;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
 import io.ottla.tier.store.StoredObject;
@@ -40,7 +41,7 @@ public record PartitionCheck(
             throws IOException {
         for (int attempt = 1; ; attempt++) {
             Indexes indexes = new Indexes(store, new IndexCache(() -> 16 << 20));
-            Sweep sweep = new Sweep(indexes, keys.partition(id), committed);
+            Sweep sweep = new Sweep(indexes, keys.partition(id), committed, () -> StoreHistory.Leader.UNKNOWN);
             List<String> faults = new ArrayList<>();
             sweep.history().objection(committed.get(), 0).ifPresent(faults::add);
             TierPointer pointer = committed.get();
@@ -50,7 +51,7 @@ public record PartitionCheck(
                     faults.addAll(
                             faults(indexes, indexes.catalog(pointer.manifest().get()), records));
                 }
-                unnamed = sweep.unnamed(List.of());
+                unnamed = sweep.unnamed();
             } catch (StoreException failure) {
                 Inventory.rethrowUnlessOfObject(failure);
                 faults.add(String.valueOf(failure.getMessage()));

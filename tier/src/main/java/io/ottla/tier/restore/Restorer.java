@@ -83,9 +83,9 @@ public final class Restorer {
             known.add(own.topic(id));
             known.addAll(topic.adopted());
         });
-        tiers.tombstones().forEach((id, adopted) -> {
+        tiers.tombstones().forEach((id, tombstone) -> {
             known.add(own.topic(id));
-            known.addAll(adopted);
+            known.addAll(tombstone.adopted());
         });
         List<String> unknown = new ArrayList<>();
         for (String folder : listed) {

@@ -1,16 +1,57 @@
 package io.ottla.tier.state;
 
 import io.ottla.actors.metadata.tier.TierPointer;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
- * What a listing has shown of a partition's manifests (safety rule T13).
+ * What a listing has shown of a partition's manifests (safety rule T13). A copy of the cluster that runs beside it has the same
+ * folders, versions and often leader epochs, so its manifests show only by not fitting this cluster's history.
  *
- * @param newestVersion the greatest version among them; 0 without any
- * @param newest the key of the greatest, by version and leader epoch
+ * @param manifests the greatest by version and leader epoch first
+ * @param committed the one that the pointer named, if it is in this folder
  * @param lacksCommitted whether the manifest that the pointer named is missing
  */
-public record StoreHistory(long newestVersion, Optional<String> newest, boolean lacksCommitted) {
+public record StoreHistory(
+        List<StoreHistory.Listed> manifests,
+        Optional<StoreHistory.Listed> committed,
+        boolean lacksCommitted,
+        StoreHistory.Leader leader) {
+    /** A manifest, with the parts of its stamp. */
+    public record Listed(String key, long version, int leaderEpoch, int writer) {
+        /** Whether one process has written both, in one term as leader. */
+        public boolean isOfTermOf(Listed other) {
+            return leaderEpoch == other.leaderEpoch && writer == other.writer;
+        }
+    }
+
+    /**
+     * The partition's leadership in the metadata.
+     *
+     * @param writer the mark in the leader's stamps, if this process leads
+     */
+    public record Leader(int epoch, OptionalInt writer) {
+        /** Fits every manifest. */
+        public static final Leader UNKNOWN = new Leader(Integer.MAX_VALUE, OptionalInt.empty());
+    }
+
+    /** The greatest manifest. */
+    public Optional<Listed> newest() {
+        return manifests.stream().findFirst();
+    }
+
+    /** The greatest version; 0 without a manifest. */
+    public long newestVersion() {
+        return newest().map(Listed::version).orElse(0L);
+    }
+
+    /** The manifests that the term which wrote the committed one has not written. */
+    public Stream<Listed> ofOtherTerms() {
+        return manifests.stream()
+                .filter(one -> committed.filter(one::isOfTermOf).isEmpty());
+    }
 
     /**
      * Why the leader must write and delete nothing.
@@ -18,14 +59,51 @@ public record StoreHistory(long newestVersion, Optional<String> newest, boolean 
      * @param localStart the first offset on the leader's disk; 0 if that is not known
      */
     public Optional<String> objection(TierPointer tier, long localStart) {
-
+        long newestVersion = newestVersion();
         if (newestVersion > tier.version() + 1 || (newestVersion > tier.version() && localStart > tier.next())) {
             return Optional.of("the store has manifest " + newestVersion + ", and the metadata knows only "
                     + tier.version() + "; 'ottla tier restore --in-place' adopts what the store has");
         }
-        return lacksCommitted
+        Optional<String> ofCopy = ofOtherTerms()
+                .filter(this::isForeign)
+                .findFirst()
+                .map(one -> "the store has the manifest " + one.key() + ", which this cluster has not written."
+                        + " If a copy of the cluster uses this store, stop it and delete its manifests."
+                        + " After a backup was restored, 'ottla tier restore --in-place' adopts what the store has");
+        return ofCopy.isEmpty() && lacksCommitted
                 ? Optional.of("the store lacks manifest " + tier.version() + ", which the metadata names;"
                         + " put the objects back, or run 'ottla tier check'")
-                : Optional.empty();
+                : ofCopy;
+    }
+
+    /** A leader epoch has one writer, and a leader writes only the version after the one that is committed while it leads. */
+    private boolean isForeign(Listed one) {
+        boolean ofOtherWriter = one.leaderEpoch() == leader.epoch()
+                && one.writer() != leader.writer().orElse(one.writer());
+        return one.leaderEpoch() > leader.epoch()
+                || ofOtherWriter
+                || committed
+                        .filter(own -> one.version() == own.version()
+                                ? one.leaderEpoch() > own.leaderEpoch()
+                                : one.version() > own.version() && one.leaderEpoch() < own.leaderEpoch())
+                        .isPresent();
+    }
+
+    /** Whether another cluster uses the folder of a deleted partition, whose last pointer this was. */
+    public boolean isUsedByAnother(TierPointer last) {
+        return newestVersion() > last.version() + (lacksCommitted ? 0 : 1)
+                || ofOtherTerms()
+                        .anyMatch(one -> isForeign(one)
+                                || committed
+                                        .filter(own -> one.version() == own.version()
+                                                && one.leaderEpoch() == own.leaderEpoch())
+                                        .isPresent());
+    }
+
+    /** Whether the next version has a manifest of another term. If a copy of the cluster has committed that, it soon deletes ours. */
+    public boolean mayBeUsedByAnother() {
+        return committed
+                .filter(own -> ofOtherTerms().anyMatch(one -> one.version() > own.version()))
+                .isPresent();
     }
 }

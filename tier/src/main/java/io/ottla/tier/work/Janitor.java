@@ -2,9 +2,10 @@ package io.ottla.tier.work;
 
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.tier.Tombstone;
 import io.ottla.tier.copy.Purge;
+import io.ottla.tier.read.Indexes;
 import io.ottla.tier.state.Blockage;
-import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
 import java.io.IOException;
@@ -12,11 +13,12 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
 /** Deletes the objects that commits have dropped, and those of deleted topics. What it forgets or never learns, a sweep finds. */
@@ -32,6 +34,9 @@ final class Janitor {
     private final WorkerHost host;
     private final PriorityQueue<Dropped> dropped = new PriorityQueue<>(Comparator.comparingLong(Dropped::dueMs));
     private final Set<Uuid> purging = new HashSet<>();
+    /** The deleted topics whose purge has been put off once. */
+    private final Set<Uuid> doubted = new HashSet<>();
+
     private final LongAdder sweptBytes = new LongAdder();
     private int jobs;
     private long pauseMs;
@@ -41,7 +46,12 @@ final class Janitor {
     private volatile Lag lag = new Lag(0, 0, 0);
     private volatile Optional<Blockage> trouble = Optional.empty();
 
-    private record Dropped(List<String> keys, long entries, long bytes, long dueMs) {}
+    /** Looks at the store right before a deletion. */
+    interface Guard {
+        boolean mayDelete(Indexes indexes) throws IOException;
+    }
+
+    private record Dropped(List<String> keys, Guard guard, long entries, long bytes, long dueMs) {}
 
     /** What commits have dropped and the store still has. */
     record Lag(long keys, long entries, long bytes) {}
@@ -70,12 +80,13 @@ final class Janitor {
     }
 
     /** Deletes these objects in their order, after the delay. Returns false if too many wait, so that a sweep must find them. */
-    boolean delete(List<String> keys, long entries, long bytes, long delayMs) {
+    boolean delete(List<String> keys, Guard guard, long entries, long bytes, long delayMs) {
         if (lag.keys() + keys.size() > MAX_KEYS) {
             return false;
         }
         if (!keys.isEmpty()) {
-            Dropped more = new Dropped(keys, entries, bytes, host.uptimeMs() + Math.min(SWEEP_EVERY_MS, delayMs));
+            Dropped more =
+                    new Dropped(keys, guard, entries, bytes, host.uptimeMs() + Math.min(SWEEP_EVERY_MS, delayMs));
             dropped.add(more);
             count(more, 1);
         }
@@ -98,9 +109,10 @@ final class Janitor {
             deleteNow(dropped.remove());
         }
         MetadataImage image = host.image();
-        image.tiers().tombstones().forEach((topicId, adopted) -> {
+        doubted.retainAll(image.tiers().tombstones().keySet());
+        image.tiers().tombstones().forEach((topicId, tombstone) -> {
             if (jobs < MAX_JOBS && isChosen(image, topicId.hashCode()) && purging.add(topicId)) {
-                purge(topicId, adopted);
+                purge(topicId, tombstone);
             }
         });
         if (nowMs >= lateWritesDueMs) {
@@ -122,9 +134,9 @@ final class Janitor {
 
     private void deleteNow(Dropped due) {
         run(
-                store -> {
-                    for (String key : due.keys()) {
-                        store.delete(key);
+                indexes -> {
+                    for (String key : due.guard().mayDelete(indexes) ? due.keys() : List.<String>of()) {
+                        indexes.store().delete(key);
                     }
                     return 0;
                 },
@@ -132,16 +144,32 @@ final class Janitor {
                 () -> dropped.add(due));
     }
 
-    private void purge(Uuid topicId, List<String> adopted) {
-        List<String> folders = Stream.concat(Stream.of(shared.binding().keys().topic(topicId)), adopted.stream())
-                .toList();
+    private void purge(Uuid topicId, Tombstone tombstone) {
+        TopicPurge purge = new TopicPurge(shared.binding().keys().topic(topicId), tombstone);
+        boolean waited = doubted.contains(topicId);
+        AtomicBoolean ended = new AtomicBoolean();
         run(
-                store -> new Purge(store).ofTopic(folders),
-                () -> shared.commits().send(new TierChange.RemoveTombstone(topicId), accepted -> {
-                    purging.remove(topicId);
-                    host.after(deleteDelayMs(), this::sweepLateWrites);
-                }),
+                indexes -> {
+                    OptionalLong bytes = purge.run(indexes, waited);
+                    ended.set(bytes.isPresent());
+                    return bytes.orElse(0);
+                },
+                () -> {
+                    if (ended.get()) {
+                        removeTombstone(topicId);
+                    } else {
+                        doubted.add(topicId);
+                        host.after(2 * deleteDelayMs(), () -> purging.remove(topicId));
+                    }
+                },
                 () -> purging.remove(topicId));
+    }
+
+    private void removeTombstone(Uuid topicId) {
+        shared.commits().send(new TierChange.RemoveTombstone(topicId), accepted -> {
+            purging.remove(topicId);
+            host.after(deleteDelayMs(), this::sweepLateWrites);
+        });
     }
 
     private void sweepLateWrites() {
@@ -152,7 +180,8 @@ final class Janitor {
         Predicate<Uuid> known = topicId -> host.image().topics().topic(topicId).isPresent()
                 || host.image().tiers().tombstones().containsKey(topicId);
         run(
-                store -> new Purge(store).ofLateWrites(shared.binding().keys(), known),
+                indexes ->
+                        new Purge(indexes.store()).ofLateWrites(shared.binding().keys(), known),
                 () -> sweepingLateWrites = false,
                 () -> {
                     sweepingLateWrites = false;
@@ -162,7 +191,7 @@ final class Janitor {
 
     private interface Deletion {
         /** Returns the bytes that a listing has shown and it has deleted. */
-        long run(ObjectStore store) throws IOException;
+        long run(Indexes indexes) throws IOException;
     }
 
     private void run(Deletion deletion, Runnable done, Runnable failed) {
@@ -170,7 +199,7 @@ final class Janitor {
         shared.jobs()
                 .run(
                         Lane.DELETE,
-                        () -> shared.binding().change(Priority.DELETION, indexes -> deletion.run(indexes.store())),
+                        () -> shared.binding().change(Priority.DELETION, deletion::run),
                         bytes -> {
                             jobs--;
                             swept(bytes);

@@ -186,7 +186,8 @@ final class LedPartition {
     private void list(Situation now) {
         Optional<Listing> earlier = listed;
         work(
-                indexes -> Listing.of(indexes, new Sweep(indexes, folder, now::pointer).history(), now, earlier),
+                indexes -> Listing.of(
+                        indexes, new Sweep(indexes, folder, now::pointer, sweeps::leader).history(), now, earlier),
                 found -> {
                     listed = Optional.of(found);
                     failure = Optional.empty();

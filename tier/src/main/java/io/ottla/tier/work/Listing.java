@@ -34,7 +34,7 @@ record Listing(StoreHistory history, Optional<Listing.Ahead> ahead) {
                 || now.log().isEmpty()) {
             return new Listing(history, Optional.empty());
         }
-        String key = history.newest().orElseThrow();
+        String key = history.newest().orElseThrow().key();
         Optional<Ahead> known =
                 earlier.flatMap(Listing::ahead).filter(one -> one.manifest().equals(key));
         try {

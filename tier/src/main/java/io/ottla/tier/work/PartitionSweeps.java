@@ -1,13 +1,18 @@
 package io.ottla.tier.work;
 
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.copy.Progress;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.read.Indexes;
+import io.ottla.tier.state.StoreHistory;
 import io.ottla.tier.store.Priority;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -59,11 +64,7 @@ final class PartitionSweeps {
     /** After switching off, the store keeps its copy until every replica has the leader's log. */
     private boolean awaitsFollowers(Situation now) {
         return !now.topic().enabled()
-                && shared.host()
-                        .image()
-                        .topics()
-                        .topic(id.topicId())
-                        .flatMap(topic -> topic.partition(id.partition()))
+                && partition()
                         .filter(partition -> !partition.emptied().isEmpty())
                         .isPresent();
     }
@@ -91,8 +92,8 @@ final class PartitionSweeps {
             return shared.binding()
                     .change(
                             Priority.DELETION,
-                            indexes ->
-                                    new Sweep(indexes, folder, this::pointer).run(adopted, now.localStart(), progress));
+                            indexes -> new Sweep(indexes, folder, this::pointer, this::leader)
+                                    .run(adopted, now.localStart(), progress));
         };
         shared.jobs().run(Lane.DELETE, job, result -> swept(now, result, restoring), this::failed);
     }
@@ -106,6 +107,32 @@ final class PartitionSweeps {
         } else if (restoring || !result.complete()) {
             planIn(restoring ? delayMs(before) : 0);
         }
+    }
+
+    /** From any thread. */
+    StoreHistory.Leader leader() {
+        return partition()
+                .map(now -> new StoreHistory.Leader(
+                        now.leaderEpoch(),
+                        now.leader() == shared.host().nodeId()
+                                ? OptionalInt.of(shared.tools().writer())
+                                : OptionalInt.empty()))
+                .orElse(StoreHistory.Leader.UNKNOWN);
+    }
+
+    private Optional<PartitionImage> partition() {
+        return shared.host().image().topics().topic(id.topicId()).flatMap(topic -> topic.partition(id.partition()));
+    }
+
+    /** Whether the store still fits the metadata. If not, sweeps take over, and tell why. From any thread. */
+    private boolean mayDelete(Indexes indexes) throws IOException {
+        Optional<String> found = new Sweep(indexes, folder, this::pointer, this::leader)
+                .history()
+                .objection(pointer(), 0);
+        if (found.isPresent()) {
+            shared.host().after(0, () -> planIn(0));
+        }
+        return found.isEmpty();
     }
 
     /** From any thread. */
@@ -137,7 +164,7 @@ final class PartitionSweeps {
         List<String> keys = Stream.concat(result.dropped().stream(), abandoned.stream())
                 .filter(key -> Keys.partitionOf(key).equals(folder) || adopted.contains(Keys.partitionOf(key)))
                 .toList();
-        if (!janitor.delete(keys, result.droppedEntries(), result.droppedBytes(), delayMs(before))
+        if (!janitor.delete(keys, this::mayDelete, result.droppedEntries(), result.droppedBytes(), delayMs(before))
                 || result.droppedMore()) {
             planIn(delayMs(before));
         }

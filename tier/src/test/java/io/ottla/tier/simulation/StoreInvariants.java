@@ -8,11 +8,16 @@ import static io.ottla.tier.simulation.Invariant.T3_OBJECTS_NEVER_CHANGE;
 import static io.ottla.tier.simulation.Invariant.T4_ONLY_UNNAMED_OBJECTS_GO;
 
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Stamp;
+import io.ottla.tier.read.Catalog;
+import io.ottla.tier.read.Indexes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,9 +107,33 @@ final class StoreInvariants {
         }
     }
 
+    /** The objects of manifests that have records which the committed one lacks. A copy of the cluster could have committed them. */
+    private Set<String> ofRivals() {
+        TierPointer pointer = journal.pointer();
+        Set<String> own = named(pointer);
+        Set<String> kept = new HashSet<>();
+        for (String key : store.bucket.keys(Keys.manifests(store.folder(journal.topicId())))) {
+            try {
+                Catalog other = Indexes.uncached(store.bucket).catalog(key);
+                List<String> records = new ArrayList<>();
+                other.visit(span -> span.nextOffset() > pointer.start(), entry -> records.addAll(entry.keys()));
+                if (!own.containsAll(records)) {
+                    kept.add(key);
+                    kept.addAll(records);
+                    other.manifest().pages().forEach(page -> kept.add(page.key()));
+                }
+            } catch (IOException unreadable) {
+                world.trace("UNREADABLE", key);
+            }
+        }
+        return kept;
+    }
+
     /** The objects that a sweep should have removed. */
     List<String> garbage() {
+        Set<String> ofRivals = ofRivals();
         return store.bucket.keys("").stream()
+                .filter(key -> !ofRivals.contains(key))
                 .filter(key -> isOwned(key) && Stamp.of(key).isPresent() && (!isOfTopic(key) || countsNoMore(key)))
                 .toList();
     }

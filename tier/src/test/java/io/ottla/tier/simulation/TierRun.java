@@ -165,6 +165,9 @@ final class TierRun {
 
     private void sweep() {
         cluster.store.settle();
+        // Retention may pass a rival manifest only after the first day's sweep.
+        world.skipADay();
+        world.run(10_000);
         world.skipADay();
         for (long waitedMs = 0;
                 waitedMs < PATIENCE_MS && !cluster.storeInvariants.garbage().isEmpty();

@@ -1,8 +1,11 @@
 package io.ottla.actors.metadata.tier;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.Uuid;
 
 /** A change of the {@link TiersImage}. Events are stored, so their names and fields never change meaning. */
@@ -32,8 +35,16 @@ public sealed interface TierEvent {
     /** A partition has another pointer. */
     record PointerMoved(Uuid topicId, int partition, TierPointer pointer) implements TierEvent {}
 
-    /** A deleted topic may have objects in its own folder and in these. Only snapshots hold this event. */
-    record TombstoneLeft(Uuid topicId, List<String> adopted) implements TierEvent {}
+    /** A deleted topic may have objects in its own folder and in these. Only snapshots hold this event. Version 0.2.0 ignores the pointers. */
+    record TombstoneLeft(
+            Uuid topicId,
+            List<String> adopted,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Integer, TierPointer> pointers)
+            implements TierEvent {
+        public TombstoneLeft {
+            pointers = Map.copyOf(Objects.requireNonNullElse(pointers, Map.of()));
+        }
+    }
 
     /** The objects of a deleted topic are gone. */
     record TombstoneRemoved(Uuid topicId) implements TierEvent {}

@@ -14,13 +14,13 @@ import org.pcollections.PSet;
  *
  * @param storeId empty until a node has reached a store
  * @param reachedBy the brokers that have found that store
- * @param tombstones the deleted topics whose objects may remain, with their adopted folders
+ * @param tombstones the deleted topics whose objects may remain
  */
 public record TiersImage(
         Optional<String> storeId,
         PSet<Integer> reachedBy,
         PMap<Uuid, TieredTopic> topics,
-        PMap<Uuid, List<String>> tombstones) {
+        PMap<Uuid, Tombstone> tombstones) {
     /** The cluster level that tiered storage needs (safety rule T15). */
     public static final int LEVEL = 3;
 
@@ -66,7 +66,10 @@ public record TiersImage(
                     storeId, reported.found() ? reachedBy.plus(id) : reachedBy.minus(id), topics, tombstones);
         } else if (event instanceof TierEvent.TombstoneLeft left) {
             return new TiersImage(
-                    storeId, reachedBy, topics.minus(left.topicId()), tombstones.plus(left.topicId(), left.adopted()));
+                    storeId,
+                    reachedBy,
+                    topics.minus(left.topicId()),
+                    tombstones.plus(left.topicId(), new Tombstone(left.adopted(), left.pointers())));
         } else if (event instanceof TierEvent.TombstoneRemoved removed) {
             return new TiersImage(storeId, reachedBy, topics, tombstones.minus(removed.topicId()));
         }
@@ -80,7 +83,8 @@ public record TiersImage(
     /** The image after a topic's deletion, which leaves a tombstone if the topic was ever tiered. */
     public TiersImage withoutTopic(Uuid id) {
         return topics.containsKey(id)
-                ? after(new TierEvent.TombstoneLeft(id, topic(id).adopted()))
+                ? after(new TierEvent.TombstoneLeft(
+                        id, topic(id).adopted(), topic(id).pointers()))
                 : this;
     }
 
@@ -99,7 +103,7 @@ public record TiersImage(
             events.add(new TierEvent.FoldersAdopted(id, topic.adopted()));
             topic.pointers().forEach((number, pointer) -> events.add(new TierEvent.PointerMoved(id, number, pointer)));
         });
-        tombstones.forEach((id, adopted) -> events.add(new TierEvent.TombstoneLeft(id, adopted)));
+        tombstones.forEach((id, left) -> events.add(new TierEvent.TombstoneLeft(id, left.adopted(), left.pointers())));
         return events;
     }
 }
