@@ -5,33 +5,115 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
-/** A folder of segments that belong to no log: the records that were loaded from tiered storage. Any thread. */
-public final class DetachedSegments {
+/**
+ * Segments that belong to no log: the records that were loaded from tiered storage. Several nodes may name one directory, so each locks
+ * a folder of its own in it. Any thread.
+ */
+public final class DetachedSegments implements AutoCloseable {
     private static final String SUFFIX = ".loaded";
+    private static final String FOLDER = "process";
+    private static final String LOCK_FILE = ".lock";
+    private static final int MAX_FOLDERS = 1_000;
     private static final int MAX_OPEN_FILES = 256;
 
-    private final Path directory;
+    private final Path root;
     private final FileHandles handles;
-    private final AtomicLong created = new AtomicLong();
+    /** Begins at random, so that no name repeats another process's even if somebody has deleted the lock file. */
+    private final AtomicLong created =
+            new AtomicLong(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2));
+
+    private @Nullable Claim claim;
+    private boolean closed;
+
+    private record Claim(Path folder, AutoCloseable lock) {}
 
     /** Touches no file. */
-    public DetachedSegments(Disk disk, Path directory) {
-        this.directory = directory;
+    public DetachedSegments(Disk disk, Path root) {
+        this.root = root;
         this.handles = new FileHandles(disk, MAX_OPEN_FILES, PageCache.ofThisMachine());
     }
 
-    /** Creates the folder, and deletes the segments of an earlier process. Other files stay. */
-    public void clear() throws IOException {
-        handles.disk().createDirectories(directory);
-        for (DirectoryEntry entry : handles.disk().list(directory)) {
-            if (entry.name().endsWith(SUFFIX)) {
-                handles.disk().delete(directory.resolve(entry.name()));
+    /** Locks a folder unless it has one, and deletes the segments of processes that have ended. Other files stay. */
+    public synchronized Path claim() throws IOException {
+        if (closed) {
+            throw new IOException("the node is stopping");
+        }
+        if (claim != null) {
+            return claim.folder();
+        }
+        handles.disk().createDirectories(root);
+        // Version 0.2.0 has left its segments here.
+        clear(root);
+        Claim own = null;
+        for (int number = 1; number <= MAX_FOLDERS; number++) {
+            Path folder = root.resolve(FOLDER + number);
+            if (own != null && !handles.disk().exists(folder)) {
+                break;
             }
+            Claim free = lockAndClear(folder);
+            if (own == null) {
+                own = free;
+                claim = free;
+            } else if (free != null) {
+                release(free);
+            }
+        }
+        if (own == null) {
+            throw new IOException("other processes use all " + MAX_FOLDERS + " folders in it");
+        }
+        return own.folder();
+    }
+
+    /** Null if the folder is another process's, or another user's. */
+    private @Nullable Claim lockAndClear(Path folder) throws IOException {
+        handles.disk().createDirectories(folder);
+        Claim free;
+        try {
+            free = new Claim(folder, handles.disk().lock(folder.resolve(LOCK_FILE)));
+        } catch (LogDirLockedException | AccessDeniedException taken) {
+            return null;
+        }
+        try {
+            clear(folder);
+            return free;
+        } catch (IOException failure) {
+            release(free);
+            throw failure;
+        }
+    }
+
+    private void clear(Path folder) throws IOException {
+        for (DirectoryEntry entry : handles.disk().list(folder)) {
+            if (entry.name().endsWith(SUFFIX)) {
+                handles.disk().delete(folder.resolve(entry.name()));
+            }
+        }
+    }
+
+    private static void release(Claim held) throws IOException {
+        try {
+            held.lock().close();
+        } catch (Exception failure) {
+            throw new IOException("cannot unlock " + held.folder(), failure);
+        }
+    }
+
+    /** Leaves the folder to the next process. */
+    @Override
+    public synchronized void close() throws IOException {
+        Claim held = claim;
+        closed = true;
+        claim = null;
+        if (held != null) {
+            release(held);
         }
     }
 
@@ -48,6 +130,7 @@ public final class DetachedSegments {
      */
     public DetachedSegment create(long firstOffset, long nextOffset, List<AbortedTransaction> aborted, Source source)
             throws IOException {
+        Path directory = claim();
         String suffix = "." + created.incrementAndGet() + SUFFIX;
         Segment segment = new Segment(handles, directory, firstOffset, suffix, Map.of(), 0);
         // Somebody may have deleted the folder.

@@ -44,6 +44,7 @@ final class TierNode implements AutoCloseable {
     final TierWorker worker;
     final LongAdder rebuilds = new LongAdder();
     final LongAdder failedRebuilds = new LongAdder();
+    private final CacheFolder folder;
 
     TierNode(CoordinationContext node, StoreGate.Opener opener, Path dataDir) {
         Supplier<BrokerSettings> settings = node.node().settings();
@@ -58,7 +59,7 @@ final class TierNode implements AutoCloseable {
                 Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP));
         binding = new StoreBinding(
                 gate::at, new Keys(node.node().clusterId()), node.node().metadata()::image, indexes);
-        CacheFolder folder = new CacheFolder(
+        folder = new CacheFolder(
                 Disk.real(),
                 settings.get()
                         .findString("ottla.tier.cache.dir")
@@ -120,5 +121,6 @@ final class TierNode implements AutoCloseable {
     public void close() {
         gate.close();
         lanes.close();
+        folder.close();
     }
 }

@@ -29,11 +29,11 @@ public final class CacheFolder {
         this.segments = new DetachedSegments(disk, directory);
     }
 
-    /** The bytes that the cache may hold. The first call that succeeds empties the folder. */
+    /** The bytes that the cache may hold. The first call that succeeds locks and empties a folder for this node. */
     public synchronized long prepare() throws IOException {
         if (capacity < 0) {
             try {
-                segments.clear();
+                segments.claim();
                 capacity = Math.min(maxBytes, disk.totalBytes(directory) / SHARE_OF_DISK);
             } catch (IOException failure) {
                 throw unusable(failure);
@@ -72,6 +72,15 @@ public final class CacheFolder {
             segment.delete();
         } catch (IOException failure) {
             LOG.warn("{}: cannot delete a file of the cache: {}", directory, failure.toString());
+        }
+    }
+
+    /** Leaves the node's folder to the next process. */
+    public void close() {
+        try {
+            segments.close();
+        } catch (IOException failure) {
+            LOG.warn("{}", failure.getMessage());
         }
     }
 }

@@ -1,0 +1,46 @@
+package io.ottla.integration.tier;
+
+import static io.ottla.integration.tier.TieredTopic.files;
+import static io.ottla.integration.tier.TieredTopic.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.testkit.OttlaCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The files of the cache and of a directory store, on a machine that others use too. */
+class TierFilesTest {
+    @Test
+    void nodesWithOneCacheFolderServeTheirOwnRecords(@TempDir Path folder) throws Exception {
+        Path store = Files.createDirectory(folder.resolve("store"));
+        Path cache = folder.resolve("cache");
+        try (OttlaCluster cluster = TieredTopic.nodesWithStore(store)
+                        .brokers(2)
+                        .set("ottla.tier.cache.dir", cache.toString())
+                        .start();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            TieredTopic pay = TieredTopic.create(cluster, admin, "pay", List.of(1))
+                    .write(0, 100)
+                    .flushToStore();
+            TieredTopic logs = TieredTopic.create(cluster, admin, "logs", List.of(2))
+                    .write(500, 600)
+                    .flushToStore();
+
+            assertThat(pay.readFrom(0)).isEqualTo(numbers(0, 100));
+            assertThat(logs.readFrom(0)).isEqualTo(numbers(500, 600));
+            assertThat(pay.readFrom(0)).isEqualTo(numbers(0, 100));
+
+            cluster.stopBroker(2);
+            cluster.startBroker(2);
+            assertThat(logs.readFrom(0)).isEqualTo(numbers(500, 600));
+            assertThat(files(cache, ".loaded"))
+                    .as("a start empties only the node's own part")
+                    .hasSize(2);
+        }
+    }
+}
