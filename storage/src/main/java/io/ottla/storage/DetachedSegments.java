@@ -49,7 +49,7 @@ public final class DetachedSegments implements AutoCloseable {
         if (claim != null) {
             return claim.folder();
         }
-        handles.disk().createDirectories(root);
+        handles.disk().createPrivateDirectory(root);
         // Version 0.2.0 has left its segments here.
         clear(root);
         Claim own = null;
@@ -74,7 +74,7 @@ public final class DetachedSegments implements AutoCloseable {
 
     /** Null if the folder is another process's, or another user's. */
     private @Nullable Claim lockAndClear(Path folder) throws IOException {
-        handles.disk().createDirectories(folder);
+        handles.disk().createPrivateDirectory(folder);
         Claim free;
         try {
             free = new Claim(folder, handles.disk().lock(folder.resolve(LOCK_FILE)));
@@ -134,8 +134,9 @@ public final class DetachedSegments implements AutoCloseable {
         String suffix = "." + created.incrementAndGet() + SUFFIX;
         Segment segment = new Segment(handles, directory, firstOffset, suffix, Map.of(), 0);
         // Somebody may have deleted the folder.
-        handles.disk().createDirectories(directory);
-        try (FileChannel channel = handles.disk().open(segment.log().path(), Disk.Mode.CREATE)) {
+        handles.disk().createPrivateDirectory(directory);
+        try (FileChannel channel =
+                handles.disk().createPrivateFile(segment.log().path())) {
             source.writeTo(into(channel));
             return new DetachedSegment(handles.disk(), segment, channel, nextOffset, aborted);
         } catch (IOException | RuntimeException failure) {

@@ -45,6 +45,16 @@ public interface Disk {
     /** Creates a directory and its parents where missing. */
     void createDirectories(Path directory) throws IOException;
 
+    /** Creates a directory for its owner alone, unless it exists. Missing parents get the usual permissions. */
+    default void createPrivateDirectory(Path directory) throws IOException {
+        createDirectories(directory);
+    }
+
+    /** Creates a file that does not exist, for its owner alone, and opens it for reading and writing. */
+    default FileChannel createPrivateFile(Path file) throws IOException {
+        return open(file, Mode.CREATE);
+    }
+
     /** Makes creations, renames and deletions in this directory survive a power failure. */
     void syncDirectory(Path directory) throws IOException;
 

@@ -5,8 +5,10 @@ import static io.ottla.integration.tier.TieredTopic.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.testkit.OttlaCluster;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -16,8 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The files of the cache and of a directory store, on a machine that others use too. */
 class TierFilesTest {
     @Test
-    void nodesWithOneCacheFolderServeTheirOwnRecords(@TempDir Path folder) throws Exception {
+    void nodesWithOneCacheFolderServeTheirOwnRecordsAndShowOtherUsersNone(@TempDir Path folder) throws Exception {
         Path store = Files.createDirectory(folder.resolve("store"));
+        Files.setPosixFilePermissions(store, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path cache = folder.resolve("cache");
         try (OttlaCluster cluster = TieredTopic.nodesWithStore(store)
                         .brokers(2)
@@ -41,6 +44,18 @@ class TierFilesTest {
             assertThat(files(cache, ".loaded"))
                     .as("a start empties only the node's own part")
                     .hasSize(2);
+            for (Path top : List.of(cache, pay.folderIn(store).getParent())) {
+                assertThat(mode(top)).isEqualTo("rwx------");
+            }
+            assertThat(files(cache, ".loaded"))
+                    .allSatisfy(file -> assertThat(mode(file)).isEqualTo("rw-------"));
+            assertThat(files(store, ".log"))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(mode(file)).isEqualTo("rw-------"));
         }
+    }
+
+    private static String mode(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 }

@@ -20,7 +20,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** A store in a directory that all nodes share. An object is written to a temporary file, forced to disk and then renamed. */
@@ -28,10 +30,14 @@ public final class DirectoryStore implements ObjectStore {
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final Path root;
+    private final StoreAccess access;
+    /** The folders of clusters that this process has written to: its own, and those that it has taken over. */
+    private final Set<Path> restricted = ConcurrentHashMap.newKeySet();
 
     /** A store in this directory, which the first object creates. */
     public DirectoryStore(Path root) {
         this.root = root.toAbsolutePath().normalize();
+        this.access = new StoreAccess(this.root);
     }
 
     /** A crash leaves the temporary file. It is listed, and its name begins with its key, so a sweep removes it. */
@@ -40,7 +46,13 @@ public final class DirectoryStore implements ObjectStore {
         Path file = file(key);
         Path temporary = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".tmp");
         Path folder = Objects.requireNonNull(file.getParent());
-        ofStore("create", folder, () -> createFolders(folder));
+        ofStore("create", folder, () -> {
+            createFolders(folder);
+            Path top = root.resolve(root.relativize(file).getName(0));
+            if (!top.equals(file) && restricted.add(top)) {
+                access.restrict(top);
+            }
+        });
         try {
             write(content, temporary);
             ofStore("write", file, () -> {
@@ -57,18 +69,18 @@ public final class DirectoryStore implements ObjectStore {
         }
     }
 
-    private static void createFolders(Path folder) throws IOException {
+    private void createFolders(Path folder) throws IOException {
         Path parent = folder.getParent();
         if (parent != null && !Files.isDirectory(folder)) {
             createFolders(parent);
-            Files.createDirectories(folder);
+            Files.createDirectories(folder, access.ofFolderIn(parent));
             Disk.real().syncDirectory(parent);
         }
     }
 
-    private static void write(Content content, Path file) throws IOException {
+    private void write(Content content, Path file) throws IOException {
         try (InputStream source = content.open();
-                FileChannel channel = open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                FileChannel channel = create(file)) {
             byte[] buffer = new byte[BUFFER_BYTES];
             long written = 0;
             for (int read = source.read(buffer); read >= 0; read = source.read(buffer)) {
@@ -101,7 +113,7 @@ public final class DirectoryStore implements ObjectStore {
 
     private long copy(String key, long position, long length, OutputStream target) throws IOException {
         Path file = file(key);
-        try (FileChannel channel = open(file, StandardOpenOption.READ)) {
+        try (FileChannel channel = open(file)) {
             ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
             long copied = 0;
             while (copied < length) {
@@ -182,11 +194,22 @@ public final class DirectoryStore implements ObjectStore {
         }
     }
 
-    private static FileChannel open(Path file, StandardOpenOption... options) throws StoreException {
+    private static FileChannel open(Path file) throws StoreException {
         try {
-            return FileChannel.open(file, options);
+            return FileChannel.open(file, StandardOpenOption.READ);
         } catch (IOException failure) {
-            throw failed(options[0] == StandardOpenOption.READ ? "read" : "write", file, failure);
+            throw failed("read", file, failure);
+        }
+    }
+
+    private FileChannel create(Path file) throws StoreException {
+        try {
+            return FileChannel.open(
+                    file,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                    access.ofFileIn(Objects.requireNonNull(file.getParent())));
+        } catch (IOException failure) {
+            throw failed("write", file, failure);
         }
     }
 
