@@ -261,7 +261,9 @@ class TierRestoreTest {
             topics.get(1).write(10_000, 10_100);
             topics.get(2).write(10_000, 15_000);
             Files.move(folder.resolve("marker"), marker);
-            await().atMost(PATIENCE).until(() -> operator.tier(1, 0, "status").split("ahead:").length == 4);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(operator.tier(1, 0, "status --topic idle"))
+                            .contains("ahead:", "writes are refused"));
 
             try (Producer<String, String> producer =
                     topics.get(0).producer(Map.of("retries", 0, "enable.idempotence", false))) {
