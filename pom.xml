@@ -67,7 +67,7 @@
     <tests.large>
       storage/LargestSegmentTest, storage/RecoveryProperties, api/ManyGroupsTest, api/ForgottenTest, broker/HttpRightsTest,
       broker/MisroutedClientTest, mirror/SecuredMirrorTest, mirror/LinkOperationsTest, mirror/FlowFaultsTest, mirror/FlowProgressTest,
-      mirror/FlowLostMarkerTest, mirror/TieredLinkTest, cli/TierCommandsTest, balance/LargeClusterTest, broker/BalanceTest,
+      mirror/FlowLostMarkerTest, mirror/TieredLinkTest, cli/TierCommandsTest, cli/TierRestoreTest, balance/LargeClusterTest, broker/BalanceTest,
       rest/GroupMemberTest, rest/MemberDeliveryTest, rest/QueueTest, cli/GroupKindsTest,
       streamsnode/HostedApplicationTest, runtime/DeploymentTest, runtime/InputsTest, runtime/RestoringTest
     </tests.large>
