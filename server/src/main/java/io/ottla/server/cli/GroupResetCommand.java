@@ -95,6 +95,9 @@ final class GroupResetCommand implements Callable<Integer> {
             committed.keySet().removeIf(partition -> internal.contains(partition.topic()));
             List<Move> moves =
                     plan(admin, partitions(admin, allTopics ? topicsOf(committed) : selections), target, positions);
+            if (target instanceof ResetTarget.ToTime time) {
+                console.err().println(Times.understood(time.instant()));
+            }
             if (execute) {
                 keep(moves, positions);
                 positions.change(admin, offsets(moves), Set.of());

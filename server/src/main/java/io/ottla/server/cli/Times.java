@@ -1,5 +1,7 @@
 package io.ottla.server.cli;
 
+import java.time.temporal.ChronoUnit;
+import io.ottla.clients.admin.Units;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -15,10 +17,10 @@ import java.util.regex.Pattern;
 
 /**
  * Reads points in time: {@code 2026-11-22T10:00:00Z} (or with an offset such as {@code +01:00}), {@code 2026-11-22T10:00}
- * and {@code 2026-11-22} in UTC, {@code 90s 15m 2h 7d} ago, and {@code @1763805600000} milliseconds of the epoch.
+ * and {@code 2026-11-22} in UTC, {@code 90s 15m 2h 7d 2w} ago, and {@code @1763805600000} milliseconds of the epoch.
  */
 final class Times {
-    private static final Pattern AGO = Pattern.compile("(\\d{1,9})([smhd])");
+    private static final Pattern AGO = Pattern.compile("(\\d{1,9})([a-zA-Z]+)");
     private static final Pattern EPOCH_MS = Pattern.compile("@(\\d{1,15})");
 
     private final Clock clock;
@@ -32,13 +34,27 @@ final class Times {
     Instant parse(String option, String text) {
         return tryParse(text)
                 .orElseThrow(() -> new UsageError(option + " takes a time such as 2026-11-22T10:00:00Z, 2026-11-22,"
-                        + " 15m (ago) or @1763805600000 (epoch ms), not '" + text + "'"));
+                        + " 15m (ago) or @1763805600000 (epoch ms), not '" + text + "'" + advice(text)));
+    }
+
+    /** What to add to the refusal of a text. */
+    static String advice(String text) {
+        return AGO.matcher(text).matches()
+                ? "; an age is in s, m (minutes), h, d or w, so write months and years as days, such as 180d"
+                : "";
+    }
+
+    /** A sentence for a plan, which shows how a time was understood. */
+    static String understood(Instant time) {
+        return "The time is " + time.truncatedTo(ChronoUnit.MILLIS) + ".";
     }
 
     Optional<Instant> tryParse(String text) {
-        Matcher ago = AGO.matcher(text.toLowerCase(Locale.ROOT));
+        Matcher ago = AGO.matcher(text);
         if (ago.matches()) {
-            return Optional.of(clock.instant().minus(duration(Long.parseLong(ago.group(1)), ago.group(2))));
+            // A capital M could mean months. The other capitals have one meaning.
+            String unit = ago.group(2).matches("[SHDW]") ? ago.group(2).toLowerCase(Locale.ROOT) : ago.group(2);
+            return Units.timeUnit(unit).map(one -> clock.instant().minus(one.multipliedBy(Long.parseLong(ago.group(1)))));
         }
         Matcher epochMs = EPOCH_MS.matcher(text);
         if (epochMs.matches()) {
@@ -60,15 +76,5 @@ final class Times {
                 ? OffsetDateTime.parse(text.replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
                         .toInstant()
                 : LocalDateTime.parse(text).atZone(ZoneOffset.UTC).toInstant();
-    }
-
-    private static Duration duration(long amount, String unit) {
-        return switch (unit) {
-            case "s" -> Duration.ofSeconds(amount);
-            case "m" -> Duration.ofMinutes(amount);
-            case "h" -> Duration.ofHours(amount);
-            case "d" -> Duration.ofDays(amount);
-            default -> throw new IllegalStateException("no unit " + unit);
-        };
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import java.time.Instant;
 import io.ottla.clients.admin.RecordDeletion;
 import java.io.PrintStream;
 import java.time.Clock;
@@ -78,11 +79,12 @@ final class TopicDeleteRecordsCommand implements Callable<Integer> {
                     ? RecordDeletion.beforeTime(admin, partitions, timeMs.get())
                     : RecordDeletion.beforeOffset(admin, partitions, before);
             output.print(console.out(), plan.cuts(), out -> print(out, plan));
+            String loss = timeMs.map(ms -> Times.understood(Instant.ofEpochMilli(ms)) + " ").orElse("") + plan.loss();
             if (dryRun || plan.cuts().isEmpty()) {
                 console.out().flush();
-                console.err().println(plan.loss() + " Nothing was changed.");
+                console.err().println(loss + " Nothing was changed.");
             } else {
-                confirmation.require(console, plan.loss(), name);
+                confirmation.require(console, loss, name);
                 RecordDeletion.apply(admin, name, plan.cuts());
                 console.err().println("deleted the records");
             }

@@ -1,5 +1,7 @@
 package io.ottla.clients.admin;
 
+import java.util.Optional;
+import java.time.Duration;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.LinkedHashMap;
@@ -62,6 +64,11 @@ public final class Units {
             return Long.toString(whole(name, amount, unit, step));
         }
         return OF_BYTES.matcher(name).matches() ? Long.toString(bytes(name, value)) : value;
+    }
+
+    /** The length of a unit of time, such as {@code h}. Its case matters. */
+    public static Optional<Duration> timeUnit(String unit) {
+        return Optional.ofNullable(MILLIS.get(unit)).map(Duration::ofMillis);
     }
 
     /** A size, with or without a unit. {@code name} is for the message of a refusal. */
