@@ -65,16 +65,14 @@ final class ProduceCommand implements Callable<Integer> {
     @Option(
             names = "--acks",
             paramLabel = "0|1|all",
-            defaultValue = "all",
-            description = "Required acknowledgements: none, the leader, or all in-sync replicas (default).")
-    private String acks = "all";
+            description = "Required acknowledgements: none, the leader, or all in-sync replicas (default: that of the client config, else all).")
+    private @Nullable String acks;
 
     @Option(
             names = "--compression",
             paramLabel = "CODEC",
-            defaultValue = "none",
-            description = "none, gzip, snappy, lz4 or zstd (default: ${DEFAULT-VALUE}).")
-    private Codec compression = Codec.NONE;
+            description = "none, gzip, snappy, lz4 or zstd (default: that of the client config, else none).")
+    private @Nullable Codec compression;
 
     @Option(
             names = {"-q", "--quiet"},
@@ -197,7 +195,7 @@ final class ProduceCommand implements Callable<Integer> {
     }
 
     private void requireAcks() {
-        if (!List.of("0", "1", "-1", "all").contains(acks)) {
+        if (acks != null && !List.of("0", "1", "-1", "all").contains(acks)) {
             throw new UsageError("--acks takes 0, 1 or all, not '" + acks + "'");
         }
     }
@@ -208,14 +206,26 @@ final class ProduceCommand implements Callable<Integer> {
 
     private Map<String, Object> producerSettings() {
         Map<String, Object> settings = new HashMap<>();
-        settings.put(ProducerConfig.ACKS_CONFIG, acks);
-        // Asking for fewer acknowledgements than all rules idempotence out.
-        settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, acks.equals("all") || acks.equals("-1"));
-        settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, compression.name().toLowerCase(Locale.ROOT));
+        settings.put(ProducerConfig.ACKS_CONFIG, "all");
+        settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "none");
         settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, LINE_BYTES_MAX);
         settings.put(ProducerConfig.BUFFER_MEMORY_CONFIG, 2L * LINE_BYTES_MAX);
         settings.put(ProducerConfig.BATCH_SIZE_CONFIG, BatchGuard.BATCH_BYTES);
         settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, MAX_BLOCK_MS);
-        return cluster.clientSettings(settings);
+        Map<String, Object> all = cluster.clientSettings(settings);
+        // The file may be an application's, whose transactions are not this command's.
+        all.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
+        if (compression != null) {
+            all.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, compression.name().toLowerCase(Locale.ROOT));
+        }
+        if (acks != null) {
+            all.put(ProducerConfig.ACKS_CONFIG, acks);
+        }
+        // Asking for fewer acknowledgements than all rules idempotence out.
+        if (String.valueOf(all.get(ProducerConfig.ACKS_CONFIG)).strip().matches("[01]")) {
+            all.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
+        }
+        all.putIfAbsent(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
+        return all;
     }
 }

@@ -149,11 +149,14 @@ final class TailCommand implements Callable<Integer> {
     private Map<String, Object> consumerSettings(boolean searches) {
         Map<String, Object> settings = new HashMap<>();
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, searches ? "read_committed" : "read_uncommitted");
-        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MS);
         Map<String, Object> all = cluster.clientSettings(settings);
+        // The file may be an application's. Its group must not move, and no topic may appear.
+        all.keySet().removeIf(name -> name.startsWith("group."));
+        all.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        all.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        // When retention overtakes the reader, 'latest' would skip the records that are left.
+        all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         if (isolation != null) {
             all.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation.toString());
         }
