@@ -26,7 +26,9 @@ public enum Format {
     /** A fraction of 64 bits. */
     DOUBLE(Double.BYTES),
     /** 16 bytes, or the 36 characters that Kafka's serializer writes. */
-    UUID(2 * Long.BYTES);
+    UUID(2 * Long.BYTES),
+    /** By the schema that the bytes name, even if they could be a number. Only for reading. */
+    SCHEMA(0);
 
     private final int bytes;
 
@@ -59,6 +61,7 @@ public enum Format {
         ByteBuffer buffer = ByteBuffer.wrap(data);
         return switch (this) {
             case AUTO -> Guesses.of(data);
+            case SCHEMA -> Guesses.of(data).withProblem("Not decoded: it names no schema");
             case HEX -> Payload.hex(data);
             case TEXT ->
                 Bytes.utf8(data)
@@ -88,6 +91,7 @@ public enum Format {
                 case LONG -> buffer.putLong(Long.parseLong(word)).array();
                 case DOUBLE -> buffer.putDouble(Double.parseDouble(word)).array();
                 case UUID -> uuid(word);
+                case SCHEMA -> throw new IllegalStateException("only a KnownSchema writes the format " + this);
             };
         } catch (IllegalArgumentException e) {
             throw new UnfitData("'" + Payload.prefix(word, 40) + "' is no " + label() + " value");

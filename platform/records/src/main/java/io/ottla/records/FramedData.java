@@ -1,5 +1,7 @@
 package io.ottla.records;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
 import io.ottla.schemas.LruCache;
@@ -24,6 +26,9 @@ final class FramedData {
     private final SchemaCatalog catalog;
     private final int maxDecodedMib;
     private final LruCache<List<Object>, Lookup> lookups = new LruCache<>(CACHED_LOOKUPS);
+    /** The subjects and schema ids of data that could be nothing else. They decide for later data that could be a number. */
+    private final Set<List<Object>> certain = new HashSet<>();
+
     private SchemaCatalog.@Nullable Unavailable outage;
 
     private boolean hindered;
@@ -45,19 +50,36 @@ final class FramedData {
         if (header == null && !looksFramed(bytes)) {
             return Guesses.of(bytes);
         }
-        boolean mayBeOther = header == null && mayBeNumberOrUuid(bytes);
+        return show(subject, header, bytes, header == null && mayBeNumberOrUuid(bytes));
+    }
+
+    /** The same, but never as a number or a UUID. */
+    Payload showBySchema(String subject, byte @Nullable [] header, byte[] bytes) {
+        return header == null && !looksFramed(bytes) ? Format.SCHEMA.show(bytes) : show(subject, header, bytes, false);
+    }
+
+    /** The reading by a schema of bytes that were guessed to be something else; empty if there is none. */
+    Optional<Payload> otherReading(String subject, byte[] bytes) {
         try {
-            ByteBuffer data = ByteBuffer.wrap(Framing.join(header, bytes));
-            KnownSchema schema = Framing.read(
-                    data,
-                    id -> find(subject, id, () -> catalog.byId(subject, id)),
-                    guid -> find(subject, guid, () -> catalog.byGuid(subject, guid)));
-            if (bytes.length > (long) maxDecodedMib << 20) {
-                throw new UnfitData("it is larger than " + maxDecodedMib + " MiB");
+            return looksFramed(bytes) ? Optional.of(read(subject, null, bytes)) : Optional.empty();
+        } catch (UnfitData | SchemaCatalog.Missing | MalformedRecord none) {
+            return Optional.empty();
+        }
+    }
+
+    private Payload show(String subject, byte @Nullable [] header, byte[] bytes, boolean mayBeOther) {
+        try {
+            Payload decoded = read(subject, header, bytes);
+            Payload.Source schema = Objects.requireNonNull(decoded.schema());
+            if (subject.equals(schema.subject())) {
+                return decoded;
             }
-            Payload decoded = schema.read(subject, data, bytes.length);
             // Every subject naming strategy but the topic's leaves it open which reading is meant.
-            return mayBeOther && !schema.isIn(subject) ? bothReadings(decoded, bytes) : decoded;
+            List<Object> use = List.of(subject, schema.id());
+            if (!mayBeOther && certain.size() < CACHED_LOOKUPS) {
+                certain.add(use);
+            }
+            return mayBeOther && !certain.contains(use) ? bothReadings(decoded, bytes) : decoded;
         } catch (UnfitData | SchemaCatalog.Missing | MalformedRecord failure) {
             hindered |= outage != null && !mayBeOther && failure instanceof SchemaCatalog.Missing;
             String reason = (failure instanceof MalformedRecord ? "the record " : "") + failure.getMessage();
@@ -65,6 +87,18 @@ final class FramedData {
                     ? Guesses.ofBinary(bytes).asGuess("It may also name a schema, but " + lowered(reason))
                     : Guesses.of(bytes).withProblem("Not decoded: " + lowered(reason));
         }
+    }
+
+    private Payload read(String subject, byte @Nullable [] header, byte[] bytes) {
+        ByteBuffer data = ByteBuffer.wrap(Framing.join(header, bytes));
+        KnownSchema schema = Framing.read(
+                data,
+                id -> find(subject, id, () -> catalog.byId(subject, id)),
+                guid -> find(subject, guid, () -> catalog.byGuid(subject, guid)));
+        if (bytes.length > (long) maxDecodedMib << 20) {
+            throw new UnfitData("it is larger than " + maxDecodedMib + " MiB");
+        }
+        return schema.read(subject, data, bytes.length);
     }
 
     private static Payload bothReadings(Payload decoded, byte[] bytes) {

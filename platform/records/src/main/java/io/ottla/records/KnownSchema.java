@@ -61,7 +61,7 @@ public final class KnownSchema {
         return new Payload.Source(entry.id(), named, named == null ? null : versions.get(named), message);
     }
 
-    boolean isIn(String subject) {
+    private boolean isIn(String subject) {
         return entry.versions().containsKey(subject);
     }
 

@@ -1,5 +1,7 @@
 package io.ottla.records;
 
+import java.util.Arrays;
+import java.util.Collections;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
@@ -56,6 +58,15 @@ public final class RecordDecoder {
         return show(record, true);
     }
 
+    /** The readings of a key or a value: the one that is shown, then that of a schema if a guess was preferred to it. */
+    public List<@Nullable Payload> readings(ConsumerRecord<byte[], byte[]> record, boolean key, @Nullable Payload shown) {
+        if (shown == null || shown.guess() == null || shown.schema() != null) {
+            return Collections.singletonList(shown);
+        }
+        Payload other = framed.otherReading(subject(record, key), key ? record.key() : record.value()).orElse(null);
+        return other == null ? Collections.singletonList(shown) : Arrays.asList(shown, other);
+    }
+
     /** Why the registry could not be asked for a record so far. */
     public Optional<SchemaCatalog.Unavailable> outage() {
         return framed.outage();
@@ -74,7 +85,7 @@ public final class RecordDecoder {
     private @Nullable Payload show(ConsumerRecord<byte[], byte[]> record, boolean key) {
         byte[] bytes = key ? record.key() : record.value();
         Format format = key ? keys : values;
-        if (bytes == null || format != Format.AUTO) {
+        if (bytes == null || (format != Format.AUTO && format != Format.SCHEMA)) {
             return bytes == null ? null : format.show(bytes);
         }
         for (TopicFormat own : TOPIC_FORMATS) {
@@ -83,7 +94,14 @@ public final class RecordDecoder {
             }
         }
         Header naming = record.headers().lastHeader(Framing.header(key));
-        return framed.show(record.topic() + (key ? "-key" : "-value"), naming == null ? null : naming.value(), bytes);
+        byte[] header = naming == null ? null : naming.value();
+        return format == Format.SCHEMA
+                ? framed.showBySchema(subject(record, key), header, bytes)
+                : framed.show(subject(record, key), header, bytes);
+    }
+
+    private static String subject(ConsumerRecord<?, ?> record, boolean key) {
+        return record.topic() + (key ? "-key" : "-value");
     }
 
     private static Payload show(TopicFormat format, ConsumerRecord<byte[], byte[]> record, boolean key) {

@@ -48,6 +48,11 @@ public record ShownRecord(
         return (key != null && key.problem() != null) || (value != null && value.problem() != null);
     }
 
+    /** The same record with other readings of its key and its value. */
+    public ShownRecord with(@Nullable Payload otherKey, @Nullable Payload otherValue) {
+        return new ShownRecord(partition, offset, timestamp, otherKey, otherValue, headers, headerCount, deadLetterOf);
+    }
+
     private ShownRecord limited(int maxChars, List<ShownHeader> kept) {
         return new ShownRecord(
                 partition,

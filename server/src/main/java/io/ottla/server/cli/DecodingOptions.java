@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** The options of {@code tail} that decode and filter records. */
 final class DecodingOptions {
     private static final int MAX_DECODED_MIB = 64;
-    private static final String FORMATS = "auto, text, hex, int, long, double or uuid";
+    private static final String FORMATS = "auto, schema, text, hex, int, long, double or uuid";
 
     @Option(
             names = "--decode",

@@ -65,6 +65,9 @@ final class EncodingOptions {
     /** Turns the typed bytes of a key or a value into those of the record. Fetches the schema at once. */
     Optional<Encoder> encoder(ClusterOptions cluster, String topic, boolean key) {
         Format format = key ? keys : values;
+        if (format == Format.SCHEMA) {
+            throw new UsageError("to encode with a schema, give " + (key ? "--key-schema" : "--schema") + " instead");
+        }
         if (!usesSchema(key)) {
             return Optional.ofNullable(format).map(chosen -> (typed, ofLine) -> chosen.write(text(typed)));
         }

@@ -78,6 +78,12 @@ final class ReplayOptions {
                         || decoding.path("format").asText().equals("hex"))) {
             throw new UnfitData("the " + part + " has no data for a schema, because it could not be decoded");
         }
+        if (forSchema && decoding.hasNonNull("guess")) {
+            String format = decoding.path("format").asText();
+            throw new UnfitData("reading the " + part + " as " + format + " is a guess, and a guess is not encoded;"
+                    + " print the records again with 'tail --" + part + "-as schema'"
+                    + (decoding.has("schemaId") ? "" : " or 'tail --" + part + "-as " + format + "'"));
+        }
         return forSchema && written != null && !decoded.isMissingNode() ? JsonData.bytes(decoded) : written;
     }
 }

@@ -125,16 +125,23 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
 
     private boolean hasKey(String wanted, ConsumerRecord<byte[], byte[]> record) {
         Payload shown = decoder.showKey(record);
-        boolean matches = hasKey(wanted, shown, record.key());
+        boolean matches = decoder.readings(record, true, shown).stream().anyMatch(one -> hasKey(wanted, one, record.key()));
         undecoded += !matches && shown != null && shown.problem() != null ? 1 : 0;
         return matches;
     }
 
     private boolean hasContent(ConsumerRecord<byte[], byte[]> record) {
         ShownRecord shown = decoder.show(record);
-        boolean matches = text.map(wanted -> contains(wanted, shown, record)).orElse(true) && meetsConditions(shown);
-        undecoded += !matches && shown.hasProblem() ? 1 : 0;
-        return matches;
+        for (Payload keyReading : decoder.readings(record, true, shown.key())) {
+            for (Payload valueReading : decoder.readings(record, false, shown.value())) {
+                ShownRecord read = shown.with(keyReading, valueReading);
+                if (text.map(wanted -> contains(wanted, read, record)).orElse(true) && meetsConditions(read)) {
+                    return true;
+                }
+            }
+        }
+        undecoded += shown.hasProblem() ? 1 : 0;
+        return false;
     }
 
     private static boolean hasKey(String wanted, @Nullable Payload key, byte @Nullable [] bytes) {

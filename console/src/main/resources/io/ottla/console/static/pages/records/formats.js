@@ -3,7 +3,7 @@ import { querySelect } from '../../widgets/form.js';
 const NUMBERS = { int: 'int', long: 'long', double: 'double', uuid: 'UUID' };
 const labelled = (part) =>
   Object.fromEntries(
-    Object.entries({ auto: 'decoded', text: 'text', hex: 'hex', ...NUMBERS }).map(([id, label]) => [
+    Object.entries({ auto: 'decoded', schema: 'by schema', text: 'text', hex: 'hex', ...NUMBERS }).map(([id, label]) => [
       id,
       `${part}: ${label}`,
     ]),

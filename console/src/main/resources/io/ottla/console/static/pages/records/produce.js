@@ -125,9 +125,12 @@ export async function produceRecord({ name }) {
   produce(`Produce to ${name}`, initial);
 }
 
+/** A guess is not offered for editing, because its text may be another number than the record means. */
+const isEditable = (payload) => payload && !payload.truncated && !payload.guess;
+
 function formatOf(payload) {
   if (!payload) return 'null';
-  if (payload.truncated || payload.format === 'internal') return 'same';
+  if (!isEditable(payload) || payload.format === 'internal') return 'same';
   return payload.schema ? 'schema' : payload.format;
 }
 
@@ -147,8 +150,7 @@ export function produceAgain({ summary: { name }, purpose }, record) {
     const payload = record[part.toLowerCase()];
     initial[`${part}Format`] = formatOf(payload);
     initial[`${part}Subject`] = payload?.schema?.subject ?? usualSubject(name, part);
-    initial[part] =
-      !payload || payload.truncated ? '' : payload.format === 'text' ? payload.text : indentJson(payload.text);
+    initial[part] = !isEditable(payload) ? '' : payload.format === 'text' ? payload.text : indentJson(payload.text);
   }
   produce('Produce again', initial, { ...record, topic: name });
 }
