@@ -1,5 +1,6 @@
 package io.ottla.console.records;
 
+import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.records.Format;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A record that somebody has typed, or edited from another.
  *
+ * @param partition null for that of the source if topic and key are the same, else for the one that the key chooses
  * @param headers null for those of the source
  * @param source the record that it was edited from
  */
@@ -67,12 +69,13 @@ public record RecordDraft(
             written.add(
                     header.name(), header.text() == null ? null : header.text().getBytes(UTF_8));
         }
+        byte[] keyBytes = encode(true, topic, schemas, original, written);
+        // Clients hash keys differently, and a tombstone or a correction only works in the key's partition.
+        Integer kept = original.filter(record -> record.topic().equals(topic) && Arrays.equals(record.key(), keyBytes))
+                .map(ConsumerRecord::partition)
+                .orElse(null);
         return new ProducerRecord<>(
-                topic,
-                partition,
-                encode(true, topic, schemas, original, written),
-                encode(false, topic, schemas, original, written),
-                written);
+                topic, partition == null ? kept : partition, keyBytes, encode(false, topic, schemas, original, written), written);
     }
 
     private byte @Nullable [] encode(

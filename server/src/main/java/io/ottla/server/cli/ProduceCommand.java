@@ -157,7 +157,12 @@ final class ProduceCommand implements Callable<Integer> {
 
     private void send(byte[] line, long number, RecordLines records, BatchGuard guard) {
         try {
+            boolean warned = records.movedKeys();
             records.parse(line, partitions).ifPresent(guard::send);
+            if (!warned && records.movedKeys()) {
+                console.err().println("ottla: the key of line " + number + " chooses another partition than the line names,"
+                        + " so it replaces no record there; --keep-partition keeps the partitions");
+            }
         } catch (CommandFailure e) {
             throw new CommandFailure("line " + number + ": " + e.getMessage(), e);
         }

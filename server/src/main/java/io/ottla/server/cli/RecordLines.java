@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import org.apache.kafka.common.utils.Utils;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,6 +21,7 @@ final class RecordLines {
     private final Optional<EncodingOptions.Encoder> keys;
     private final Optional<EncodingOptions.Encoder> values;
     private long ofOtherTopics;
+    private boolean movedKeys;
 
     RecordLines(
             RecordParser parser, ReplayOptions replay, EncodingOptions encoding, ClusterOptions cluster, String topic) {
@@ -41,6 +43,11 @@ final class RecordLines {
         return ofOtherTopics;
     }
 
+    /** Whether a record of this topic has gone back to it in another partition than its line names. */
+    boolean movedKeys() {
+        return movedKeys;
+    }
+
     /** Empty if the line is left out. */
     Optional<ProducerRecord<byte @Nullable [], byte @Nullable []>> parse(byte[] line, int partitions) {
         if (parser.skips(line) || (!sendsBytes() && new String(line, UTF_8).isBlank())) {
@@ -54,10 +61,22 @@ final class RecordLines {
             Optional<ProducerRecord<byte @Nullable [], byte @Nullable []>> record =
                     replay.parse(json, topic, partitions, encoding);
             ofOtherTopics += record.isEmpty() ? 1 : 0;
-            return record.map(parser::withOptions).map(plain -> encoded(plain, json.path("decoding")));
+            record = record.map(parser::withOptions).map(plain -> encoded(plain, json.path("decoding")));
+            movedKeys |= record.filter(one -> leavesItsPartition(one, json, partitions)).isPresent();
+            return record;
         } catch (UnfitData unfit) {
             throw new CommandFailure(String.valueOf(unfit.getMessage()), unfit);
         }
+    }
+
+    private boolean leavesItsPartition(
+            ProducerRecord<byte @Nullable [], byte @Nullable []> record, JsonNode line, int partitions) {
+        byte[] key = record.key();
+        return record.partition() == null
+                && key != null
+                && line.path("topic").asText().equals(topic)
+                && line.path("partition").isInt()
+                && line.path("partition").asInt() != Utils.toPositive(Utils.murmur2(key)) % partitions;
     }
 
     private ProducerRecord<byte @Nullable [], byte @Nullable []> encoded(

@@ -71,6 +71,11 @@ function draftOf(values, part, initial, original) {
   return { format, text, subject, schema_id: schema?.id, message: schema?.message };
 }
 
+/** The node keeps the partition of a record whose topic and key are unchanged. */
+const keepsPlace = (values, initial, original) =>
+  values.topic.trim() === original?.topic &&
+  (draftOf(values, 'Key', initial, original)?.format === 'same' || (values.KeyFormat === 'null' && !original.key));
+
 function produce(title, initial, original) {
   confirmChange({
     title,
@@ -83,7 +88,11 @@ function produce(title, initial, original) {
         'div.columns',
         null,
         original && field('topic', 'Topic', { required: true }),
-        field('partition', 'Partition', { type: 'number', min: 0, placeholder: 'Chosen by the key' }),
+        field('partition', 'Partition', {
+          type: 'number',
+          min: 0,
+          placeholder: keepsPlace(values, initial, original) ? `${original.partition}, as before` : 'Chosen by the key',
+        }),
       ),
       h(
         'div.columns',
