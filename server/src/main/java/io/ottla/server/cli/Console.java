@@ -19,14 +19,10 @@ record Console(InputStream in, PrintStream out, PrintStream err, boolean errIsTe
     /** Set by the launcher, which can ask the system what Java cannot. */
     private static final String ERR_IS_TERMINAL = "ottla.stderr.terminal";
 
-    private static final int OUT_BUFFER_BYTES = 64 * 1024;
 
     /** The process's own streams. */
     static Console ofProcess() {
-        PrintStream out = new PrintStream(
-                new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), OUT_BUFFER_BYTES),
-                false,
-                StandardCharsets.UTF_8);
+        PrintStream out = new StandardOutput(new FileOutputStream(FileDescriptor.out));
         PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         return new Console(System.in, out, err, Boolean.getBoolean(ERR_IS_TERMINAL));
     }

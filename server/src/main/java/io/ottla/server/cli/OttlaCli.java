@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import java.util.Optional;
 import io.ottla.server.Logging;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
@@ -86,8 +87,11 @@ public final class OttlaCli {
 
     int execute(String... arguments) {
         int exitCode = root.execute(arguments);
-        console.out().flush();
-        return exitCode;
+        root.getOut().flush();
+        Optional<String> failure = StandardOutput.failure(console.out());
+        failure.ifPresent(cause -> console.err()
+                .println("ottla: cannot write to standard output: " + cause + "; the output is incomplete"));
+        return failure.isPresent() && exitCode == 0 ? CommandLine.ExitCode.SOFTWARE : exitCode;
     }
 
     /** The log of a command; commands that run a node put the node's in its place. */

@@ -26,8 +26,7 @@ final class RecordPrinter {
             out.writeBytes(style.apply(message));
             remaining--;
         }
-        // Flushes too: whoever follows a topic wants to see each record now. An error is a closed pipe, as behind
-        // 'head'.
+        // Flushes too: whoever follows a topic wants to see each record now. OttlaCli reports an error.
         return !out.checkError() && remaining > 0;
     }
 }

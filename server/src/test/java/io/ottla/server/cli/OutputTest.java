@@ -1,5 +1,13 @@
 package io.ottla.server.cli;
 
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.OutputStream;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -116,6 +124,24 @@ class OutputTest {
         assertThat(TopicSelection.parse("--topic", "t")).isEqualTo(new TopicSelection("t", List.of()));
         assertThat(TopicSelection.parse("--topic", "t:2,0,2")).isEqualTo(new TopicSelection("t", List.of(0, 2)));
         assertThatThrownBy(() -> TopicSelection.parse("--topic", "t:-1")).isInstanceOf(UsageError.class);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFullDiskIsNamedAndAClosedPipeIsNoFailure() throws IOException {
+        try (OutputStream full = Files.newOutputStream(Path.of("/dev/full"))) {
+            PrintStream out = new StandardOutput(full);
+            out.print("lost");
+            assertThat(StandardOutput.failure(out)).hasValueSatisfying(cause -> assertThat(cause).isNotEqualTo("a write failed"));
+        }
+        Pipe pipe = Pipe.open();
+        pipe.source().close();
+        try (OutputStream unread = Channels.newOutputStream(pipe.sink())) {
+            PrintStream out = new StandardOutput(unread);
+            out.print("unwanted");
+            assertThat(out.checkError()).isTrue();
+            assertThat(StandardOutput.failure(out)).isEmpty();
+        }
     }
 
     private static String printed(Consumer<PrintStream> printing) {
