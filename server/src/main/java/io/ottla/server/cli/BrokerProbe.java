@@ -1,5 +1,8 @@
 package io.ottla.server.cli;
 
+import java.util.stream.Stream;
+import java.net.UnknownHostException;
+import java.net.InetAddress;
 import io.ottla.server.address.HostAndPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -35,6 +38,18 @@ final class BrokerProbe {
             }
         }
         throw new CommandFailure(mismatches.isEmpty() ? FailureMessages.noBroker(bootstrap) : mismatches.get(0));
+    }
+
+    /** Whether all these brokers are reached by loopback, so that this machine's HTTP port can be taken for theirs. */
+    static boolean isLoopback(String bootstrap) {
+        return Stream.of(bootstrap.split(",", -1)).filter(text -> !text.isBlank()).allMatch(text -> {
+            try {
+                InetAddress address = InetAddress.getByName(HostAndPort.parse(text.strip()).host());
+                return address.isLoopbackAddress() || address.isAnyLocalAddress();
+            } catch (UnknownHostException | IllegalArgumentException unknown) {
+                return false;
+            }
+        });
     }
 
     private static List<HostAndPort> addresses(String bootstrap) {

@@ -31,18 +31,7 @@ final class ClusterOptions {
 
     /** The brokers to ask first: those of the option, else those of the user's file, else the default. */
     String bootstrap() {
-        if (bootstrap != null) {
-            return bootstrap;
-        }
-        String name = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
-        String inFile = credentials.settings().getOrDefault(name, "");
-        if (inFile.contains("${")) {
-            inFile = String.valueOf(new AbstractConfig(new ConfigDef(), credentials.settings(), false)
-                    .originals()
-                    .get(name));
-        }
-        // Kafka's clients accept a protocol before each address, and ignore it.
-        return inFile.isBlank() ? DEFAULT_BOOTSTRAP : inFile.strip().replaceAll("[\\w.-]+://", "");
+        return bootstrap != null ? bootstrap : credentials.brokers().orElse(DEFAULT_BOOTSTRAP);
     }
 
     /** Whether it addresses a node on this machine with the default ports. */

@@ -1,5 +1,7 @@
 package io.ottla.server.cli;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,11 @@ final class ConnectOptions {
     @Mixin
     private CredentialOptions credentials;
 
+    @Spec
+    private CommandSpec command;
+
+    private boolean warned;
+
     JsonNode get(String path) {
         return send("GET", path, "");
     }
@@ -38,6 +45,12 @@ final class ConnectOptions {
 
     JsonService service(String name) {
         String address = credentials.url(url);
+        if (url == null && !warned) {
+            warned = true;
+            credentials.brokers().filter(brokers -> !BrokerProbe.isLoopback(brokers)).ifPresent(brokers -> command.commandLine().getErr()
+                    .println("ottla: asking " + address + ", although the client config names the brokers at " + brokers
+                            + "; choose a node with --url URL"));
+        }
         return new JsonService(name, "--url", address, credentials.forHttp(address, config));
     }
 

@@ -1,5 +1,8 @@
 package io.ottla.server.cli;
 
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.clients.CommonClientConfigs;
 import io.ottla.actors.config.PropertiesSettings;
 import io.ottla.serdes.registry.RegistryCredentials;
 import java.io.UncheckedIOException;
@@ -43,6 +46,21 @@ final class CredentialOptions {
             settings = Map.copyOf(read());
         }
         return settings;
+    }
+
+    /** A setting of the user's file, with the values of its config providers in place; empty if it is absent or blank. */
+    Optional<String> setting(String name) {
+        String value = settings().getOrDefault(name, "");
+        if (value.contains("${")) {
+            value = String.valueOf(new AbstractConfig(new ConfigDef(), settings(), false).originals().get(name));
+        }
+        return value.isBlank() ? Optional.empty() : Optional.of(value.strip());
+    }
+
+    /** The brokers that the user's file names. */
+    Optional<String> brokers() {
+        // Kafka's clients accept a protocol before each address, and ignore it.
+        return setting(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG).map(list -> list.replaceAll("[\\w.-]+://", ""));
     }
 
     /** The given options, for a suggested command. */

@@ -21,7 +21,7 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /** The schemas of a registry that is reached over HTTP. */
-record HttpCatalog(RegistryAddress address, CredentialOptions credentials) implements SchemaCatalog {
+record HttpCatalog(RegistryAddress address, ClusterOptions cluster) implements SchemaCatalog {
     @Override
     public Entry byId(String subject, int id) {
         return find("schema " + id, connection -> entry(connection, subject, id));
@@ -46,7 +46,7 @@ record HttpCatalog(RegistryAddress address, CredentialOptions credentials) imple
 
     private Entry find(String what, Function<RegistryConnection, Entry> lookup) {
         try {
-            return address.send(credentials, lookup);
+            return address.send(cluster, lookup);
         } catch (CommandFailure failure) {
             // The registry's own codes have five digits. A plain 404 is from another kind of server.
             if (failure.getCause() instanceof RegistryException refusal && refusal.errorCode() / 100 == 404) {

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import java.net.URI;
 import io.ottla.serdes.registry.RegistryCredentials;
 import io.ottla.text.TextFiles;
 import java.io.IOException;
@@ -34,6 +35,21 @@ final class RegistryAccess {
         } catch (ConfigException e) {
             throw new CommandFailure("--registry-config " + file + ": " + e.getMessage());
         }
+    }
+
+    /** What a client config holds for the registry at its own {@code schema.registry.url}; empty if it holds nothing. */
+    static Optional<RegistryCredentials> ofClientConfig(CredentialOptions file, URI address) {
+        Optional<String> user = file.setting(PREFIX + USER)
+                .or(() -> file.setting(USER))
+                .or(() -> Optional.ofNullable(address.getUserInfo()));
+        Optional<String> token = file.setting(PREFIX + TOKEN).or(() -> file.setting(TOKEN));
+        Map<String, String> tls = new HashMap<>();
+        file.settings().keySet().stream()
+                .filter(name -> name.startsWith(PREFIX + SSL))
+                .forEach(name -> tls.put(name.substring(PREFIX.length()), file.setting(name).orElse("")));
+        return user.isEmpty() && token.isEmpty() && tls.isEmpty()
+                ? Optional.empty()
+                : Optional.of(RegistryCredentials.of(user, token, tls.isEmpty() ? file.settings() : tls));
     }
 
     /** The settings without the prefix that sets them apart from those of a client's own connection. */

@@ -1,5 +1,7 @@
 package io.ottla.server.cli;
 
+import io.ottla.serdes.registry.RegistryCredentials;
+import java.util.Optional;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.records.SchemaCatalog;
@@ -18,12 +20,14 @@ import picocli.CommandLine.Option;
 /** The options that say where a schema registry is. */
 final class RegistryAddress {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final String IN_FILE = "schema.registry.url";
 
     @Option(
             names = {"--url", "--registry"},
             paramLabel = "URL",
             description =
-                    "The schema registry, which is a node's HTTP port (default: http://127.0.0.1:8080, or https with TLS settings).")
+                    "The schema registry, which is a node's HTTP port (default: schema.registry.url of the client config;"
+ + " else, if the brokers are on loopback, http://127.0.0.1:8080, or https with TLS settings).")
     private @Nullable String registry;
 
     @Option(
@@ -34,15 +38,16 @@ final class RegistryAddress {
     private @Nullable Path config;
 
     private @Nullable RegistryConnection connection;
+    private String url = "";
 
     /** Asks the registry with the credentials of the Kafka client. It connects at the first question. */
     SchemaCatalog catalog(ClusterOptions cluster) {
-        return new HttpCatalog(this, cluster.credentials());
+        return new HttpCatalog(this, cluster);
     }
 
     /** The question to add to a message about an unknown subject; empty if no name is near. */
     String proposal(ClusterOptions cluster, String subject) {
-        List<String> subjects = send(cluster.credentials(), open -> open.get("/subjects"))
+        List<String> subjects = send(cluster, open -> open.get("/subjects"))
                 .valueStream()
                 .map(JsonNode::asText)
                 .toList();
@@ -51,19 +56,56 @@ final class RegistryAddress {
                 .orElse("");
     }
 
+    /** Asks the registry that belongs to these brokers. */
+    <T> T send(ClusterOptions cluster, Function<RegistryConnection, T> request) {
+        return send(cluster.credentials(), Optional.of(cluster.bootstrap()), request);
+    }
+
     /** Throws a {@link CommandFailure} with advice, whose cause is the {@link RegistryException}. */
-    <T> T send(CredentialOptions credentials, Function<RegistryConnection, T> request) {
-        String url = credentials.url(registry);
+    <T> T send(CredentialOptions credentials, Optional<String> brokers, Function<RegistryConnection, T> request) {
         if (connection == null) {
-            URI address = RegistryConnection.address(url)
-                    .orElseThrow(() -> new UsageError("--url " + url + " is not a URL like http://host:8080"));
-            connection = new RegistryConnection(List.of(address), credentials.forHttp(url, config), TIMEOUT, TIMEOUT);
+            url = url(credentials, brokers);
+            connection = connect(credentials);
         }
         try {
             return request.apply(connection);
         } catch (RegistryException e) {
-            throw new CommandFailure(message(url, e), e);
+            throw new CommandFailure(message(withoutLogins(url), e), e);
         }
+    }
+
+    /** This machine's registry may be another cluster's, whose ids mean other schemas. */
+    String url(CredentialOptions credentials, Optional<String> brokers) {
+        Optional<String> named = Optional.ofNullable(registry).or(() -> credentials.setting(IN_FILE));
+        if (named.isEmpty() && brokers.isPresent() && !BrokerProbe.isLoopback(brokers.get())) {
+            throw new CommandFailure("the schema registry of the brokers at " + brokers.get()
+                    + " is not known; name it with --url URL, or with " + IN_FILE + " in the client config");
+        }
+        return credentials.url(named.orElse(null));
+    }
+
+    private RegistryConnection connect(CredentialOptions credentials) {
+        boolean inFile = registry == null && credentials.setting(IN_FILE).isPresent();
+        List<String> urls = inFile ? List.of(url.split("\\s*,\\s*")) : List.of(url);
+        List<URI> addresses = urls.stream().map(one -> address(one, inFile)).toList();
+        // The rule against sending a password in clear must hold for each address.
+        String weakest = urls.stream().filter(one -> one.matches("(?i)http:.*")).findAny().orElse(url);
+        RegistryCredentials access = (inFile && config == null && !addresses.isEmpty()
+                        ? RegistryAccess.ofClientConfig(credentials, addresses.get(0))
+                        : Optional.<RegistryCredentials>empty())
+                .orElseGet(() -> credentials.forHttp(withoutLogins(weakest), config));
+        return new RegistryConnection(
+                urls.stream().map(one -> address(withoutLogins(one), inFile)).toList(), access, TIMEOUT, TIMEOUT);
+    }
+
+    private static URI address(String url, boolean inFile) {
+        return RegistryConnection.address(url)
+                .orElseThrow(() -> new UsageError(
+                        (inFile ? IN_FILE : "--url") + " " + withoutLogins(url) + " is not a URL like http://host:8080"));
+    }
+
+    private static String withoutLogins(String urls) {
+        return urls.replaceAll("//[^/]*@", "//");
     }
 
     private static String message(String url, RegistryException failure) {

@@ -36,6 +36,6 @@ final class RegistryOptions {
     }
 
     private JsonNode send(Function<RegistryConnection, JsonNode> request) {
-        return address.send(credentials, request);
+        return address.send(credentials, credentials.brokers(), request);
     }
 }

@@ -1,5 +1,10 @@
 package io.ottla.server.cli;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Optional;
+import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -42,5 +47,37 @@ class CredentialOptionsTest {
 
         assertThat(options.settings()).containsEntry("ssl.truststore.type", "PEM");
         assertThat(ClientSecurity.userInfo(options.settings())).contains("bob:green tea");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1:9092", "localhost:19092,127.0.0.2:9093", "[::1]:9092"})
+    void brokersOnLoopbackKeepTheDefaultRegistry(String brokers) {
+        assertThat(new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers)))
+                .isEqualTo("http://127.0.0.1:8080");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"192.0.2.1:9092", "127.0.0.1:9092,192.0.2.1:9092"})
+    void brokersElsewhereHaveNoDefaultRegistry(String brokers) {
+        assertThatThrownBy(() -> new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers)))
+                .isInstanceOf(CommandFailure.class)
+                .hasMessageContainingAll(brokers, "--url", "schema.registry.url");
+    }
+
+    @Test
+    void theRegistryOfAClientConfigGetsItsOwnLoginAndNotTheBrokers(@TempDir Path folder) throws IOException {
+        Path config = Files.writeString(folder.resolve("client.properties"), """
+                schema.registry.url=https://registry.example
+                basic.auth.user.info=a:b
+                sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="c" password="d";
+                """);
+        CredentialOptions options =
+                CommandLine.populateCommand(new CredentialOptions(), "--client-config", config.toString());
+
+        String url = new RegistryAddress().url(options, Optional.of("192.0.2.1:9092"));
+
+        assertThat(url).isEqualTo("https://registry.example");
+        assertThat(RegistryAccess.ofClientConfig(options, URI.create(url)).orElseThrow().authorization())
+                .contains("Basic YTpi");
     }
 }
