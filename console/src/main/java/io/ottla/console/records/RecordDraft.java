@@ -1,6 +1,5 @@
 package io.ottla.console.records;
 
-import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.records.Format;
@@ -10,6 +9,7 @@ import io.ottla.records.codec.Bytes;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,7 +75,11 @@ public record RecordDraft(
                 .map(ConsumerRecord::partition)
                 .orElse(null);
         return new ProducerRecord<>(
-                topic, partition == null ? kept : partition, keyBytes, encode(false, topic, schemas, original, written), written);
+                topic,
+                partition == null ? kept : partition,
+                keyBytes,
+                encode(false, topic, schemas, original, written),
+                written);
     }
 
     private byte @Nullable [] encode(

@@ -237,6 +237,31 @@ class AdministrationTest {
     }
 
     @Test
+    void aRecordThatIsProducedAgainKeepsItsPartitionWhileTopicAndKeyAreUnchanged() throws Exception {
+        cluster.createTopic("customers", 6);
+        cluster.createTopic("former", 6);
+        try (Producer<String, String> producer = producer(Map.of())) {
+            // Java's hash of this key chooses partition 1, and librdkafka's partition 4.
+            producer.send(new ProducerRecord<>("customers", 4, "cust-7", "1")).get();
+        }
+
+        assertThat(produceAgain("customers", "'key':{'format':'same'}")).isEqualTo(4);
+        assertThat(produceAgain("customers", "'key':{'text':'cust-7'}")).isEqualTo(4);
+        assertThat(produceAgain("customers", "'key':{'format':'same'},'partition':2"))
+                .isEqualTo(2);
+        assertThat(produceAgain("former", "'key':{'format':'same'}")).isEqualTo(1);
+        assertThat(produceAgain("customers", "'key':{'text':'cust-8'}"))
+                .isEqualTo(produceAgain("former", "'key':{'text':'cust-8'}"));
+    }
+
+    private static int produceAgain(String topic, String fields) throws Exception {
+        String draft = "{" + fields + ",'source':{'topic':'customers','partition':4,'offset':0}}";
+        return operator.call(200, "admin", "topics/" + topic + "/records", draft)
+                .path("partition")
+                .asInt();
+    }
+
+    @Test
     void namesTheReadersThatTheBrokerAdmits() throws Exception {
         create("shop.orders", 1);
         operator.call(

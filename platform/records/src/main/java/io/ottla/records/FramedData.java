@@ -1,15 +1,15 @@
 package io.ottla.records;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
 import io.ottla.schemas.LruCache;
 import io.ottla.schemas.MalformedRecord;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package io.ottla.records;
 
-import java.util.Arrays;
-import java.util.Collections;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,11 +59,13 @@ public final class RecordDecoder {
     }
 
     /** The readings of a key or a value: the one that is shown, then that of a schema if a guess was preferred to it. */
-    public List<@Nullable Payload> readings(ConsumerRecord<byte[], byte[]> record, boolean key, @Nullable Payload shown) {
+    public List<@Nullable Payload> readings(
+            ConsumerRecord<byte[], byte[]> record, boolean key, @Nullable Payload shown) {
         if (shown == null || shown.guess() == null || shown.schema() != null) {
             return Collections.singletonList(shown);
         }
-        Payload other = framed.otherReading(subject(record, key), key ? record.key() : record.value()).orElse(null);
+        Payload other = framed.otherReading(subject(record, key), key ? record.key() : record.value())
+                .orElse(null);
         return other == null ? Collections.singletonList(shown) : Arrays.asList(shown, other);
     }
 

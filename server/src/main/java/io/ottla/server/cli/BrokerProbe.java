@@ -1,16 +1,16 @@
 package io.ottla.server.cli;
 
-import java.util.stream.Stream;
-import java.net.UnknownHostException;
-import java.net.InetAddress;
 import io.ottla.server.address.HostAndPort;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -42,14 +42,17 @@ final class BrokerProbe {
 
     /** Whether all these brokers are reached by loopback, so that this machine's HTTP port can be taken for theirs. */
     static boolean isLoopback(String bootstrap) {
-        return Stream.of(bootstrap.split(",", -1)).filter(text -> !text.isBlank()).allMatch(text -> {
-            try {
-                InetAddress address = InetAddress.getByName(HostAndPort.parse(text.strip()).host());
-                return address.isLoopbackAddress() || address.isAnyLocalAddress();
-            } catch (UnknownHostException | IllegalArgumentException unknown) {
-                return false;
-            }
-        });
+        return Stream.of(bootstrap.split(",", -1))
+                .filter(text -> !text.isBlank())
+                .allMatch(text -> {
+                    try {
+                        InetAddress address = InetAddress.getByName(
+                                HostAndPort.parse(text.strip()).host());
+                        return address.isLoopbackAddress() || address.isAnyLocalAddress();
+                    } catch (UnknownHostException | IllegalArgumentException unknown) {
+                        return false;
+                    }
+                });
     }
 
     private static List<HostAndPort> addresses(String bootstrap) {

@@ -1,12 +1,12 @@
 package io.ottla.server.cli;
 
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Selects the HTTP port that a command of Connect, Streams or links calls. */
 final class ConnectOptions {
@@ -47,9 +47,13 @@ final class ConnectOptions {
         String address = credentials.url(url);
         if (url == null && !warned) {
             warned = true;
-            credentials.brokers().filter(brokers -> !BrokerProbe.isLoopback(brokers)).ifPresent(brokers -> command.commandLine().getErr()
-                    .println("ottla: asking " + address + ", although the client config names the brokers at " + brokers
-                            + "; choose a node with --url URL"));
+            credentials
+                    .brokers()
+                    .filter(brokers -> !BrokerProbe.isLoopback(brokers))
+                    .ifPresent(brokers -> command.commandLine()
+                            .getErr()
+                            .println("ottla: asking " + address + ", although the client config names the brokers at "
+                                    + brokers + "; choose a node with --url URL"));
         }
         return new JsonService(name, "--url", address, credentials.forHttp(address, config));
     }

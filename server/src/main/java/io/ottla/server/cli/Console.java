@@ -1,6 +1,5 @@
 package io.ottla.server.cli;
 
-import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;
@@ -18,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 record Console(InputStream in, PrintStream out, PrintStream err, boolean errIsTerminal) {
     /** Set by the launcher, which can ask the system what Java cannot. */
     private static final String ERR_IS_TERMINAL = "ottla.stderr.terminal";
-
 
     /** The process's own streams. */
     static Console ofProcess() {

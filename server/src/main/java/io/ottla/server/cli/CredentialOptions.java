@@ -1,8 +1,5 @@
 package io.ottla.server.cli;
 
-import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.clients.CommonClientConfigs;
 import io.ottla.actors.config.PropertiesSettings;
 import io.ottla.serdes.registry.RegistryCredentials;
 import java.io.UncheckedIOException;
@@ -14,6 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -52,7 +52,9 @@ final class CredentialOptions {
     Optional<String> setting(String name) {
         String value = settings().getOrDefault(name, "");
         if (value.contains("${")) {
-            value = String.valueOf(new AbstractConfig(new ConfigDef(), settings(), false).originals().get(name));
+            value = String.valueOf(new AbstractConfig(new ConfigDef(), settings(), false)
+                    .originals()
+                    .get(name));
         }
         return value.isBlank() ? Optional.empty() : Optional.of(value.strip());
     }

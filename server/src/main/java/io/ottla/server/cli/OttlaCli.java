@@ -1,11 +1,11 @@
 package io.ottla.server.cli;
 
-import java.util.Optional;
 import io.ottla.server.Logging;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 
 /** Builds the command tree and runs one command. Exit codes: 0 success, 1 failure, 2 invalid usage. */

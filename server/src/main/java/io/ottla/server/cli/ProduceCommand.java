@@ -65,7 +65,8 @@ final class ProduceCommand implements Callable<Integer> {
     @Option(
             names = "--acks",
             paramLabel = "0|1|all",
-            description = "Required acknowledgements: none, the leader, or all in-sync replicas (default: that of the client config, else all).")
+            description =
+                    "Required acknowledgements: none, the leader, or all in-sync replicas (default: that of the client config, else all).")
     private @Nullable String acks;
 
     @Option(
@@ -160,8 +161,9 @@ final class ProduceCommand implements Callable<Integer> {
             boolean warned = records.movedKeys();
             records.parse(line, partitions).ifPresent(guard::send);
             if (!warned && records.movedKeys()) {
-                console.err().println("ottla: the key of line " + number + " chooses another partition than the line names,"
-                        + " so it replaces no record there; --keep-partition keeps the partitions");
+                console.err()
+                        .println("ottla: the key of line " + number + " chooses another partition than the line names,"
+                                + " so it replaces no record there; --keep-partition keeps the partitions");
             }
         } catch (CommandFailure e) {
             throw new CommandFailure("line " + number + ": " + e.getMessage(), e);

@@ -1,6 +1,5 @@
 package io.ottla.server.cli;
 
-import org.apache.kafka.common.utils.Utils;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +9,7 @@ import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the lines of {@code produce} into records, by all its options. */
@@ -62,7 +62,8 @@ final class RecordLines {
                     replay.parse(json, topic, partitions, encoding);
             ofOtherTopics += record.isEmpty() ? 1 : 0;
             record = record.map(parser::withOptions).map(plain -> encoded(plain, json.path("decoding")));
-            movedKeys |= record.filter(one -> leavesItsPartition(one, json, partitions)).isPresent();
+            movedKeys |= record.filter(one -> leavesItsPartition(one, json, partitions))
+                    .isPresent();
             return record;
         } catch (UnfitData unfit) {
             throw new CommandFailure(String.valueOf(unfit.getMessage()), unfit);

@@ -1,10 +1,10 @@
 package io.ottla.server.cli;
 
-import java.net.URI;
 import io.ottla.serdes.registry.RegistryCredentials;
 import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.io.StringReader;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,7 +46,8 @@ final class RegistryAccess {
         Map<String, String> tls = new HashMap<>();
         file.settings().keySet().stream()
                 .filter(name -> name.startsWith(PREFIX + SSL))
-                .forEach(name -> tls.put(name.substring(PREFIX.length()), file.setting(name).orElse("")));
+                .forEach(name -> tls.put(
+                        name.substring(PREFIX.length()), file.setting(name).orElse("")));
         return user.isEmpty() && token.isEmpty() && tls.isEmpty()
                 ? Optional.empty()
                 : Optional.of(RegistryCredentials.of(user, token, tls.isEmpty() ? file.settings() : tls));

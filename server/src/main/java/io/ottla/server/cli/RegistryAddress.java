@@ -1,11 +1,10 @@
 package io.ottla.server.cli;
 
-import io.ottla.serdes.registry.RegistryCredentials;
-import java.util.Optional;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.serdes.registry.RegistryConnection;
+import io.ottla.serdes.registry.RegistryCredentials;
 import io.ottla.serdes.registry.RegistryException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -13,6 +12,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -27,7 +27,7 @@ final class RegistryAddress {
             paramLabel = "URL",
             description =
                     "The schema registry, which is a node's HTTP port (default: schema.registry.url of the client config;"
- + " else, if the brokers are on loopback, http://127.0.0.1:8080, or https with TLS settings).")
+                            + " else, if the brokers are on loopback, http://127.0.0.1:8080, or https with TLS settings).")
     private @Nullable String registry;
 
     @Option(
@@ -89,7 +89,10 @@ final class RegistryAddress {
         List<String> urls = inFile ? List.of(url.split("\\s*,\\s*")) : List.of(url);
         List<URI> addresses = urls.stream().map(one -> address(one, inFile)).toList();
         // The rule against sending a password in clear must hold for each address.
-        String weakest = urls.stream().filter(one -> one.matches("(?i)http:.*")).findAny().orElse(url);
+        String weakest = urls.stream()
+                .filter(one -> one.matches("(?i)http:.*"))
+                .findAny()
+                .orElse(url);
         RegistryCredentials access = (inFile && config == null && !addresses.isEmpty()
                         ? RegistryAccess.ofClientConfig(credentials, addresses.get(0))
                         : Optional.<RegistryCredentials>empty())
@@ -100,8 +103,8 @@ final class RegistryAddress {
 
     private static URI address(String url, boolean inFile) {
         return RegistryConnection.address(url)
-                .orElseThrow(() -> new UsageError(
-                        (inFile ? IN_FILE : "--url") + " " + withoutLogins(url) + " is not a URL like http://host:8080"));
+                .orElseThrow(() -> new UsageError((inFile ? IN_FILE : "--url") + " " + withoutLogins(url)
+                        + " is not a URL like http://host:8080"));
     }
 
     private static String withoutLogins(String urls) {

@@ -33,6 +33,7 @@ sealed interface TailStart {
         return times.tryParse(text)
                 .<TailStart>map(AtTime::new)
                 .orElseThrow(() -> new UsageError("--from takes beginning, end, an offset, or a time such as"
-                        + " 2026-11-22T10:00:00Z, 15m (ago) or @1763805600000 (epoch ms), not '" + text + "'" + Times.advice(text)));
+                        + " 2026-11-22T10:00:00Z, 15m (ago) or @1763805600000 (epoch ms), not '" + text + "'"
+                        + Times.advice(text)));
     }
 }

@@ -1,15 +1,14 @@
 package io.ottla.server.cli;
 
-import java.time.temporal.ChronoUnit;
 import io.ottla.clients.admin.Units;
 import java.time.Clock;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -54,7 +53,8 @@ final class Times {
         if (ago.matches()) {
             // A capital M could mean months. The other capitals have one meaning.
             String unit = ago.group(2).matches("[SHDW]") ? ago.group(2).toLowerCase(Locale.ROOT) : ago.group(2);
-            return Units.timeUnit(unit).map(one -> clock.instant().minus(one.multipliedBy(Long.parseLong(ago.group(1)))));
+            return Units.timeUnit(unit)
+                    .map(one -> clock.instant().minus(one.multipliedBy(Long.parseLong(ago.group(1)))));
         }
         Matcher epochMs = EPOCH_MS.matcher(text);
         if (epochMs.matches()) {

@@ -1,9 +1,9 @@
 package io.ottla.server.cli;
 
-import java.time.Instant;
 import io.ottla.clients.admin.RecordDeletion;
 import java.io.PrintStream;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -79,7 +79,9 @@ final class TopicDeleteRecordsCommand implements Callable<Integer> {
                     ? RecordDeletion.beforeTime(admin, partitions, timeMs.get())
                     : RecordDeletion.beforeOffset(admin, partitions, before);
             output.print(console.out(), plan.cuts(), out -> print(out, plan));
-            String loss = timeMs.map(ms -> Times.understood(Instant.ofEpochMilli(ms)) + " ").orElse("") + plan.loss();
+            String loss = timeMs.map(ms -> Times.understood(Instant.ofEpochMilli(ms)) + " ")
+                            .orElse("")
+                    + plan.loss();
             if (dryRun || plan.cuts().isEmpty()) {
                 console.out().flush();
                 console.err().println(loss + " Nothing was changed.");

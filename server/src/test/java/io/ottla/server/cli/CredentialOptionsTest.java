@@ -1,17 +1,17 @@
 package io.ottla.server.cli;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class CredentialOptionsTest {
@@ -77,7 +77,9 @@ class CredentialOptionsTest {
         String url = new RegistryAddress().url(options, Optional.of("192.0.2.1:9092"));
 
         assertThat(url).isEqualTo("https://registry.example");
-        assertThat(RegistryAccess.ofClientConfig(options, URI.create(url)).orElseThrow().authorization())
+        assertThat(RegistryAccess.ofClientConfig(options, URI.create(url))
+                        .orElseThrow()
+                        .authorization())
                 .contains("Basic YTpi");
     }
 }

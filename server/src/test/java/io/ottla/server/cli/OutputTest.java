@@ -1,20 +1,18 @@
 package io.ottla.server.cli;
 
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import java.nio.channels.Channels;
-import java.nio.channels.Pipe;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.OutputStream;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.records.exchange.JsonLines;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +26,8 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class OutputTest {
     @Test
@@ -132,7 +132,8 @@ class OutputTest {
         try (OutputStream full = Files.newOutputStream(Path.of("/dev/full"))) {
             PrintStream out = new StandardOutput(full);
             out.print("lost");
-            assertThat(StandardOutput.failure(out)).hasValueSatisfying(cause -> assertThat(cause).isNotEqualTo("a write failed"));
+            assertThat(StandardOutput.failure(out))
+                    .hasValueSatisfying(cause -> assertThat(cause).isNotEqualTo("a write failed"));
         }
         Pipe pipe = Pipe.open();
         pipe.source().close();

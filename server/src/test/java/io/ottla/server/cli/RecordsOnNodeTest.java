@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -7,18 +8,25 @@ import static org.awaitility.Awaitility.await;
 import io.ottla.server.Node;
 import io.ottla.server.NodeOptions;
 import io.ottla.web.Json;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -26,6 +34,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -101,6 +110,131 @@ class RecordsOnNodeTest {
                 .hasLineCount(1)
                 .contains("\"message\":\"Cancelled\"");
         assertThat(run(1, "produce events --subject events-valeu").err()).contains("did you mean 'events-value'?");
+    }
+
+    @Test
+    void aGuessedKeyIsFoundByBothReadingsAndNeverEncoded() throws IOException {
+        CapturedCli.expect(0, "schema register stock-key " + file("\"long\"") + " --url " + node.httpUrl());
+        // With the schema's id, the keys from 8,192 to 1,048,575 take eight bytes, as a plain long does.
+        String records = "9000:a\n8191:b\n8192:c\n1048575:d\n1048576:e\n";
+        run(0, "produce stock-dlt --key-separator : --key-subject stock-key --file " + file(records));
+
+        for (String search : List.of("--key-equals 9000", "--where key=9000", "--contains 9000")) {
+            assertThat(run(0, "tail stock-dlt --from beginning " + search).out())
+                    .isEqualTo("a\n");
+        }
+        String guessed =
+                run(0, "tail stock-dlt --from beginning --json --decode").out();
+        assertThat(run(1, "produce stock --json --key-schema --file " + file(guessed))
+                        .err())
+                .contains("line 1", "is a guess", "--key-as schema");
+        assertThat(run(0, "tail stock").out()).isEmpty();
+
+        String chosen =
+                run(0, "tail stock-dlt --from beginning --json --key-as schema").out();
+        run(0, "produce stock --json --key-schema --file " + file(chosen));
+        assertThat(run(0, "tail stock --decode --format %k:%s\\n").out()).isEqualTo(records);
+        assertThat(run(0, "tail stock-dlt --from 1 --decode --format %k,").out())
+                .isEqualTo("8191,8192,1048575,1048576,");
+        run(2, "produce stock --key-separator : --key-as schema");
+    }
+
+    @Test
+    void aReplayIntoItsOwnTopicWarnsOfAKeyThatChangesItsPartition() throws IOException {
+        run(0, "topic create customers --partitions 6");
+        String line = "{\"topic\":\"customers\",\"partition\":%d,\"key\":\"cust-7\",\"value\":null}";
+
+        assertThat(run(0, "produce customers --json --file " + file(line.formatted(4)))
+                        .err())
+                .contains("line 1", "--keep-partition");
+        assertThat(run(0, "produce customers --json --file " + file(line.formatted(1)))
+                        .err())
+                .doesNotContain("--keep-partition");
+    }
+
+    @Test
+    void anApplicationsClientConfigNeitherMovesItsGroupNorBeatsTypedOptions() throws Exception {
+        String config = " --client-config " + file("""
+                group.id=application
+                group.instance.id=one
+                enable.auto.commit=true
+                allow.auto.create.topics=true
+                compression.type=gzip
+                acks=all
+                enable.idempotence=true
+                """);
+        run(0, "produce work --compression zstd --acks 1 --file " + file("job\n".repeat(100)) + config);
+        run(0, "produce work --file " + file("job\n") + config);
+        Map<TopicPartition, OffsetAndMetadata> stopped =
+                Map.of(new TopicPartition("work", 0), new OffsetAndMetadata(10));
+        try (Admin admin = Admin.create(
+                Map.<String, Object>of("bootstrap.servers", node.kafka().toString()))) {
+            admin.alterConsumerGroupOffsets("application", stopped).all().get();
+
+            run(0, "tail work -n 1" + config);
+            run(0, "tail work --from beginning --contains job" + config);
+            run(1, "tail wrok" + config);
+
+            assertThat(admin.listConsumerGroupOffsets("application")
+                            .partitionsToOffsetAndMetadata()
+                            .get())
+                    .isEqualTo(stopped);
+            assertThat(admin.listTopics().names().get()).doesNotContain("wrok");
+        }
+        try (Stream<Path> files = Files.walk(folder.resolve("node"))) {
+            Path segment = files.filter(file -> file.endsWith("work-0/00000000000000000000.log"))
+                    .findAny()
+                    .orElseThrow();
+            assertThat(MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(segment)))
+                            .batches())
+                    .extracting(batch -> batch.compressionType().name)
+                    .startsWith("zstd")
+                    .endsWith("gzip");
+        }
+    }
+
+    @Test
+    void takesTheRegistryFromTheClientConfig() throws IOException {
+        String config = " --client-config "
+                + file("bootstrap.servers=" + node.kafka() + "\nschema.registry.url=" + node.httpUrl() + "\n");
+
+        CapturedCli.expect(0, "produce filed --subject payments-value --file " + file("{\"amount\":1}") + config);
+
+        assertThat(CapturedCli.expect(0, "tail filed --decode" + config)).contains("\"amount\":1.00");
+        assertThat(CapturedCli.expect(0, "schema list" + config)).contains("payments-value");
+    }
+
+    @Test
+    void plansShowTheTimeThatWasUnderstood() throws IOException {
+        run(0, "produce audit --file " + file("kept\n"));
+
+        assertThat(run(2, "topic delete-records audit --before-time 6M --yes").err())
+                .contains("months");
+        assertThat(run(0, "topic delete-records audit --before-time @1500 --dry-run")
+                        .err())
+                .contains("1970-01-01T00:00:01.500Z");
+        assertThat(run(2, "topic delete-records audit --before-time 2999-01-01").err())
+                .contains("2999-01-01T00:00:00Z", "1 record will be lost");
+        assertThat(CapturedCli.expect(0, "group reset auditors --topic audit --to-datetime @1500 -b " + node.kafka()))
+                .contains("1970-01-01T00:00:01.500Z");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tail export --from beginning --json", "tail export -f", "tail export --csv", "topic list"})
+    void aCommandFailsIfItsOutputCannotBeWritten(String line) throws IOException {
+        run(0, "produce export --file " + file("one\n"));
+        OutputStream closed = OutputStream.nullOutputStream();
+        closed.close();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Console console = new Console(
+                InputStream.nullInputStream(),
+                new PrintStream(closed, false, UTF_8),
+                new PrintStream(err, true, UTF_8),
+                false);
+
+        assertThat(new OttlaCli(console).execute((line + " -b " + node.kafka()).split(" ")))
+                .isEqualTo(1);
+        assertThat(err.toString(UTF_8)).contains("cannot write to standard output");
     }
 
     @Test

@@ -27,6 +27,9 @@ class TimesTest {
         "15m, 2026-11-22T11:45:00Z",
         "2h, 2026-11-22T10:00:00Z",
         "7d, 2026-11-15T12:00:00Z",
+        "7D, 2026-11-15T12:00:00Z",
+        "2w, 2026-11-08T12:00:00Z",
+        "6min, 2026-11-22T11:54:00Z",
         "@1500, 1970-01-01T00:00:01.500Z",
     })
     void readsTimes(String text, Instant instant) {
@@ -34,7 +37,7 @@ class TimesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"yesterday", "10", "2026-13-01", "-5m", "5w", "@", ""})
+    @ValueSource(strings = {"yesterday", "10", "2026-13-01", "-5m", "6M", "6MS", "6mo", "1y", "@", ""})
     void refusesAnythingElse(String text) {
         assertThatThrownBy(() -> times.parse("--from", text))
                 .isInstanceOf(UsageError.class)

@@ -1,12 +1,12 @@
 package io.ottla.clients.admin;
 
-import java.util.Optional;
-import java.time.Duration;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

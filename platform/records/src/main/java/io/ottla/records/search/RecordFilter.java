@@ -125,7 +125,8 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
 
     private boolean hasKey(String wanted, ConsumerRecord<byte[], byte[]> record) {
         Payload shown = decoder.showKey(record);
-        boolean matches = decoder.readings(record, true, shown).stream().anyMatch(one -> hasKey(wanted, one, record.key()));
+        boolean matches =
+                decoder.readings(record, true, shown).stream().anyMatch(one -> hasKey(wanted, one, record.key()));
         undecoded += !matches && shown != null && shown.problem() != null ? 1 : 0;
         return matches;
     }
