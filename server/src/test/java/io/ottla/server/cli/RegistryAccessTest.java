@@ -107,9 +107,11 @@ class RegistryAccessTest {
     private String serve(HttpServer registry, String scheme) {
         registry.createContext("/", exchange -> {
             authorization.set(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
-            byte[] nothing = "[]".getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, nothing.length);
-            exchange.getResponseBody().write(nothing);
+            boolean version = exchange.getRequestURI().getPath().contains("/versions/");
+            byte[] body = (version ? "{\"id\":1,\"version\":1,\"schema\":\"\\\"int\\\"\"}" : "[]")
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
             exchange.close();
         });
         registry.start();
