@@ -33,8 +33,12 @@ public final class StreamsUser implements StateRestoreListener {
         settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.StringSerde.class);
         settings.put("commit.interval.ms", 100);
-        settings.put("session.timeout.ms", 6_000);
-        settings.put("heartbeat.interval.ms", 1_000);
+        if ("streams".equals(System.getProperty("group.protocol"))) {
+            settings.put("group.protocol", "streams");
+        } else {
+            settings.put("session.timeout.ms", 6_000);
+            settings.put("heartbeat.interval.ms", 1_000);
+        }
         StreamsBuilder builder = new StreamsBuilder();
         KGroupedStream<String, String> byDigit =
                 builder.<String, String>stream("clicks").groupBy((key, value) -> key.substring(key.length() - 1));

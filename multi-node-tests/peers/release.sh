@@ -2,11 +2,11 @@
 # release.sh OUT [NAME...]: builds earlier releases (default: all) from this repository's history into OUT/NAME, once.
 # Without their commits (a shallow clone, a source archive) it warns, and their tests are skipped; with CI=true it fails.
 set -uo pipefail
-commits=(7cf9837b33bfe57af1d547c753944e232cb5c556 4704f9f02f2c3bed55b41fb6c244cdd7a10da9c0)
+commits=(7cf9837b33bfe57af1d547c753944e232cb5c556 4704f9f02f2c3bed55b41fb6c244cdd7a10da9c0 0c10b54565f5c002a83b901f64a5d856764c83ee)
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 out=$1
 shift
-(($#)) || set -- 7cf9837 4704f9f0
+(($#)) || set -- 7cf9837 4704f9f0 0c10b545
 
 # build COMMIT FOLDER: the jar, and the classes of the libraries.
 build() {

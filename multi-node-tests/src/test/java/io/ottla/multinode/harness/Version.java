@@ -6,7 +6,8 @@ import java.nio.file.Path;
 public enum Version {
     TODAY,
     FIRST_RELEASE,
-    SECOND_RELEASE;
+    SECOND_RELEASE,
+    THIRD_RELEASE;
 
     /** Its launcher script. */
     public Path launcher() {
@@ -19,6 +20,7 @@ public enum Version {
             case TODAY -> Build.launcher().getParent();
             case FIRST_RELEASE -> Build.release("7cf9837");
             case SECOND_RELEASE -> Build.release("4704f9f0");
+            case THIRD_RELEASE -> Build.release("0c10b545");
         };
     }
 }

@@ -67,7 +67,7 @@ class StreamsGroupIT {
             ExactWordCount count = start(node, true);
 
             assertThat(Ottla.at(node.bootstrap(), "cluster", "level", "--raise").output())
-                    .contains("3");
+                    .contains("4");
             await().until(() -> JavaClients.get(admin.describeFeatures().featureMetadata())
                     .finalizedFeatures()
                     .containsKey("streams.version"));

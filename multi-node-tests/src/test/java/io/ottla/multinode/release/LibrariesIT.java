@@ -45,7 +45,7 @@ class LibrariesIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FIRST_RELEASE", "SECOND_RELEASE"})
+    @EnumSource(names = {"FIRST_RELEASE", "SECOND_RELEASE", "THIRD_RELEASE"})
     void programCompiledAgainstAReleaseRuns(Version release) {
         String classes = folder.resolve("compiled-" + release).toString();
         assertThat(ToolProvider.findFirst("javac")
@@ -76,14 +76,14 @@ class LibrariesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"FIRST_RELEASE, testkit", "FIRST_RELEASE, serdes", "SECOND_RELEASE, testkit", "SECOND_RELEASE, serdes"})
+    @CsvSource({"FIRST_RELEASE, testkit", "FIRST_RELEASE, serdes", "SECOND_RELEASE, testkit", "SECOND_RELEASE, serdes", "THIRD_RELEASE, testkit", "THIRD_RELEASE, serdes"})
     void noPublicClassOrMemberOfAReleaseIsGone(Version release, String module) throws Exception {
         assertNothingIsGone(release, module, classPath(release), today);
     }
 
-    @Test
-    void noPublicClassOrMemberOfStreamsIsGone() throws Exception {
-        Version release = Version.SECOND_RELEASE;
+    @ParameterizedTest
+    @EnumSource(names = {"SECOND_RELEASE", "THIRD_RELEASE"})
+    void noPublicClassOrMemberOfStreamsIsGone(Version release) throws Exception {
         assertNothingIsGone(release, "streams", StreamsData.classPath(release), StreamsData.classPath(Version.TODAY));
     }
 

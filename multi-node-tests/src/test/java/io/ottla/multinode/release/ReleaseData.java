@@ -163,7 +163,11 @@ final class ReleaseData {
         return http(node, "/subjects/" + type + "/versions", "--data", body.toString());
     }
 
-    private static JsonNode http(OttlaProcess node, String path, String... options) {
+    static String clusterId(OttlaProcess node) {
+        return http(node, "/v3/clusters").at("/data/0/cluster_id").asText();
+    }
+
+    static JsonNode http(OttlaProcess node, String path, String... options) {
         Stream<String> curl = Stream.of(
                 "curl",
                 "-sS",

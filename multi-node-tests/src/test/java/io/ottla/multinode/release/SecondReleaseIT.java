@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SecondReleaseIT {
     private static final String SCRIPT = "second-release.sh";
 
-    /** {@link UpgradeIT} opens folders that were closed cleanly. */
+    /** The long form also opens a folder that was closed cleanly. */
     static List<Boolean> killed() {
         return Form.of(List.of(true), List.of(true, false));
     }

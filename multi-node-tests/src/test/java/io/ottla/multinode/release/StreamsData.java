@@ -16,9 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Applications that were compiled against a release of Streams, and the state folder that they wrote with that release. */
-record StreamsData(Path folder) {
+record StreamsData(Path folder, Version release) {
     private static final int RECORDS = 1_000;
 
+    /** From the third release on, the application is a streams group. Only the second has layouts of its own. */
     static StreamsData write(OttlaProcess node, Path folder) {
         Version release = node.settings().version();
         for (String program : List.of("StreamsUser", "StreamsShapes")) {
@@ -28,7 +29,7 @@ record StreamsData(Path folder) {
         JavaClients.createTopic(node.bootstrap(), "visits", 4, Map.of());
         JavaClients.createTopic(node.bootstrap(), "people", 2, Map.of());
         JavaClients.createTopic(node.bootstrap(), "clicks", 2, Map.of());
-        StreamsData data = new StreamsData(folder);
+        StreamsData data = new StreamsData(folder, release);
         data.assertCounts(node, RECORDS);
         return data;
     }
@@ -54,6 +55,9 @@ record StreamsData(Path folder) {
         JavaClients.produce(node.bootstrap(), "clicks", 1, RECORDS / 2);
         assertThat(run("StreamsUser", node, total))
                 .isEqualTo("keys %1$d, windows %1$d, sessions %1$d, restored 0".formatted(total));
+        if (release != Version.SECOND_RELEASE) {
+            return;
+        }
         for (int partition = 0; partition < 4; partition++) {
             JavaClients.produce(node.bootstrap(), "visits", partition, RECORDS / 4);
         }
@@ -65,6 +69,7 @@ record StreamsData(Path folder) {
         return ClientProcess.command(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
+                        "-Dgroup.protocol=" + (release == Version.SECOND_RELEASE ? "classic" : "streams"),
                         "-cp",
                         folder.resolve(program + ".jar")
                                 + File.pathSeparator

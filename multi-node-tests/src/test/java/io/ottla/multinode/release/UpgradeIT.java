@@ -1,5 +1,6 @@
 package io.ottla.multinode.release;
 
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -36,7 +37,7 @@ class UpgradeIT {
     private static final int RECORDS_PER_SECOND = Form.of(400, 2_000);
 
     /**
-     * The second release learns the level only from the cluster. By then it has written its own log, taken the mark of the clean
+     * A release learns the level only from the cluster. By then it has written its own log, taken the mark of the clean
      * shutdown and joined the journal's quorum.
      */
     private static final Pattern WRITTEN_BEFORE_THE_REFUSAL = Pattern.compile(
@@ -61,6 +62,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("long")
     void fromTheSecondRelease() throws IOException {
         NodeSettings old = settings(Version.SECOND_RELEASE);
         try (OttlaProcess source = OttlaProcess.start(old.renamed("upgrade-source"));
@@ -80,6 +82,35 @@ class UpgradeIT {
                     .startsWith(LEVEL + " 4");
             data.assertWhole(cluster.node(2));
             link.assertWhole(cluster.node(2));
+            SecurityData.assertWhole(cluster.node(3));
+            cluster.closeAndForget();
+            source.closeAndForget();
+        }
+    }
+
+    @Test
+    void fromTheThirdRelease(@TempDir Path store) throws IOException {
+        NodeSettings old = settings(Version.THIRD_RELEASE).with("share.coordinator.state.topic.num.partitions", "3");
+        try (OttlaProcess source = OttlaProcess.start(old.renamed("upgrade-source"));
+                ClusterOfProcesses cluster = ClusterOfProcesses.start(3, TierData.enable(SecurityData.enable(old), store))) {
+            ReleaseData data = ReleaseData.write(cluster.node(1), 3);
+            SecurityData.write(cluster.node(1));
+            LinkData link = LinkData.write(cluster.node(1), source.bootstrap());
+            TierData tier = TierData.write(cluster.node(1), 3);
+            PinData.write(cluster.node(1));
+            QueueData.write(cluster.node(1), 3);
+            try (Workload workload = load(cluster)) {
+                Upgrade upgrade = new Upgrade(cluster, workload, Version.THIRD_RELEASE, 3);
+                upgrade.rollForthBackAndForth();
+                upgrade.raiseTo(4);
+                upgrade.assertTheReleaseIsRefused(3);
+                workload.finish();
+            }
+            data.assertWhole(cluster.node(2));
+            link.assertWhole(cluster.node(2));
+            tier.assertWhole(cluster.node(2));
+            PinData.assertWhole(cluster.node(2));
+            QueueData.assertWhole(cluster.node(2));
             SecurityData.assertWhole(cluster.node(3));
             cluster.closeAndForget();
             source.closeAndForget();

@@ -1,0 +1,97 @@
+package io.ottla.multinode.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.OttlaProcess;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * A share group on six jobs. Its workers hold job 0, have accepted 1, rejected 2 and released 3. Nobody has had 4 and 5. So its state
+ * has a record of each kind above its start offset.
+ */
+final class QueueData {
+    private static final String JOBS = "jobs";
+    private static final String LETTERS = "dlq.jobs";
+    private static final Map<String, String> GROUP_SETTINGS = Map.of(
+            "share.auto.offset.reset", "earliest",
+            "share.record.lock.duration.ms", "60000",
+            "errors.deadletterqueue.topic.name", LETTERS,
+            "errors.deadletterqueue.copy.record.enable", "true");
+
+    private QueueData() {}
+
+    static void write(OttlaProcess node, int replicas) {
+        JavaClients.createTopic(node.bootstrap(), new NewTopic(JOBS, 1, (short) replicas));
+        JavaClients.createTopic(
+                node.bootstrap(),
+                new NewTopic(LETTERS, 1, (short) replicas)
+                        .configs(Map.of("errors.deadletterqueue.group.enable", "true")));
+        try (Admin admin = JavaClients.admin(node.bootstrap())) {
+            List<AlterConfigOp> settings = GROUP_SETTINGS.entrySet().stream()
+                    .map(one -> new AlterConfigOp(new ConfigEntry(one.getKey(), one.getValue()), AlterConfigOp.OpType.SET))
+                    .toList();
+            JavaClients.get(admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), settings))
+                    .all());
+        }
+        JavaClients.produce(node.bootstrap(), JOBS, 0, 6);
+        Map<Integer, JsonNode> jobs = lease(node, 4);
+        decide(node, jobs.get(1), "accept");
+        decide(node, jobs.get(2), "reject");
+        decide(node, jobs.get(3), "release");
+        awaitLetters(node, 2);
+    }
+
+    /** Checks that exactly the unfinished jobs are delivered, with their counts, and that dead letters go on. */
+    static void assertWhole(OttlaProcess node) {
+        Map<Integer, JsonNode> jobs = lease(node, 4);
+        assertThat(jobs.keySet()).containsExactly(0, 3, 4, 5);
+        assertThat(jobs.get(3).get("delivery_count").asInt()).isEqualTo(2);
+        assertThat(jobs.get(4).get("delivery_count").asInt()).isEqualTo(1);
+        jobs.forEach((offset, job) -> decide(node, job, offset == 0 ? "reject" : "accept"));
+        awaitLetters(node, 2, 0);
+    }
+
+    /** So many jobs by their offsets. */
+    private static Map<Integer, JsonNode> lease(OttlaProcess node, int count) {
+        Map<Integer, JsonNode> jobs = new TreeMap<>();
+        String records = group(node) + "/topics/" + JOBS + "/records?timeout_ms=1000&max_records=";
+        await().atMost(ClusterOfProcesses.WITHIN).until(() -> {
+            ReleaseData.http(node, records + (count - jobs.size()))
+                    .get("data")
+                    .forEach(job -> jobs.put(job.get("offset").asInt(), job));
+            return jobs.size() == count;
+        });
+        return jobs;
+    }
+
+    private static void decide(OttlaProcess node, JsonNode job, String verdict) {
+        ReleaseData.http(node, group(node) + "/receipts/" + job.get("receipt").asText() + "/" + verdict, "-X", "POST");
+    }
+
+    private static void awaitLetters(OttlaProcess node, Integer... offsets) {
+        var jobs = JavaClients.readAll(node.bootstrap(), JOBS);
+        List<String> expected = List.of(offsets).stream().map(offset -> jobs.get(offset).value()).toList();
+        // A crash may come between a letter and the note that it is written.
+        await().atMost(ClusterOfProcesses.WITHIN)
+                .untilAsserted(() -> assertThat(JavaClients.readAll(node.bootstrap(), LETTERS).stream()
+                                .map(letter -> letter.value())
+                                .distinct())
+                        .containsExactlyInAnyOrderElementsOf(expected));
+    }
+
+    private static String group(OttlaProcess node) {
+        return "/v3/clusters/" + ReleaseData.clusterId(node) + "/share-groups/workers";
+    }
+}
