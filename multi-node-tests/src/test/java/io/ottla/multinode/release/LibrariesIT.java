@@ -76,7 +76,14 @@ class LibrariesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"FIRST_RELEASE, testkit", "FIRST_RELEASE, serdes", "SECOND_RELEASE, testkit", "SECOND_RELEASE, serdes", "THIRD_RELEASE, testkit", "THIRD_RELEASE, serdes"})
+    @CsvSource({
+        "FIRST_RELEASE, testkit",
+        "FIRST_RELEASE, serdes",
+        "SECOND_RELEASE, testkit",
+        "SECOND_RELEASE, serdes",
+        "THIRD_RELEASE, testkit",
+        "THIRD_RELEASE, serdes"
+    })
     void noPublicClassOrMemberOfAReleaseIsGone(Version release, String module) throws Exception {
         assertNothingIsGone(release, module, classPath(release), today);
     }

@@ -39,10 +39,11 @@ final class QueueData {
                         .configs(Map.of("errors.deadletterqueue.group.enable", "true")));
         try (Admin admin = JavaClients.admin(node.bootstrap())) {
             List<AlterConfigOp> settings = GROUP_SETTINGS.entrySet().stream()
-                    .map(one -> new AlterConfigOp(new ConfigEntry(one.getKey(), one.getValue()), AlterConfigOp.OpType.SET))
+                    .map(one ->
+                            new AlterConfigOp(new ConfigEntry(one.getKey(), one.getValue()), AlterConfigOp.OpType.SET))
                     .toList();
             JavaClients.get(admin.incrementalAlterConfigs(
-                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), settings))
+                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, "queued"), settings))
                     .all());
         }
         JavaClients.produce(node.bootstrap(), JOBS, 0, 6);
@@ -82,7 +83,9 @@ final class QueueData {
 
     private static void awaitLetters(OttlaProcess node, Integer... offsets) {
         var jobs = JavaClients.readAll(node.bootstrap(), JOBS);
-        List<String> expected = List.of(offsets).stream().map(offset -> jobs.get(offset).value()).toList();
+        List<String> expected = List.of(offsets).stream()
+                .map(offset -> jobs.get(offset).value())
+                .toList();
         // A crash may come between a letter and the note that it is written.
         await().atMost(ClusterOfProcesses.WITHIN)
                 .untilAsserted(() -> assertThat(JavaClients.readAll(node.bootstrap(), LETTERS).stream()
@@ -92,6 +95,6 @@ final class QueueData {
     }
 
     private static String group(OttlaProcess node) {
-        return "/v3/clusters/" + ReleaseData.clusterId(node) + "/share-groups/workers";
+        return "/v3/clusters/" + ReleaseData.clusterId(node) + "/share-groups/queued";
     }
 }

@@ -31,7 +31,8 @@ class ThirdReleaseIT {
     @MethodSource("killed")
     void itsDataOpensWholeAndItsScriptPrintsTheSame(boolean killed, @TempDir Path folder) throws IOException {
         NodeSettings settings = TierData.enable(
-                ReleaseData.enable(NodeSettings.named("third-release")), Files.createDirectory(folder.resolve("store")));
+                ReleaseData.enable(NodeSettings.named("third-release")),
+                Files.createDirectory(folder.resolve("store")));
         try (OttlaProcess node = OttlaProcess.start(settings.running(Version.THIRD_RELEASE)
                 .with("share.coordinator.state.topic.num.partitions", "3")
                 .with("ottla.connect.offset.flush.interval.ms", "200"))) {
@@ -71,7 +72,9 @@ class ThirdReleaseIT {
 
     private static List<String> streamsGroups(OttlaProcess node) {
         try (Admin admin = JavaClients.admin(node.bootstrap())) {
-            return JavaClients.get(admin.listGroups(ListGroupsOptions.forStreamsGroups()).all()).stream()
+            return JavaClients.get(admin.listGroups(ListGroupsOptions.forStreamsGroups())
+                            .all())
+                    .stream()
                     .map(GroupListing::groupId)
                     .toList();
         }

@@ -1,6 +1,5 @@
 package io.ottla.multinode.release;
 
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -28,6 +27,7 @@ import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes of an earlier release are upgraded one by one under load, rolled back, and upgraded for good. */
 class UpgradeIT {
@@ -92,7 +92,8 @@ class UpgradeIT {
     void fromTheThirdRelease(@TempDir Path store) throws IOException {
         NodeSettings old = settings(Version.THIRD_RELEASE).with("share.coordinator.state.topic.num.partitions", "3");
         try (OttlaProcess source = OttlaProcess.start(old.renamed("upgrade-source"));
-                ClusterOfProcesses cluster = ClusterOfProcesses.start(3, TierData.enable(SecurityData.enable(old), store))) {
+                ClusterOfProcesses cluster =
+                        ClusterOfProcesses.start(3, TierData.enable(SecurityData.enable(old), store))) {
             ReleaseData data = ReleaseData.write(cluster.node(1), 3);
             SecurityData.write(cluster.node(1));
             LinkData link = LinkData.write(cluster.node(1), source.bootstrap());
