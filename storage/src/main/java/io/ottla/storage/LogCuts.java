@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The changes of a replica's log that may give up acknowledged records. What they cut below the high watermark is set aside, with a
+ * The changes of a replica's log that may give up acknowledged records. What they cut of those is set aside, with a
  * warning (safety rule R12). Used by the log's single writer.
  */
 public final class LogCuts {
@@ -18,29 +18,31 @@ public final class LogCuts {
         this.log = log;
     }
 
-    /** As {@link PartitionLog#truncateTo}. */
-    public void truncateTo(long offset, long nowMs) {
+    /** As {@link PartitionLog#truncateTo}, of a log whose records may be committed up to {@code committedTo}. */
+    public void truncateTo(long offset, long committedTo, long nowMs) {
         try {
-            new LogTruncation(log, keepCommitted(offset, Math.max(offset, log.startOffset), nowMs)).truncateTo(offset);
+            new LogTruncation(log, keepCommitted(offset, Math.max(offset, log.startOffset), committedTo, nowMs))
+                    .truncateTo(offset);
         } catch (IOException failure) {
             throw log.failed("truncating to offset " + offset, failure);
         }
     }
 
-    /** As {@link PartitionLog#truncateFullyAndStartAt}. A log that goes on at or above its watermark has been overtaken by retention. */
-    public void restartAt(long offset, long nowMs) {
+    /** As {@link PartitionLog#truncateFullyAndStartAt}. A log that goes on at or above {@code committedTo} has been overtaken by retention. */
+    public void restartAt(long offset, long committedTo, long nowMs) {
         try {
-            new LogTruncation(log, keepCommitted(offset, log.startOffset, nowMs)).restartAt(offset);
+            new LogTruncation(log, keepCommitted(offset, log.startOffset, committedTo, nowMs)).restartAt(offset);
         } catch (IOException failure) {
             throw log.failed("truncating fully, to start at offset " + offset, failure);
         }
     }
 
-    private @Nullable KeptRecords keepCommitted(long offset, long from, long nowMs) throws IOException {
-        return Math.max(offset, from) < log.highWatermark
+    private @Nullable KeptRecords keepCommitted(long offset, long from, long committedTo, long nowMs)
+            throws IOException {
+        return Math.max(offset, from) < committedTo
                 ? keep(
-                        "its leader or source lacks committed records, so the log loses the " + (log.endOffset - from)
-                                + " offsets from " + from + " to " + (log.endOffset - 1),
+                        "its leader or source lacks records that may be committed, so the log loses the "
+                                + (log.endOffset - from) + " offsets from " + from + " to " + (log.endOffset - 1),
                         nowMs)
                 : null;
     }
@@ -80,9 +82,7 @@ public final class LogCuts {
                     log.startOffset,
                     first - 1,
                     first);
-            log.highWatermark = Math.max(log.highWatermark, first);
-            log.advanceStart(first);
-            log.publish();
+            log.startAtFirstSegment();
         }
     }
 

@@ -75,7 +75,7 @@ final class LogLoader {
         LoadedLog log = cleanEnd.isPresent()
                 ? believe(segments, cleanEnd.get())
                 : check(segments, Math.min(firstToCheck, segments.size() - 1), clean, recoveryPoint);
-        sealed.check(segments, replay, checkpointedStart, config.tier().enabled(), cut);
+        sealed.check(segments, replay, checkpointedStart, cut);
         return atOrAfter(checkpointedStart, log);
     }
 

@@ -26,12 +26,7 @@ final class LogRetention {
 
     /** Takes out the sealed segments that lie wholly below the offset and in tiered storage (safety rule T5). Their files may go at once. */
     List<Deletion> trim(long belowOffset) throws IOException {
-        long limit = log.view()
-                .tiered()
-                .filter(tiered -> tiered.range().hasRecords() && tiered.agrees())
-                .map(tiered -> Math.min(belowOffset, tiered.range().end()))
-                .orElse(0L);
-        int count = log.segments.floorIndex(limit);
+        int count = log.segments.floorIndex(Math.min(belowOffset, storedEnd(log.view())));
         if (count > 0) {
             // Only committed records are in the store.
             log.highWatermark =
@@ -39,6 +34,14 @@ final class LogRetention {
             keepProducers(log.segments.get(count).baseOffset());
         }
         return removeFirst(count, 0);
+    }
+
+    /** The offset up to which tiered storage has the log's records; 0 if it has none of them. */
+    static long storedEnd(LogView view) {
+        return view.tiered()
+                .filter(tiered -> tiered.range().hasRecords() && tiered.agrees())
+                .map(tiered -> tiered.range().end())
+                .orElse(0L);
     }
 
     /** A recovery from before the log was tiered has left segments without snapshots. A full disk needs the trim more. */

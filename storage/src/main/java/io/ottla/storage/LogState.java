@@ -96,6 +96,13 @@ final class LogState {
         epochs = epochs.truncateFromStart(logStart());
     }
 
+    /** Gives up the offsets before the first segment, whose files are lost. */
+    void startAtFirstSegment() {
+        highWatermark = Math.max(highWatermark, segments.firstOffset());
+        advanceStart(segments.firstOffset());
+        publish();
+    }
+
     /** The first offset that may be read, from the disk or from tiered storage. */
     long logStart() {
         return LogView.logStart(startOffset, tier);

@@ -30,6 +30,21 @@ public final class LogTiering {
         }
     }
 
+    /** Trims the log past the holes whose records the store has, so that they are read from there (safety rule R11). */
+    public List<Deletion> trimStoredHoles() {
+        long stored = LogRetention.storedEnd(log.view());
+        long end = log.view().holes().stream()
+                .mapToLong(Hole::to)
+                .filter(to -> to <= stored)
+                .max()
+                .orElse(0);
+        List<Deletion> deletions = trim(end);
+        if (end == log.segments.firstOffset()) {
+            log.startAtFirstSegment();
+        }
+        return deletions;
+    }
+
     /** Seals the active segment if it has records and begins at this offset, so that it can be copied or trimmed. */
     public void roll(long baseOffset, long nowMs) {
         Segment active = log.segments.active();

@@ -40,15 +40,13 @@ final class SealedSegments {
      * Finds the holes of a log that was just loaded.
      *
      * @param checkpointedStart records below it were deleted on purpose
-     * @param tiered whether the store has the oldest records, so that their segments are not missed
      * @param cut the offsets of the sealed segments that recovery has cut
      */
-    void check(SegmentList segments, ProducerReplay replay, long checkpointedStart, boolean tiered, Set<Long> cut)
-            throws IOException {
+    void check(SegmentList segments, ProducerReplay replay, long checkpointedStart, Set<Long> cut) throws IOException {
         Optional<Content> known = file.read();
         List<Hole> found = new ArrayList<>();
         known.map(content -> Math.max(content.start(), checkpointedStart))
-                .filter(start -> start < segments.firstOffset() && !tiered)
+                .filter(start -> start < segments.firstOffset())
                 .ifPresent(start -> found.add(new Hole(start, segments.firstOffset(), start)));
         known.ifPresent(content -> gaps.addAll(content.gaps()));
         Set<Whole> whole = known.map(Content::whole).orElse(Set.of());

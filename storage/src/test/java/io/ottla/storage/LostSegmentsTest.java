@@ -199,11 +199,10 @@ class LostSegmentsTest extends LogFixture {
 
     @ParameterizedTest
     @CsvSource({"0, 0", "10, 10", "15, 15", "34, 34", "35, 40", "39, 40"})
-    void onlyACutBelowTheWatermarkKeepsItsRecordsAside(long offset, long keptFrom) throws IOException {
+    void onlyACutOfCommittedRecordsKeepsThemAside(long offset, long keptFrom) throws IOException {
         append(40);
-        log.updateHighWatermark(35);
 
-        log.cuts().truncateTo(offset, NOW);
+        log.cuts().truncateTo(offset, 35, NOW);
 
         assertThat(Fixture.read(log.view(), 0)).hasSize((int) offset);
         assertThat(kept()).containsExactlyElementsOf(offsets(keptFrom, 40));
@@ -216,7 +215,7 @@ class LostSegmentsTest extends LogFixture {
     void aRestartKeepsTheRecordsUnlessRetentionHasOvertakenThem(long offset, long keptFrom) throws IOException {
         fill();
 
-        log.cuts().restartAt(offset, NOW);
+        log.cuts().restartAt(offset, 40, NOW);
 
         assertThat(log.view().logEndOffset()).isEqualTo(offset);
         assertThat(kept()).containsExactlyElementsOf(offsets(keptFrom, 40));

@@ -22,6 +22,8 @@ import java.util.zip.CRC32C;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A log of four segments with ten offsets each. Leader epoch 1 wrote the first two, and epoch 3 the others. */
 class TieredLogTest extends LogFixture {
@@ -84,6 +86,25 @@ class TieredLogTest extends LogFixture {
 
     private static boolean isDuplicate(PartitionLog log, int offset) {
         return ((AppendResult.Appended) log.appendAsLeader(numbered(offset), AppendContext.client(3, NOW))).duplicate();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 10})
+    void aLostSegmentIsAHoleUntilTheStoreHasIt(long lost) throws IOException {
+        directory.close();
+        disk.delete(file(lost, SegmentFiles.LOG));
+        reopen();
+
+        log.tiering().attach(stored(0, lost + 5));
+        log.tiering().trimStoredHoles().forEach(Deletion::run);
+        assertThat(log.view().holes()).containsExactly(new Hole(lost, lost + 10, lost));
+        assertThat(log.view().localStartOffset()).isZero();
+
+        log.tiering().attach(stored(0, 20));
+        log.tiering().trimStoredHoles().forEach(Deletion::run);
+        assertThat(log.view().holes()).isEmpty();
+        assertThat(log.view().read(lost, 1_000, 40, true)).isSameAs(FROM_STORE);
+        assertThat(log.view().localStartOffset()).isEqualTo(lost + 10);
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param pinned whether an operator placed it, so that the balancer leaves it alone (safety rule B4)
  * @param departed the replicas that have left the ISR, the last to leave first (safety rule M13). Replay derives it, so an image of an
  *     older version lacks it
+ * @param uncleanEpoch the last leader epoch whose leader came from outside the ISR and the ELR; 0 for none. Replay derives it too
  */
 public record PartitionImage(
         int partition,
@@ -44,7 +45,8 @@ public record PartitionImage(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int copies,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Mover> mover,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pinned,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> departed) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> departed,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int uncleanEpoch) {
     /** The leader of a partition that has none. */
     public static final int NO_LEADER = -1;
 
@@ -86,7 +88,8 @@ public record PartitionImage(
                 0,
                 Optional.empty(),
                 false,
-                List.of());
+                List.of(),
+                0);
     }
 
     /** A partition as it is born: all replicas in sync, the first one leading in epoch 0. */
@@ -151,7 +154,13 @@ public record PartitionImage(
                         ? Optional.empty()
                         : change.mover().or(() -> mover),
                 change.pinned().orElse(pinned),
-                departedAfter(change));
+                departedAfter(change),
+                electsUncleanly(change) ? leaderEpoch + 1 : uncleanEpoch);
+    }
+
+    private boolean electsUncleanly(PartitionChange change) {
+        int next = change.leader();
+        return next != NO_LEADER && !isr.contains(next) && !elr.contains(next);
     }
 
     private List<Integer> departedAfter(PartitionChange change) {
@@ -179,6 +188,7 @@ public record PartitionImage(
                 copies,
                 mover,
                 pinned,
-                departed);
+                departed,
+                uncleanEpoch);
     }
 }

@@ -6,6 +6,8 @@ import io.ottla.actors.marker.MarkerBatch;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.Adoption;
+import io.ottla.actors.partition.state.FollowerLogView;
+import io.ottla.actors.partition.state.FollowerState;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.TierAlignment;
@@ -128,15 +130,24 @@ final class ReplicaLog implements MirrorLog {
 
     @Override
     public void truncateTo(long offset) {
-        log.cuts().truncateTo(offset, replica.nowMs());
+        log.cuts().truncateTo(offset, committedTo(), replica.nowMs());
         cutCopy();
     }
 
     @Override
     public void restartAt(long offset) {
-        log.cuts().restartAt(offset, replica.nowMs());
+        log.cuts().restartAt(offset, committedTo(), replica.nowMs());
         adoption = Adoption.NONE;
         cutCopy();
+    }
+
+    /** Up to where the log may have committed records, which no cut destroys (safety rule R12). */
+    private long committedTo() {
+        FollowerLogView own = new FollowerLogView(log.view());
+        return replica.wanted().role().orElse(null) instanceof Partition.Follow follow
+                ? FollowerState.committedTo(
+                        own, log.view().highWatermark(), follow.partition().uncleanEpoch())
+                : log.view().highWatermark();
     }
 
     /** Deletes the log, of which the leader has all and more, to copy it from this offset on. */
@@ -252,6 +263,9 @@ final class ReplicaLog implements MirrorLog {
                 : null;
         log.tiering()
                 .attach(records == null ? null : new TieredRange(tier.start(), tier.end(), tier.lastEpoch(), records));
+        if (!log.view().holes().isEmpty() && !adoption.holdsRecords()) {
+            discard(log.tiering().trimStoredHoles());
+        }
     }
 
     Need needToLead(Partition.Lead lead) {
@@ -279,7 +293,7 @@ final class ReplicaLog implements MirrorLog {
     void rebuild(Handover handover, boolean leads) {
         LogView view = log.view();
         long lostFrom = Math.min(adoption.lostFrom(), TierAlignment.firstUnstored(view, tier(), handover));
-        boolean keeps = leads || lostFrom < view.highWatermark();
+        boolean keeps = leads || lostFrom < committedTo();
         log.tiering().rebuild(handover, keeps ? lostFrom : Adoption.NOTHING_LOST, replica.nowMs());
         adoption = Adoption.NONE;
         ReplicaMove under = move;

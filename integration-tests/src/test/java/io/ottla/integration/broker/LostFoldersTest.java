@@ -2,6 +2,7 @@ package io.ottla.integration.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.ottla.server.JoinOptions;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
@@ -71,6 +73,37 @@ class LostFoldersTest {
             nodes.start(3);
 
             nodes.awaitWhole(3, 100);
+        }
+    }
+
+    /** Safety rule R12. The crash sets the watermark back to a checkpoint from before the records. */
+    @Test
+    void aCrashedLeaderKeepsAsideWhatAnUncleanElectionCuts() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 3)) {
+            nodes.start(1, 2, 3);
+            nodes.awaitVoters(1, 2, 3);
+            nodes.fill(1, 3, 2);
+            nodes.awaitWhole(2, 100);
+            nodes.stop(2);
+            nodes.write();
+            nodes.kill(3);
+            Files.deleteIfExists(folder(nodes, 3).resolveSibling(".kafka_cleanshutdown"));
+            Files.deleteIfExists(folder(nodes, 3).resolveSibling("replication-offset-checkpoint"));
+            nodes.start(2);
+            await().atMost(OperatedNodes.PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> nodes.partition().leader() == null);
+            electUncleanly(nodes);
+
+            nodes.start(3);
+
+            nodes.awaitWhole(2, 100);
+            try (Stream<Path> files = Files.walk(nodes.data(3))) {
+                assertThat(files.filter(file -> file.getParent().toString().endsWith("-stray")))
+                        .singleElement()
+                        .matches(kept -> kept.endsWith("00000000000000000100.log")
+                                && kept.toFile().length() > 100 * 1024);
+            }
         }
     }
 

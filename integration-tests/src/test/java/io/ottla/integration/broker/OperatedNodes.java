@@ -146,6 +146,11 @@ final class OperatedNodes implements AutoCloseable {
                     .configs(Map.of("min.insync.replicas", String.valueOf(minInSync)));
             admin.createTopics(List.of(topic)).all().get();
         }
+        write();
+    }
+
+    /** Writes 100 records of 1 KiB to {@link #TOPIC}. */
+    void write() throws Exception {
         Map<String, Object> config = Map.of("bootstrap.servers", bootstrap());
         try (var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
             List<Future<RecordMetadata>> sent = IntStream.range(0, 100)

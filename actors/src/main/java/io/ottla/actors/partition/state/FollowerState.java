@@ -66,6 +66,16 @@ public final class FollowerState {
         return log.endOffset() > leaderEnd ? cut(log, leaderEnd) : new Remedy.Nothing();
     }
 
+    /**
+     * Up to where a follower's records may be committed (safety rule R12). A clean election keeps all committed records, so what its leader
+     * lacks was not. After an unclean one the watermark does not tell: a follower's lags, and a crash sets it back to the last checkpoint.
+     *
+     * @param uncleanEpoch the last leader epoch whose leader was not known to be complete
+     */
+    public static long committedTo(OwnLog log, long highWatermark, int uncleanEpoch) {
+        return log.lastEpoch() < uncleanEpoch ? log.endOffset() : highWatermark;
+    }
+
     private static Remedy cut(OwnLog log, long offset) {
         if (offset < log.startOffset()) {
             return new Remedy.RestartAt(offset);
