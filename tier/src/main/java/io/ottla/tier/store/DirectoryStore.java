@@ -46,9 +46,13 @@ public final class DirectoryStore implements ObjectStore {
         Path file = file(key);
         Path temporary = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".tmp");
         Path folder = Objects.requireNonNull(file.getParent());
+        Path top = root.resolve(root.relativize(file).getName(0));
+        if (!folder.equals(top) && restricted.contains(top) && !Files.isDirectory(top)) {
+            // Creating it again would write to the disk below a lost mount. Only the mark of a new store may.
+            throw new StoreException(StoreException.Kind.UNAVAILABLE, top + " is gone; is its volume mounted?");
+        }
         ofStore("create", folder, () -> {
             createFolders(folder);
-            Path top = root.resolve(root.relativize(file).getName(0));
             if (!top.equals(file) && restricted.add(top)) {
                 access.restrict(top);
             }
@@ -171,6 +175,7 @@ public final class DirectoryStore implements ObjectStore {
                 && !folder.equals(root)
                 && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
                 && folder.toFile().delete()) {
+            restricted.remove(folder);
             folder = folder.getParent();
         }
     }

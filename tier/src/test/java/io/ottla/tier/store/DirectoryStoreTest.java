@@ -29,6 +29,16 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    void aClustersFolderThatIsGoneIsNotCreatedAgain() throws IOException {
+        ObjectStore store = store();
+        store.put("a/b/c", Content.of(new byte[1]));
+        Files.move(dir.resolve("store/a"), dir.resolve("unmounted"));
+
+        assertFails(StoreException.Kind.UNAVAILABLE, () -> store.put("a/b/d", Content.of(new byte[1])), "is gone");
+        assertThat(dir.resolve("store")).isEmptyDirectory();
+    }
+
+    @Test
     void aDeletionKeepsALinkToAFolder() throws IOException {
         Files.createSymbolicLink(
                 Files.createDirectory(dir.resolve("store")).resolve("a"), Files.createDirectory(dir.resolve("moved")));
