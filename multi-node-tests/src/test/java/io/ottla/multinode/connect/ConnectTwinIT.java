@@ -7,7 +7,6 @@ import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.Peers;
-import io.ottla.multinode.platform.ConnectWorker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Peers;
-import io.ottla.multinode.platform.ApacheKafka;
+import io.ottla.multinode.kafka.ApacheKafka;
 import java.io.IOException;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;

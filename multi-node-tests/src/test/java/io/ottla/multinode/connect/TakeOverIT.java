@@ -7,7 +7,6 @@ import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Peers;
-import io.ottla.multinode.platform.ConnectWorker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;

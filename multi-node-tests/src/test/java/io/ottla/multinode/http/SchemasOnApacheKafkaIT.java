@@ -8,7 +8,7 @@ import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Peers;
 import io.ottla.multinode.http.HttpCalls.Answer;
-import io.ottla.multinode.platform.ApacheKafka;
+import io.ottla.multinode.kafka.ApacheKafka;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -10,7 +10,7 @@ import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Peers;
 import io.ottla.multinode.http.HttpCalls.Answer;
-import io.ottla.multinode.platform.ApacheKafka;
+import io.ottla.multinode.kafka.ApacheKafka;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.Peers;
-import io.ottla.multinode.platform.ApacheKafka;
+import io.ottla.multinode.kafka.ApacheKafka;
 import io.ottla.multinode.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;

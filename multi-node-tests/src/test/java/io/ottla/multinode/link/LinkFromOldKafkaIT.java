@@ -6,7 +6,7 @@ import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Peers;
-import io.ottla.multinode.platform.OldKafka;
+import io.ottla.multinode.kafka.OldKafka;
 import io.ottla.multinode.workload.Workload;
 import java.time.Duration;
 import java.util.List;

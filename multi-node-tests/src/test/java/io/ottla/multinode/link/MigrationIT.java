@@ -3,12 +3,12 @@ package io.ottla.multinode.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.multinode.connect.ConnectWorker;
 import io.ottla.multinode.connect.Plugins;
 import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.Peers;
-import io.ottla.multinode.platform.ApacheKafka;
-import io.ottla.multinode.platform.ConnectWorker;
+import io.ottla.multinode.kafka.ApacheKafka;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.kafka;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The file of settings that Kafka's programs are started with. */
-final class PropertiesFile {
+public final class PropertiesFile {
     private PropertiesFile() {}
 
     /** Writes it, a line a setting. */
-    static void write(Path file, Map<String, String> settings) {
+    public static void write(Path file, Map<String, String> settings) {
         try {
             Files.writeString(
                     file,

@@ -1,9 +1,11 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.Peers;
+import io.ottla.multinode.kafka.ApacheKafka;
+import io.ottla.multinode.kafka.OldKafka;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;

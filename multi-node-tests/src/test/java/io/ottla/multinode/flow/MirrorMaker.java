@@ -1,8 +1,9 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.flow;
 
 import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.PeerProcess;
 import io.ottla.multinode.harness.Peers;
+import io.ottla.multinode.kafka.PropertiesFile;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.flow;
 
+import io.ottla.multinode.flow.FlowTwin.Act;
+import io.ottla.multinode.flow.FlowTwin.Naming;
 import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.Peers;
-import io.ottla.multinode.platform.FlowTwin.Act;
-import io.ottla.multinode.platform.FlowTwin.Naming;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

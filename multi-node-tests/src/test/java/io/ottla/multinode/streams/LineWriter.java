@@ -1,4 +1,4 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.streams;
 
 import io.ottla.multinode.harness.JavaClients;
 import java.util.ArrayList;

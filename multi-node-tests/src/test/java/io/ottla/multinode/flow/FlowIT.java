@@ -1,4 +1,4 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,7 @@ import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.PeerProcess;
 import io.ottla.multinode.harness.Peers;
+import io.ottla.multinode.kafka.ApacheKafka;
 import io.ottla.multinode.workload.CommittedReader;
 import java.io.IOException;
 import java.net.URI;

@@ -1,9 +1,8 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.multinode.connect.ConnectClient;
 import io.ottla.multinode.harness.ClusterExtension;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.JavaClients;

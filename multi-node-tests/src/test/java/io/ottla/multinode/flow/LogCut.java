@@ -1,4 +1,4 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.flow;
 
 import io.ottla.multinode.harness.OttlaProcess;
 import java.io.IOException;

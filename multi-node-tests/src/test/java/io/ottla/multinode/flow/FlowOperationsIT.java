@@ -1,6 +1,6 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.flow;
 
-import static io.ottla.multinode.platform.ClusterPair.TOPIC;
+import static io.ottla.multinode.flow.ClusterPair.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.Build;

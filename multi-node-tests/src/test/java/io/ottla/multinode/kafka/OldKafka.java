@@ -1,4 +1,4 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.kafka;
 
 import static java.util.Map.entry;
 

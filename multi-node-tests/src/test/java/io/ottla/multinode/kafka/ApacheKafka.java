@@ -1,4 +1,4 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.kafka;
 
 import static java.util.Map.entry;
 
@@ -39,7 +39,7 @@ public final class ApacheKafka {
 
     /** A running node, which is also every coordinator. */
     public record Node(String bootstrap, PeerProcess process, Path data) {
-        void killAndRestart() {
+        public void killAndRestart() {
             process.kill9();
             restart();
         }
@@ -51,7 +51,7 @@ public final class ApacheKafka {
         }
     }
 
-    static Node startNode(Peers peers, String name) {
+    public static Node startNode(Peers peers, String name) {
         return startNode(peers, USUAL, name, unchanged -> unchanged);
     }
 

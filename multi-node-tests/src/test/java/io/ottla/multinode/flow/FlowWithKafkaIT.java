@@ -1,6 +1,6 @@
-package io.ottla.multinode.platform;
+package io.ottla.multinode.flow;
 
-import static io.ottla.multinode.platform.ClusterPair.TOPIC;
+import static io.ottla.multinode.flow.ClusterPair.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.JavaClients;
@@ -8,6 +8,8 @@ import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.PeerProcess;
 import io.ottla.multinode.harness.Peers;
+import io.ottla.multinode.kafka.ApacheKafka;
+import io.ottla.multinode.kafka.OldKafka;
 import io.ottla.multinode.workload.Workload;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,0 +1,5 @@
+/** Brokers of Apache Kafka, as sources, targets and twins. */
+@NullMarked
+package io.ottla.multinode.kafka;
+
+import org.jspecify.annotations.NullMarked;
