@@ -4,12 +4,16 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.protocol.Broker;
-import io.ottla.protocol.api.AdminHandlers;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiHandlers;
+import io.ottla.protocol.api.ClusterHandlers;
+import io.ottla.protocol.api.ConfigHandlers;
 import io.ottla.protocol.api.DataHandlers;
 import io.ottla.protocol.api.GroupHandlers;
+import io.ottla.protocol.api.SecurityHandlers;
 import io.ottla.protocol.api.ShareHandlers;
+import io.ottla.protocol.api.StreamsHandlers;
+import io.ottla.protocol.api.TopicHandlers;
 import io.ottla.protocol.api.TransactionHandlers;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.KafkaPort;
@@ -71,8 +75,12 @@ final class KafkaPorts {
     private static ApiHandlers handlers(Broker broker, PortSecurity security, RequestMetrics metrics) {
         List<ApiHandler<?, ?>> all = new ArrayList<>();
         all.addAll(DataHandlers.create(broker, metrics.traffic()));
-        all.addAll(AdminHandlers.create(broker, LogbackLevels.ofProcess(), security::of));
+        all.addAll(TopicHandlers.create(broker));
+        all.addAll(ClusterHandlers.create(broker));
+        all.addAll(SecurityHandlers.create(broker));
+        all.addAll(ConfigHandlers.create(broker, LogbackLevels.ofProcess(), security::of));
         all.addAll(GroupHandlers.create(broker));
+        all.addAll(StreamsHandlers.create(broker));
         all.addAll(ShareHandlers.create(broker, metrics.traffic()));
         all.addAll(TransactionHandlers.create(broker));
         return ApiHandlers.advertised(

@@ -3,7 +3,7 @@ package io.ottla.protocol.api;
 import io.ottla.protocol.Broker;
 import java.util.List;
 
-/** The handlers of the APIs of groups: the classic, consumer and streams protocols, committed offsets and what administrators need. */
+/** The handlers of the APIs of groups: the classic and consumer protocols, committed offsets and what administrators need. */
 public final class GroupHandlers {
     private GroupHandlers() {}
 
@@ -22,9 +22,6 @@ public final class GroupHandlers {
                 new DescribeGroupsHandler(broker),
                 new DeleteGroupsHandler(broker),
                 new ConsumerGroupHeartbeatHandler(broker),
-                new ConsumerGroupDescribeHandler(broker),
-                new StreamsGroupHeartbeatHandler(broker),
-                new StreamsGroupDescribeHandler(broker),
-                new StreamsTopologyDescriptionHandler(broker));
+                new ConsumerGroupDescribeHandler(broker));
     }
 }

@@ -64,6 +64,7 @@ class AuthorizationTableTest {
         List<ApiHandler<?, ?>> all = new ArrayList<>(DataHandlers.create(broker));
         all.addAll(AdminHandlers.create(broker));
         all.addAll(GroupHandlers.create(broker));
+        all.addAll(StreamsHandlers.create(broker));
         all.addAll(ShareHandlers.create(broker, new TrafficMetrics()));
         all.addAll(TransactionHandlers.create(broker));
         port = KafkaPort.start(

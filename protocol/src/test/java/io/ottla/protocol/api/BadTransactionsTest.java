@@ -88,7 +88,7 @@ class BadTransactionsTest {
 
     private Errors start(String id, int timeoutMs) {
         return Errors.forCode(node.ask(
-                        new InitProducerIdHandler(node.broker()),
+                        Handlers.initProducerId(node.broker()),
                         5,
                         new InitProducerIdRequestData().setTransactionalId(id).setTransactionTimeoutMs(timeoutMs))
                 .errorCode());

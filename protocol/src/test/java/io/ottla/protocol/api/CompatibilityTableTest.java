@@ -51,6 +51,7 @@ class CompatibilityTableTest {
         all.addAll(DataHandlers.create(broker));
         all.addAll(AdminHandlers.create(broker));
         all.addAll(GroupHandlers.create(broker));
+        all.addAll(StreamsHandlers.create(broker));
         all.addAll(ShareHandlers.create(broker, new TrafficMetrics()));
         all.addAll(TransactionHandlers.create(broker));
         return ApiHandlers.advertised(broker, all);

@@ -49,7 +49,7 @@ class CoordinatorGoldenTest {
     @MethodSource("everyVersion")
     void matchesGoldenResponse(ApiKeys api, int version) {
         node.ask(
-                new InitProducerIdHandler(node.broker()),
+                Handlers.initProducerId(node.broker()),
                 5,
                 new InitProducerIdRequestData()
                         .setTransactionalId(CoordinatorGoldenRequests.TRANSACTIONAL_ID)
@@ -69,7 +69,10 @@ class CoordinatorGoldenTest {
     }
 
     private static ApiHandler<?, ?> handler(Broker broker, ApiKeys api) {
-        return Stream.of(GroupHandlers.create(broker), TransactionHandlers.create(broker))
+        return Stream.of(
+                        GroupHandlers.create(broker),
+                        StreamsHandlers.create(broker),
+                        TransactionHandlers.create(broker))
                 .flatMap(List::stream)
                 .filter(one -> one.versions().api() == api)
                 .findFirst()

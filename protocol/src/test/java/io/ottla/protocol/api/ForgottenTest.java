@@ -88,7 +88,7 @@ class ForgottenTest {
     }
 
     private List<TransactionState> transactions() {
-        return node.ask(new ListTransactionsHandler(node.broker()), 2, new ListTransactionsRequestData())
+        return node.ask(Handlers.listTransactions(node.broker()), 2, new ListTransactionsRequestData())
                 .transactionStates();
     }
 

@@ -127,7 +127,7 @@ class LinkRequestsTest {
                         .setPartitions(List.of(new OffsetCommitRequestPartition()))));
         CompletableFuture<OffsetCommitResponseData> reply = new CompletableFuture<>();
 
-        new OffsetCommitHandler(node.broker()).handle(link, commit, reply::complete);
+        Handlers.offsetCommit(node.broker()).handle(link, commit, reply::complete);
 
         assertThat(reply.isDone()).as("refused before the coordinator is asked").isTrue();
         assertThat(reply.join().topics().get(0).partitions().get(0).errorCode())

@@ -34,7 +34,7 @@ class ReservedForNodesTest {
         var request =
                 new DeleteTopicsRequestData().setTopicNames(List.of("_ottla_a")).setTimeoutMs(60_000);
 
-        var response = node.ask(new DeleteTopicsHandler(node.broker()), 5, request);
+        var response = node.ask(Handlers.deleteTopics(node.broker()), 5, request);
 
         assertThat(response.responses().find("_ottla_a").errorCode())
                 .isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED.code());

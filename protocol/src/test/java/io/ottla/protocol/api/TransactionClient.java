@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.actors.partition.PartitionHandle;
-import io.ottla.protocol.metrics.TrafficMetrics;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.TopicPartition;
@@ -55,7 +54,7 @@ final class TransactionClient {
 
     InitProducerIdResponseData initAs(String id, int version) {
         InitProducerIdResponseData response = node.ask(
-                new InitProducerIdHandler(node.broker()),
+                Handlers.initProducerId(node.broker()),
                 version,
                 new InitProducerIdRequestData().setTransactionalId(id).setTransactionTimeoutMs(10_000));
         assertThat(response.errorCode()).isZero();
@@ -81,7 +80,7 @@ final class TransactionClient {
     }
 
     private ProduceResponseData ask(int version, ProduceRequestData request) {
-        return node.ask(new ProduceHandler(node.broker(), new TrafficMetrics()), version, request);
+        return node.ask(Handlers.produce(node.broker()), version, request);
     }
 
     Errors addPartitions(int version, InitProducerIdResponseData producer) {
@@ -167,7 +166,7 @@ final class TransactionClient {
                         .setGroupId(GROUP)
                         .setTopics(List.of(
                                 new OffsetFetchRequestTopics().setName("orders").setPartitionIndexes(List.of(0))))));
-        OffsetFetchResponseData response = node.ask(new OffsetFetchHandler(node.broker()), 9, request);
+        OffsetFetchResponseData response = node.ask(Handlers.offsetFetch(node.broker()), 9, request);
         return response.groups().get(0).topics().get(0).partitions().get(0);
     }
 

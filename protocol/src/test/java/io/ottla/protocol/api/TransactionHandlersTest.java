@@ -150,7 +150,7 @@ class TransactionHandlersTest {
                         .setGroupId(TransactionClient.GROUP)
                         .setTopics(null)));
 
-        assertThat(node.ask(new OffsetFetchHandler(node.broker()), 9, all).groups())
+        assertThat(node.ask(Handlers.offsetFetch(node.broker()), 9, all).groups())
                 .containsExactly(new OffsetFetchResponseGroup().setGroupId(TransactionClient.GROUP));
     }
 
