@@ -3,7 +3,7 @@ package io.ottla.server;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import io.ottla.protocol.api.LogLevels;
+import io.ottla.protocol.api.config.LogLevels;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.ottla.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.protocol.api.LogLevels;
+import io.ottla.protocol.api.config.LogLevels;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -10,11 +10,11 @@ import java.util.Set;
  * A caller's authorized operations on a resource, as the bit field of KIP-430: bit n stands for the ACL operation with
  * code n.
  */
-final class AuthorizedOperations {
+public final class AuthorizedOperations {
     private AuthorizedOperations() {}
 
     /** The operations that the caller may do, out of all that make sense for this kind of resource. */
-    static int of(Access access, Resource resource) {
+    public static int of(Access access, Resource resource) {
         int bits = 0;
         for (Operation operation : candidates(resource.type())) {
             if (access.permits(operation, resource)) {

@@ -18,17 +18,17 @@ import java.util.Optional;
  * @param image what it knows
  * @param access the caller's authorization checks
  */
-record ClusterView(Broker broker, MetadataImage image, Access access) {
+public record ClusterView(Broker broker, MetadataImage image, Access access) {
     /** The controller of a cluster that has none at the moment. */
     static final int NO_CONTROLLER = -1;
 
     /** The newest image. */
-    static ClusterView now(Broker broker, Access access) {
+    public static ClusterView now(Broker broker, Access access) {
         return new ClusterView(broker, broker.metadata().image(), access);
     }
 
     /** The live brokers on the caller's listener, by id; with {@code fenced} also the fenced ones. */
-    List<BrokerImage> brokers(boolean fenced) {
+    public List<BrokerImage> brokers(boolean fenced) {
         return image.brokers().values().stream()
                 .filter(one -> fenced || !one.fenced())
                 .filter(access.caller()::canReach)
@@ -40,7 +40,7 @@ record ClusterView(Broker broker, MetadataImage image, Access access) {
      * The node that clients send changes to. Every broker hands them on, so while the controller moves this node names
      * itself; {@link #NO_CONTROLLER} if it does not serve either.
      */
-    int controllerId() {
+    public int controllerId() {
         return reachableBroker(image.controllerId())
                 .or(() -> reachableBroker(broker.nodeId()))
                 .map(BrokerImage::id)
@@ -48,49 +48,49 @@ record ClusterView(Broker broker, MetadataImage image, Access access) {
     }
 
     /** The broker, if it is live and has an address for the caller. */
-    Optional<BrokerImage> reachableBroker(int id) {
+    public Optional<BrokerImage> reachableBroker(int id) {
         return image.liveBroker(id).filter(access.caller()::canReach);
     }
 
     /** The address of a broker on the listener that the caller came by. */
-    NodeAddress address(BrokerImage of) {
+    public NodeAddress address(BrokerImage of) {
         return of.address(access.caller().listener());
     }
 
     /** What the caller may do with the cluster (KIP-430); nothing when it may not even describe it. */
-    int clusterOperations() {
+    public int clusterOperations() {
         return access.permits(Operation.DESCRIBE, Resource.CLUSTER)
                 ? AuthorizedOperations.of(access, Resource.CLUSTER)
                 : 0;
     }
 
     /** What the caller may do with a topic (KIP-430). */
-    int topicOperations(String topic) {
+    public int topicOperations(String topic) {
         return AuthorizedOperations.of(access, Resource.topic(topic));
     }
 
     /** The rules for topics. */
-    TopicPolicy policy() {
+    public TopicPolicy policy() {
         return new TopicPolicy(image, broker.settings().get());
     }
 
     /** Whether the caller may know of a topic. */
-    boolean showsTopic(String topic) {
+    public boolean showsTopic(String topic) {
         return allows(Operation.DESCRIBE, Resource.topic(topic));
     }
 
     /** Like {@link #showsTopic} for a topic that the caller has not named: hiding it is not logged as a denial. */
-    boolean listsTopic(String topic) {
+    public boolean listsTopic(String topic) {
         return access.permits(Operation.DESCRIBE, Resource.topic(topic));
     }
 
     /** Whether the caller may do this. */
-    boolean allows(Operation operation, Resource resource) {
+    public boolean allows(Operation operation, Resource resource) {
         return access.allows(operation, resource);
     }
 
     /** Whether the caller may create or delete a topic. The right on the cluster does not cover the nodes' own topics. */
-    boolean allowsOnClusterOrTopic(Operation operation, String name) {
+    public boolean allowsOnClusterOrTopic(Operation operation, String name) {
         return access.allowsOnClusterOrTopic(operation, Resource.topic(name));
     }
 }

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers a request when a stage completes, whichever way it does: a request is never left without its reply. */
-final class LaterReply {
+public final class LaterReply {
     private static final Logger LOG = LoggerFactory.getLogger(LaterReply.class);
 
     private LaterReply() {}
@@ -23,7 +23,7 @@ final class LaterReply {
      * @param failed makes the response of the error that a failed stage, or a failure to make the response, stands for:
      *     REQUEST_TIMED_OUT when no controller answered (the change may have happened or not), else UNKNOWN_SERVER_ERROR
      */
-    static <T, S> void send(
+    public static <T, S> void send(
             ApiKeys api,
             CompletionStage<T> stage,
             Function<T, S> answered,
@@ -35,7 +35,7 @@ final class LaterReply {
     }
 
     /** The error code for what a stage failed with; what is not a timeout is logged. */
-    static Errors errorOf(ApiKeys api, Throwable failure) {
+    public static Errors errorOf(ApiKeys api, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof TimeoutException) {

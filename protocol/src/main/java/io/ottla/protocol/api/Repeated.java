@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Requests that change things must name each thing once; one that is named twice is refused, and nothing happens to it. */
-final class Repeated {
+public final class Repeated {
     /** What a topic is told that is named twice. */
-    static final String TOPIC = "Duplicate topic name.";
+    public static final String TOPIC = "Duplicate topic name.";
 
     private Repeated() {}
 
     /** The keys that occur more than once. */
-    static <T, K> Set<K> names(Collection<T> elements, Function<T, K> key) {
+    public static <T, K> Set<K> names(Collection<T> elements, Function<T, K> key) {
         Set<K> seen = new HashSet<>();
         Set<K> repeated = new LinkedHashSet<>();
         for (T element : elements) {
@@ -28,7 +28,7 @@ final class Repeated {
     }
 
     /** The elements whose key occurs once. */
-    static <T, K> List<T> without(Collection<T> elements, Function<T, K> key) {
+    public static <T, K> List<T> without(Collection<T> elements, Function<T, K> key) {
         Set<K> repeated = names(elements, key);
         return elements.stream()
                 .filter(element -> !repeated.contains(key.apply(element)))

@@ -4,11 +4,11 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Properties of a topic that follow from its name alone. */
-final class TopicNames {
+public final class TopicNames {
     private TopicNames() {}
 
     /** Why there is no topic of this name: it is not allowed, or there just is none. */
-    static Errors absence(String name) {
+    public static Errors absence(String name) {
         return Topic.isValid(name) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION;
     }
 }

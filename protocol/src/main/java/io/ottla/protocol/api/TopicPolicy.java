@@ -20,7 +20,7 @@ import org.apache.kafka.common.internals.Topic;
  * Holds requests against the {@link TopicRules}. Each check returns the message of a POLICY_VIOLATION. What is invalid anyway
  * passes, so that the controller refuses it with the code that clients know.
  */
-record TopicPolicy(MetadataImage image, BrokerSettings settings) {
+public record TopicPolicy(MetadataImage image, BrokerSettings settings) {
     /** The topics of coordinators, the registry, the REST proxy, links, Connect and flows. */
     private static final Pattern OF_PLATFORM = Pattern.compile(String.join(
             "|",
@@ -35,7 +35,7 @@ record TopicPolicy(MetadataImage image, BrokerSettings settings) {
     /** The end of the name of the topic in which a link saves the records that it cuts off another. */
     private static final String ARCHIVE = ".cut";
 
-    Optional<String> ofCreation(NewTopic topic) {
+    public Optional<String> ofCreation(NewTopic topic) {
         boolean placed = !topic.assignments().isEmpty();
         int partitions = placed ? topic.assignments().size() : orDefault(topic.partitions(), "num.partitions");
         int replicas = placed
@@ -47,7 +47,7 @@ record TopicPolicy(MetadataImage image, BrokerSettings settings) {
     }
 
     /** A topic that this broker does not know yet may exist all the same, so it counts as having no partitions. */
-    Optional<String> ofGrowth(MorePartitions wanted) {
+    public Optional<String> ofGrowth(MorePartitions wanted) {
         int present = image.topics()
                 .topic(wanted.topic())
                 .map(topic -> topic.partitions().size())
@@ -58,7 +58,7 @@ record TopicPolicy(MetadataImage image, BrokerSettings settings) {
     }
 
     /** A cancellation always passes. */
-    Optional<String> ofReassignment(Reassignment wanted) {
+    public Optional<String> ofReassignment(Reassignment wanted) {
         int replicas = wanted.target().map(List::size).orElse(0);
         return image.topics()
                 .topic(wanted.partition().topic())
@@ -68,7 +68,7 @@ record TopicPolicy(MetadataImage image, BrokerSettings settings) {
     }
 
     /** An empty value removes an override. */
-    Optional<String> ofSettings(String topic, Map<String, Optional<String>> changes) {
+    public Optional<String> ofSettings(String topic, Map<String, Optional<String>> changes) {
         Map<String, String> before = image.config(ConfigResource.topic(topic));
         Map<String, String> after = new HashMap<>(before);
         changes.forEach(

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
  * The error messages of responses: the specific message if there is one, else Kafka's default for the code; null for no
  * error.
  */
-final class Words {
+public final class Words {
     private Words() {}
 
     /** The message that goes with this code; {@code said} may be empty. */
-    static @Nullable String of(Errors error, String said) {
+    public static @Nullable String of(Errors error, String said) {
         if (error == Errors.NONE) {
             return null;
         }

@@ -6,12 +6,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Reports to a connection that its client asked this node for a partition that another node leads. */
-final class WrongLeader {
+public final class WrongLeader {
 
     private WrongLeader() {}
 
     /** Reports the partition, if the error and the metadata both say that another node leads it. */
-    static void report(Broker broker, RequestContext context, short error, String topic, int partition) {
+    public static void report(Broker broker, RequestContext context, short error, String topic, int partition) {
         if (error != Errors.NOT_LEADER_OR_FOLLOWER.code()) {
             return;
         }

@@ -1,4 +1,4 @@
-/** One handler for each Kafka API, and what they have in common. */
+/** What the handlers of Kafka's APIs have in common. The handlers are in the packages below, one for each API. */
 @NullMarked
 package io.ottla.protocol.api;
 

@@ -1,6 +1,11 @@
 package io.ottla.protocol.api;
 
 import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.cluster.ClusterHandlers;
+import io.ottla.protocol.api.config.ConfigHandlers;
+import io.ottla.protocol.api.config.LogLevels;
+import io.ottla.protocol.api.security.SecurityHandlers;
+import io.ottla.protocol.api.topic.TopicHandlers;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.protocol.api.records.DataHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,6 +3,11 @@ package io.ottla.protocol.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.group.GroupHandlers;
+import io.ottla.protocol.api.records.DataHandlers;
+import io.ottla.protocol.api.share.ShareHandlers;
+import io.ottla.protocol.api.streams.StreamsHandlers;
+import io.ottla.protocol.api.transaction.TransactionHandlers;
 import io.ottla.protocol.metrics.TrafficMetrics;
 import java.io.IOException;
 import java.nio.file.Files;

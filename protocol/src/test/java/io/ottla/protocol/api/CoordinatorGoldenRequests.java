@@ -22,14 +22,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** For each API of a coordinator a request that meets success and failure; what a version cannot say is left out. */
-final class CoordinatorGoldenRequests {
-    static final String TRANSACTIONAL_ID = "payments";
+public final class CoordinatorGoldenRequests {
+    public static final String TRANSACTIONAL_ID = "payments";
     private static final String GROUP = "group";
     private static final long PRODUCER_ID = 1000;
 
     private CoordinatorGoldenRequests() {}
 
-    static ApiMessage of(ApiKeys api, int version) {
+    public static ApiMessage of(ApiKeys api, int version) {
         return switch (api) {
             case CONSUMER_GROUP_HEARTBEAT -> heartbeat("newcomer");
             case CONSUMER_GROUP_DESCRIBE ->
@@ -56,7 +56,7 @@ final class CoordinatorGoldenRequests {
         };
     }
 
-    static ApiMessage heartbeat(String member) {
+    public static ApiMessage heartbeat(String member) {
         return new ConsumerGroupHeartbeatRequestData()
                 .setGroupId(GROUP)
                 .setMemberId(member)

@@ -6,6 +6,7 @@ import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.records.DataHandlers;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.KafkaPort;
 import io.ottla.protocol.net.KafkaPortSettings;
@@ -35,12 +36,12 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
  * A node whose Kafka port, partition actors and logs are real. It leads partitions 0 and 1 of "orders"; broker 2 leads
  * partition 2.
  */
-final class DataNode implements AutoCloseable {
-    static final String TOPIC = "orders";
-    static final Uuid TOPIC_ID = TestBroker.ORDERS_ID;
-    static final int LAST_BY_NAME = 12;
+public final class DataNode implements AutoCloseable {
+    public static final String TOPIC = "orders";
+    public static final Uuid TOPIC_ID = TestBroker.ORDERS_ID;
+    public static final int LAST_BY_NAME = 12;
 
-    final RequestMetrics metrics = new RequestMetrics();
+    public final RequestMetrics metrics = new RequestMetrics();
     private final TestBroker cluster = TestBroker.start().withOrders(List.of(1), List.of(1), List.of(2, 1));
     private final AtomicLong producerIds = new AtomicLong(1000);
     private final LogDirectory directory;
@@ -48,12 +49,12 @@ final class DataNode implements AutoCloseable {
 
     private final Executor diskReads;
 
-    DataNode(Path folder) {
+    public DataNode(Path folder) {
         this(folder, Runnable::run);
     }
 
     /** A node whose reads that may wait for the disk run here. */
-    DataNode(Path folder, Executor diskReads) {
+    public DataNode(Path folder, Executor diskReads) {
         this.diskReads = diskReads;
         directory = LogDirectory.open(Disk.real(), folder, LogDirectoryOptions.DEFAULT);
         for (int partition = 0; partition < 2; partition++) {
@@ -67,12 +68,12 @@ final class DataNode implements AutoCloseable {
                 metrics);
     }
 
-    WireClient connect() {
+    public WireClient connect() {
         return new WireClient(port.addresses().get(0));
     }
 
     /** Forbids one operation on one resource to everybody. */
-    void deny(Operation operation, Resource resource) {
+    public void deny(Operation operation, Resource resource) {
         cluster.denying(operation, resource);
     }
 
@@ -81,7 +82,7 @@ final class DataNode implements AutoCloseable {
     }
 
     /** Registers broker 2 with two listeners. The one that clients of this node use is not its first. */
-    void advertiseSecondListener(String host, int advertisedPort) {
+    public void advertiseSecondListener(String host, int advertisedPort) {
         NodeAddress first = new NodeAddress("internal", 9093);
         Endpoints endpoints =
                 new Endpoints(Map.of("INTERNAL", first, "PLAINTEXT", new NodeAddress(host, advertisedPort)), first);
@@ -100,7 +101,7 @@ final class DataNode implements AutoCloseable {
     }
 
     /** Writes so many records, each a batch of its own. */
-    void write(int partition, int records) {
+    public void write(int partition, int records) {
         try (WireClient client = connect()) {
             for (int i = 0; i < records; i++) {
                 ProduceResponseData response = client.ask(LAST_BY_NAME, produce(TOPIC, partition, batch("value")));
@@ -118,7 +119,7 @@ final class DataNode implements AutoCloseable {
     }
 
     /** A request that appends records to one partition, with acks=all. */
-    static ProduceRequestData produce(String topic, int partition, MemoryRecords records) {
+    public static ProduceRequestData produce(String topic, int partition, MemoryRecords records) {
         ProduceRequestData request =
                 new ProduceRequestData().setAcks((short) -1).setTimeoutMs(10_000);
         ProduceRequestData.TopicProduceData data = new ProduceRequestData.TopicProduceData().setName(topic);
@@ -131,7 +132,7 @@ final class DataNode implements AutoCloseable {
     }
 
     /** One batch with a record of each value, written now. */
-    static MemoryRecords batch(String... values) {
+    public static MemoryRecords batch(String... values) {
         return MemoryRecords.withRecords(
                 Compression.NONE,
                 IntStream.range(0, values.length)

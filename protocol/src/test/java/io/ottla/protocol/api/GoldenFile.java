@@ -21,14 +21,14 @@ import org.apache.kafka.common.protocol.MessageUtil;
  * What was asked and answered once, to read and in hex, one file for each API and version. A wanted change is written into the files by
  * running their tests with {@code -Dgolden.write=true}.
  */
-final class GoldenFile {
+public final class GoldenFile {
     private static final Path FILES = Path.of("src/test/resources/io/ottla/protocol/api/golden");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private GoldenFile() {}
 
     /** The same request gets the same bytes as ever. */
-    static void check(ApiKeys api, int version, ApiMessage request, ApiMessage response) {
+    public static void check(ApiKeys api, int version, ApiMessage request, ApiMessage response) {
         ObjectNode seen = JsonNodeFactory.instance.objectNode();
         seen.set("request", json(request, version));
         seen.put("requestBytes", hex(request, version));

@@ -31,8 +31,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * A node that coordinates all groups and transactions: the topics of their coordinators have one partition, which is real. So is the
  * first partition of the topic "orders".
  */
-final class GroupNode implements AutoCloseable {
-    static final Uuid ORDERS_ID = TestBroker.ORDERS_ID;
+public final class GroupNode implements AutoCloseable {
+    public static final Uuid ORDERS_ID = TestBroker.ORDERS_ID;
     private static final Uuid OFFSETS_ID = new Uuid(8, 8);
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
     private static final Uuid TRANSACTIONS_ID = new Uuid(9, 9);
@@ -52,11 +52,11 @@ final class GroupNode implements AutoCloseable {
     private final AtomicLong producerIds = new AtomicLong(1000);
     private final Broker broker;
 
-    GroupNode(Path folder) {
+    public GroupNode(Path folder) {
         this(folder, Map.of());
     }
 
-    GroupNode(Path folder, Map<String, String> settings) {
+    public GroupNode(Path folder, Map<String, String> settings) {
         settings.forEach(cluster::with);
         directory = LogDirectory.open(Disk.real(), folder, LogDirectoryOptions.DEFAULT);
         Broker without = cluster.broker();
@@ -111,19 +111,19 @@ final class GroupNode implements AutoCloseable {
         return replica;
     }
 
-    Broker broker() {
+    public Broker broker() {
         return broker;
     }
 
-    void deny(Operation operation, Resource resource) {
+    public void deny(Operation operation, Resource resource) {
         cluster.denying(operation, resource);
     }
 
-    void publish(MetadataEvent event) {
+    public void publish(MetadataEvent event) {
         cluster.publish(event);
     }
 
-    <Q extends ApiMessage, S extends ApiMessage> S ask(ApiHandler<Q, S> handler, int version, Q request) {
+    public <Q extends ApiMessage, S extends ApiMessage> S ask(ApiHandler<Q, S> handler, int version, Q request) {
         return cluster.ask(handler, version, request);
     }
 

@@ -1,6 +1,10 @@
 package io.ottla.protocol.api;
 
 import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.group.GroupHandlers;
+import io.ottla.protocol.api.records.DataHandlers;
+import io.ottla.protocol.api.topic.TopicHandlers;
+import io.ottla.protocol.api.transaction.TransactionHandlers;
 import java.util.List;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
@@ -18,30 +22,31 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Single handlers, for the tests of other packages. */
-final class Handlers {
+public final class Handlers {
     private Handlers() {}
 
-    static ApiHandler<ProduceRequestData, ProduceResponseData> produce(Broker broker) {
+    public static ApiHandler<ProduceRequestData, ProduceResponseData> produce(Broker broker) {
         return find(DataHandlers.create(broker), ApiKeys.PRODUCE);
     }
 
-    static ApiHandler<InitProducerIdRequestData, InitProducerIdResponseData> initProducerId(Broker broker) {
+    public static ApiHandler<InitProducerIdRequestData, InitProducerIdResponseData> initProducerId(Broker broker) {
         return find(DataHandlers.create(broker), ApiKeys.INIT_PRODUCER_ID);
     }
 
-    static ApiHandler<OffsetFetchRequestData, OffsetFetchResponseData> offsetFetch(Broker broker) {
+    public static ApiHandler<OffsetFetchRequestData, OffsetFetchResponseData> offsetFetch(Broker broker) {
         return find(GroupHandlers.create(broker), ApiKeys.OFFSET_FETCH);
     }
 
-    static ApiHandler<OffsetCommitRequestData, OffsetCommitResponseData> offsetCommit(Broker broker) {
+    public static ApiHandler<OffsetCommitRequestData, OffsetCommitResponseData> offsetCommit(Broker broker) {
         return find(GroupHandlers.create(broker), ApiKeys.OFFSET_COMMIT);
     }
 
-    static ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> listTransactions(Broker broker) {
+    public static ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> listTransactions(
+            Broker broker) {
         return find(TransactionHandlers.create(broker), ApiKeys.LIST_TRANSACTIONS);
     }
 
-    static ApiHandler<DeleteTopicsRequestData, DeleteTopicsResponseData> deleteTopics(Broker broker) {
+    public static ApiHandler<DeleteTopicsRequestData, DeleteTopicsResponseData> deleteTopics(Broker broker) {
         return find(TopicHandlers.create(broker), ApiKeys.DELETE_TOPICS);
     }
 

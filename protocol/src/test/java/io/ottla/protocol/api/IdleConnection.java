@@ -3,7 +3,7 @@ package io.ottla.protocol.api;
 import java.util.concurrent.Executor;
 
 /** A connection whose timers never fire. */
-final class IdleConnection implements ClientConnection {
+public final class IdleConnection implements ClientConnection {
     @Override
     public String id() {
         return "test";

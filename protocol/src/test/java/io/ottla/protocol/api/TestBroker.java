@@ -50,29 +50,29 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  * Node 1 of a cluster of three brokers, of which the third is fenced, with a controller that decides at once. Handlers are
  * asked through the wire format.
  */
-final class TestBroker {
-    static final Uuid ORDERS_ID = new Uuid(7, 7);
+public final class TestBroker {
+    public static final Uuid ORDERS_ID = new Uuid(7, 7);
 
     /** Shared by all tests, gone with the last of them. */
-    static final ActorSystem<Void> SYSTEM = ActorSystem.create(
+    public static final ActorSystem<Void> SYSTEM = ActorSystem.create(
             Behaviors.empty(),
             "tests",
             ConfigFactory.parseString("akka.loglevel = OFF, akka.daemonic = on").withFallback(ConfigFactory.load()));
 
     final MetadataCache metadata = new MetadataCache();
-    final PartitionRegistry partitions = new PartitionRegistry();
-    final List<LogDirs.Description> logDirs = new ArrayList<>();
-    Function<Map<TopicPartition, String>, Map<TopicPartition, Errors>> moves = wanted -> Map.of();
+    public final PartitionRegistry partitions = new PartitionRegistry();
+    public final List<LogDirs.Description> logDirs = new ArrayList<>();
+    public Function<Map<TopicPartition, String>, Map<TopicPartition, Errors>> moves = wanted -> Map.of();
 
     /** Node 1 alone votes. */
-    QuorumDescription quorum = new QuorumDescription(
+    public QuorumDescription quorum = new QuorumDescription(
             7,
             42,
             List.of(new Copy(1, new UUID(1, 1), OptionalLong.of(42), OptionalLong.empty(), OptionalLong.empty())),
             List.of());
 
     /** Who sends the requests. */
-    Caller caller = new Caller(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(), "PLAINTEXT");
+    public Caller caller = new Caller(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(), "PLAINTEXT");
 
     private final Set<String> denied = new HashSet<>();
     private final Map<String, String> settings = new HashMap<>();
@@ -91,23 +91,23 @@ final class TestBroker {
         controller = SYSTEM.systemActorOf(behavior, "controller-" + UUID.randomUUID(), Props.empty());
     }
 
-    static TestBroker start() {
+    public static TestBroker start() {
         return new TestBroker(true);
     }
 
     /** A broker whose controller never answers. */
-    static TestBroker withoutController() {
+    public static TestBroker withoutController() {
         return new TestBroker(false);
     }
 
     /** Adds the topic "orders", whose partitions have these replicas. */
     @SafeVarargs
-    final TestBroker withOrders(List<Integer>... assignments) {
+    public final TestBroker withOrders(List<Integer>... assignments) {
         return withTopic("orders", ORDERS_ID, assignments);
     }
 
     @SafeVarargs
-    final TestBroker withTopic(String name, Uuid id, List<Integer>... assignments) {
+    public final TestBroker withTopic(String name, Uuid id, List<Integer>... assignments) {
         List<List<Integer>> all = new ArrayList<>();
         for (List<Integer> replicas : assignments) {
             all.add(replicas);
@@ -117,7 +117,7 @@ final class TestBroker {
     }
 
     /** Registers a broker again, with a SASL_SSL listener and the internal one. */
-    TestBroker withSecuredBroker(int id) {
+    public TestBroker withSecuredBroker(int id) {
         NodeAddress address = new NodeAddress("host", 9093);
         Endpoints endpoints = new Endpoints(Map.of(Endpoints.INTERNAL, address, "SASL_SSL", address), address);
         publish(
@@ -136,29 +136,29 @@ final class TestBroker {
     }
 
     /** Forbids one operation on one resource to everybody. */
-    TestBroker denying(Operation operation, Resource resource) {
+    public TestBroker denying(Operation operation, Resource resource) {
         denied.add(operation + " " + resource);
         return this;
     }
 
-    TestBroker with(String setting, String value) {
+    public TestBroker with(String setting, String value) {
         settings.put(setting, value);
         return this;
     }
 
-    void publish(MetadataEvent... events) {
+    public void publish(MetadataEvent... events) {
         metadata.publish(MetadataReplay.replay(metadata.image(), List.of(events)));
     }
 
-    MetadataImage image() {
+    public MetadataImage image() {
         return metadata.image();
     }
 
-    TopicImage topic(String name) {
+    public TopicImage topic(String name) {
         return image().topics().topic(name).orElseThrow();
     }
 
-    Broker broker() {
+    public Broker broker() {
         Authorizer authorizer = settings.containsKey("authorizer.class.name")
                 ? Authorizers.of(BrokerSettings.of(settings), metadata)
                 : (caller, operation, resource) -> !denied.contains(operation + " " + resource);
@@ -190,12 +190,12 @@ final class TestBroker {
                 Clock.systemUTC());
     }
 
-    RequestContext context(int version) {
+    public RequestContext context(int version) {
         return new RequestContext((short) version, "test", caller, new IdleConnection());
     }
 
     /** What a client gets that sends this request in this version. */
-    <Q extends ApiMessage, S extends ApiMessage> S ask(ApiHandler<Q, S> handler, int version, Q request) {
+    public <Q extends ApiMessage, S extends ApiMessage> S ask(ApiHandler<Q, S> handler, int version, Q request) {
         CompletableFuture<S> reply = new CompletableFuture<>();
         handler.handle(context(version), Wire.request(request, (short) version), reply::complete);
         return Wire.response(reply.join(), (short) version);

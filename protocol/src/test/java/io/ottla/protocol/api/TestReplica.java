@@ -20,11 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 
 /** Starts real replicas on a real disk. */
-final class TestReplica {
+public final class TestReplica {
     private TestReplica() {}
 
     /** A replica in this directory that leads, alone. */
-    static PartitionHandle leading(ActorSystem<?> system, LogDirectory directory, TopicIdPartition id) {
+    public static PartitionHandle leading(ActorSystem<?> system, LogDirectory directory, TopicIdPartition id) {
         PartitionHandle handle = new PartitionHandle(id);
         CompletableFuture<Void> leads = new CompletableFuture<>();
         handle.bind(system.systemActorOf(

@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /** A client that speaks exactly the version it is told to, byte by byte over a real socket. */
-final class WireClient implements AutoCloseable {
+public final class WireClient implements AutoCloseable {
     private static final int PATIENCE_MS = 20_000;
 
     private final Socket socket = new Socket();
@@ -37,13 +37,13 @@ final class WireClient implements AutoCloseable {
 
     /** Sends a request and reads its response. */
     @SuppressWarnings("TypeParameterUnusedInFormals") // The caller names the response of the API it asks.
-    <S extends ApiMessage> S ask(int version, ApiMessage request) {
+    public <S extends ApiMessage> S ask(int version, ApiMessage request) {
         send(version, request);
         return receive(ApiKeys.forId(request.apiKey()), version);
     }
 
     /** Sends a request. */
-    void send(int version, ApiMessage request) {
+    public void send(int version, ApiMessage request) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         sendBody(
                 api,
@@ -52,7 +52,7 @@ final class WireClient implements AutoCloseable {
     }
 
     /** Sends a request with these bytes for its body. */
-    void sendBody(ApiKeys api, int version, ByteBuffer body) {
+    public void sendBody(ApiKeys api, int version, ByteBuffer body) {
         RequestHeader header = new RequestHeader(api, (short) version, "wire", ++lastCorrelationId);
         ByteBuffer head = MessageUtil.toByteBufferAccessor(header.data(), header.headerVersion())
                 .buffer();
@@ -68,7 +68,7 @@ final class WireClient implements AutoCloseable {
     /** Reads the response to the last request. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"
     }) // The caller names the response of the API it asked.
-    <S extends ApiMessage> S receive(ApiKeys api, int version) {
+    public <S extends ApiMessage> S receive(ApiKeys api, int version) {
         ByteBufferAccessor reader = new ByteBufferAccessor(receiveBytes(api, version));
         ApiMessage response = ApiMessageType.fromApiKey(api.id).newResponse();
         response.read(reader, (short) version);
@@ -79,7 +79,7 @@ final class WireClient implements AutoCloseable {
     }
 
     /** The body of the response to the last request. */
-    ByteBuffer receiveBytes(ApiKeys api, int version) {
+    public ByteBuffer receiveBytes(ApiKeys api, int version) {
         try {
             byte[] bytes = new byte[in.readInt()];
             in.readFully(bytes);
@@ -96,7 +96,7 @@ final class WireClient implements AutoCloseable {
     }
 
     /** Whether the server has closed the connection; waits for that or for a byte. */
-    boolean isClosedByServer() {
+    public boolean isClosedByServer() {
         try {
             return in.read() == -1;
         } catch (IOException failure) {

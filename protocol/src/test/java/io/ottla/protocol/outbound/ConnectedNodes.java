@@ -27,7 +27,7 @@ import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandlers;
-import io.ottla.protocol.api.DataHandlers;
+import io.ottla.protocol.api.records.DataHandlers;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.KafkaPort;
 import io.ottla.protocol.net.KafkaPortSettings;

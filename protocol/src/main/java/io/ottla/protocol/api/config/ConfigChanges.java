@@ -1,0 +1,186 @@
+package io.ottla.protocol.api.config;
+
+import io.ottla.actors.access.Access;
+import io.ottla.actors.access.Operation;
+import io.ottla.actors.config.AlterationResult;
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.controller.Controller.ConfigChange;
+import io.ottla.actors.controller.Controller.ConfigResult;
+import io.ottla.actors.controller.Controller.ConfigsAltered;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.ClusterView;
+import io.ottla.protocol.api.Deadlines;
+import io.ottla.protocol.api.LaterReply;
+import io.ottla.protocol.api.Repeated;
+import io.ottla.protocol.listener.ListenerSecurity;
+import io.ottla.protocol.listener.SecurityChanges;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Changes settings: log levels on this node at once, everything else through the controller; each resource for itself. */
+final class ConfigChanges {
+    private final Broker broker;
+    private final LogLevels logLevels;
+    private final Function<String, Optional<ListenerSecurity>> running;
+
+    ConfigChanges(Broker broker, LogLevels logLevels, Function<String, Optional<ListenerSecurity>> running) {
+        this.broker = broker;
+        this.logLevels = logLevels;
+        this.running = running;
+    }
+
+    Broker broker() {
+        return broker;
+    }
+
+    /** Changes single settings. The stage does not fail. */
+    CompletionStage<List<ConfigOutcome>> change(Access access, List<ConfigAsked> asked, boolean validateOnly) {
+        return new Attempt(access, false, validateOnly).make(asked);
+    }
+
+    /** Replaces all dynamic settings of each resource. The stage does not fail. */
+    CompletionStage<List<ConfigOutcome>> replace(Access access, List<ConfigAsked> asked, boolean validateOnly) {
+        return new Attempt(access, true, validateOnly).make(asked);
+    }
+
+    /** One request. */
+    private final class Attempt {
+        private final ClusterView cluster;
+        private final boolean replacing;
+        private final boolean validateOnly;
+        private final List<ConfigOutcome> outcomes = new ArrayList<>();
+        private final Map<ConfigResource, ConfigAsked> accepted = new LinkedHashMap<>();
+        private final List<ConfigChange> changes = new ArrayList<>();
+
+        Attempt(Access access, boolean replacing, boolean validateOnly) {
+            this.cluster = ClusterView.now(broker, access);
+            this.replacing = replacing;
+            this.validateOnly = validateOnly;
+        }
+
+        CompletionStage<List<ConfigOutcome>> make(List<ConfigAsked> asked) {
+            if (asked.stream().noneMatch(one -> one.aboutSecurity() || LinkRequests.mayBlock(cluster, one))) {
+                return submit(asked);
+            }
+            // These checks read key stores or resolve host names.
+            return CompletableFuture.completedFuture(asked)
+                    .thenComposeAsync(this::submit, broker.diskReads())
+                    .exceptionally(failure -> ConfigOutcome.all(asked, LaterReply.errorOf(api(), failure)));
+        }
+
+        private CompletionStage<List<ConfigOutcome>> submit(List<ConfigAsked> asked) {
+            ConfigRefusal twice = ConfigRefusal.invalid("Each resource must appear at most once.");
+            Repeated.names(asked, ConfigAsked::key).forEach(key -> outcomes.add(ConfigOutcome.refused(key, twice)));
+            Repeated.without(asked, ConfigAsked::key).forEach(this::consider);
+            if (changes.isEmpty()) {
+                return CompletableFuture.completedFuture(outcomes);
+            }
+            return broker.controller()
+                    .alterConfigs(changes, validateOnly, Deadlines.UNTOLD)
+                    .thenApply(this::decided)
+                    .exceptionally(failure -> failed(LaterReply.errorOf(api(), failure)));
+        }
+
+        private ApiKeys api() {
+            return replacing ? ApiKeys.ALTER_CONFIGS : ApiKeys.INCREMENTAL_ALTER_CONFIGS;
+        }
+
+        private void consider(ConfigAsked asked) {
+            if (!replacing && LinkRequests.concerns(asked.resource())) {
+                conclude(asked, LinkRequests.change(cluster, asked));
+                return;
+            }
+            if (!replacing && SecretRequests.concerns(asked.resource())) {
+                conclude(asked, SecretRequests.change(cluster, asked));
+                return;
+            }
+            if (!replacing && BalanceResource.concerns(asked.resource())) {
+                conclude(asked, BalanceResource.change(cluster, asked));
+                return;
+            }
+            Optional<ConfigRefusal> fault = ConfigAccess.fault(cluster, Operation.ALTER_CONFIGS, asked.resource())
+                    .or(() -> asked.meansAllTopics()
+                            ? Optional.of(ConfigRefusal.invalid("Default topic resources are not allowed."))
+                            : Optional.empty())
+                    .or(() -> ConfigNames.fault(broker.nodeId(), asked.resource()));
+            if (fault.isPresent()) {
+                outcomes.add(ConfigOutcome.refused(asked, fault.get()));
+                return;
+            }
+            AlterationResult result = decide(asked);
+            if (result instanceof AlterationResult.Accepted valid && touchesSecurity(asked, valid)) {
+                result = SecurityChanges.prepare(broker, running, valid.changes(), validateOnly);
+            }
+            conclude(asked, result);
+        }
+
+        private void conclude(ConfigAsked asked, AlterationResult result) {
+            if (result instanceof AlterationResult.Refused refused) {
+                outcomes.add(new ConfigOutcome(asked, refused.error(), refused.message()));
+            } else if (result instanceof AlterationResult.Accepted ok) {
+                accept(asked, ok.changes());
+            }
+        }
+
+        /** AlterConfigs also removes the settings that it does not name. */
+        private static boolean touchesSecurity(ConfigAsked asked, AlterationResult.Accepted valid) {
+            return asked.aboutSecurity()
+                    || (asked.aboutOneBroker()
+                            && valid.changes().keySet().stream().anyMatch(BrokerSettings::isSecuritySetting));
+        }
+
+        private AlterationResult decide(ConfigAsked asked) {
+            if (asked.aboutLoggers() && replacing) {
+                return ConfigDecision.refused("Unexpected resource type BROKER_LOGGER.");
+            }
+            if (asked.aboutLoggers()) {
+                return ConfigDecision.changeLoggers(asked, logLevels);
+            }
+            return replacing
+                    ? ConfigDecision.replace(
+                            asked, cluster.image(), broker.settings().get())
+                    : ConfigDecision.change(
+                            asked, cluster.image(), broker.settings().get());
+        }
+
+        private void accept(ConfigAsked asked, Map<String, Optional<String>> values) {
+            if (!asked.aboutLoggers()) {
+                ConfigResource resource = ConfigNames.stored(asked.resource());
+                accepted.put(resource, asked);
+                changes.add(new ConfigChange(resource, values));
+                return;
+            }
+            if (!validateOnly) {
+                values.forEach(logLevels::set);
+            }
+            outcomes.add(new ConfigOutcome(asked, Errors.NONE, ""));
+        }
+
+        private List<ConfigOutcome> decided(ConfigsAltered altered) {
+            List<ConfigOutcome> all = new ArrayList<>(outcomes);
+            for (ConfigResult result : altered.results()) {
+                ConfigAsked asked = accepted.get(result.resource());
+                if (asked == null) {
+                    throw new IllegalStateException("an answer about " + result.resource() + ", which nobody changed");
+                }
+                all.add(new ConfigOutcome(asked, result.error(), result.message()));
+            }
+            return all;
+        }
+
+        private List<ConfigOutcome> failed(Errors error) {
+            List<ConfigOutcome> all = new ArrayList<>(outcomes);
+            all.addAll(ConfigOutcome.all(List.copyOf(accepted.values()), error));
+            return all;
+        }
+    }
+}

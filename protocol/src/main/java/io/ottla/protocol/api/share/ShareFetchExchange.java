@@ -1,0 +1,256 @@
+package io.ottla.protocol.api.share;
+
+import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.delivery.Delivered;
+import io.ottla.coordinators.delivery.FetchBudget;
+import io.ottla.coordinators.delivery.ShareFetch;
+import io.ottla.coordinators.delivery.SharePartitionHandle;
+import io.ottla.coordinators.delivery.ShareSession;
+import io.ottla.coordinators.delivery.state.Demand;
+import io.ottla.coordinators.share.state.SharePartitionId;
+import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.ClientConnection;
+import io.ottla.protocol.api.ClusterView;
+import io.ottla.protocol.api.Countdown;
+import io.ottla.protocol.api.RequestContext;
+import io.ottla.protocol.api.WrongLeader;
+import io.ottla.protocol.fetch.SliceRecords;
+import io.ottla.protocol.metrics.TrafficMetrics;
+import io.ottla.protocol.partition.LeaderHints;
+import io.ottla.storage.LogSlice;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ShareFetchResponseData.ShareFetchableTopicResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/** One ShareFetch in progress. It is answered when its acknowledgements are stored and its fetch has ended. */
+final class ShareFetchExchange {
+    /** The acquire mode in which MaxRecords is a limit (KIP-1206). */
+    static final byte RECORD_LIMIT = 1;
+
+    /** How long a fetch waits for share partitions that are new to its session, before it asks the others. */
+    private static final long LOAD_PATIENCE_MS = 1_000;
+
+    /** A session may name topics that this node has not heard of yet, but not without bound. */
+    private static final int MAX_UNKNOWN_PARTITIONS = 1_000;
+
+    private final ClusterView cluster;
+    private final Broker broker;
+    private final TrafficMetrics traffic;
+    private final RequestContext context;
+    private final ShareSession session;
+    private final ShareFetchRequestData request;
+    private final Reply<ShareFetchResponseData> reply;
+    private final Map<SharePartitionId, ShareVerdicts> named = new LinkedHashMap<>();
+    private final Map<SharePartitionId, Part> parts = new LinkedHashMap<>();
+    private final List<ClientConnection.Cancellable> timers = new ArrayList<>(2);
+
+    private record Part(ShareTarget target, PartitionData answer) {}
+
+    ShareFetchExchange(
+            ClusterView cluster,
+            TrafficMetrics traffic,
+            RequestContext context,
+            ShareSession session,
+            ShareFetchRequestData request,
+            Reply<ShareFetchResponseData> reply) {
+        this.cluster = cluster;
+        this.broker = cluster.broker();
+        this.traffic = traffic;
+        this.context = context;
+        this.session = session;
+        this.request = request;
+        this.reply = reply;
+    }
+
+    /** Runs on the event loop, as the session's request. */
+    void start() {
+        List<SharePartitionId> forgotten = new ArrayList<>();
+        request.forgottenTopicsData()
+                .forEach(topic -> topic.partitions().forEach(number -> forgotten.add(id(topic.topicId(), number))));
+        request.topics()
+                .forEach(topic -> topic.partitions().forEach(partition -> {
+                    ShareVerdicts verdicts = named.computeIfAbsent(
+                            id(topic.topicId(), partition.partitionIndex()),
+                            unused -> new ShareVerdicts(request.isRenewAck()));
+                    partition
+                            .acknowledgementBatches()
+                            .forEach(batch ->
+                                    verdicts.add(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
+                }));
+        List<SharePartitionId> inTurn = session.update(named.keySet(), forgotten);
+        boolean fetches = !request.isRenewAck() && request.shareSessionEpoch() != ShareSession.CLOSE;
+        List<Part> fetched = fetches ? inTurn.stream().map(this::part).toList() : List.of();
+        if (inTurn.size() > MAX_UNKNOWN_PARTITIONS
+                && inTurn.stream().filter(this::isUnknown).count() > MAX_UNKNOWN_PARTITIONS) {
+            session.close();
+            reply.complete(new ShareFetchResponseData()
+                    .setErrorCode(Errors.SHARE_SESSION_NOT_FOUND.code())
+                    .setErrorMessage("The session is closed, because more than " + MAX_UNKNOWN_PARTITIONS
+                            + " of its partitions do not exist."));
+            return;
+        }
+        fetched.forEach(part -> part.answer().setErrorCode(part.target().error().code()));
+        List<Part> acknowledged = named.entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty())
+                .map(entry -> part(entry.getKey()))
+                .toList();
+        Countdown countdown = new Countdown(acknowledged.size() + 1, this::answer);
+        acknowledged.forEach(part -> Objects.requireNonNull(
+                        named.get(part.target().id()))
+                .send(part.target(), request.memberId(), receipt -> {
+                    part.answer()
+                            .setAcknowledgeErrorCode(receipt.error().code())
+                            .setAcknowledgeErrorMessage(receipt.message().isEmpty() ? null : receipt.message());
+                    countdown.came();
+                }));
+        fetch(fetched.stream().map(Part::target).toList(), countdown);
+    }
+
+    private SharePartitionId id(Uuid topic, int partition) {
+        return new SharePartitionId(request.groupId(), topic, partition);
+    }
+
+    private boolean isUnknown(SharePartitionId id) {
+        return cluster.image()
+                .topics()
+                .topic(id.topicId())
+                .flatMap(topic -> topic.partition(id.partition()))
+                .isEmpty();
+    }
+
+    private Part part(SharePartitionId id) {
+        return parts.computeIfAbsent(
+                id,
+                unused -> new Part(
+                        ShareTarget.find(cluster, session, id),
+                        new PartitionData().setPartitionIndex(id.partition()).setRecords(MemoryRecords.EMPTY)));
+    }
+
+    private void fetch(List<ShareTarget> targets, Countdown countdown) {
+        int maxBytes = Math.min(
+                request.maxBytes(),
+                Math.min(
+                        broker.settings().get().getInt("fetch.max.bytes"),
+                        context.quota().maxFetchBytes()));
+        Demand demand =
+                new Demand(request.memberId(), request.maxRecords(), request.shareAcquireMode() == RECORD_LIMIT);
+        ShareFetch fetch = new ShareFetch(
+                handles(targets.stream()), new FetchBudget(demand, request.minBytes(), maxBytes, true), results -> {
+                    results.forEach(this::note);
+                    if (results.isEmpty()) {
+                        targets.forEach(this::noteBlockage);
+                    }
+                    countdown.came();
+                });
+        boolean resumes = !targets.isEmpty() && session.resumes();
+        List<SharePartitionHandle> unconfirmed = handles(targets.stream().filter(target -> resumes || target.isNew()));
+        if (request.maxWaitMs() <= 0) {
+            fetch.expire();
+        } else {
+            timers.add(context.connection().schedule(fetch::expire, request.maxWaitMs()));
+        }
+        if (!unconfirmed.isEmpty()) {
+            timers.add(context.connection().schedule(fetch::start, LOAD_PATIENCE_MS));
+        }
+        session.await(fetch, !targets.isEmpty());
+        Countdown confirmed = new Countdown(unconfirmed.size(), fetch::start);
+        unconfirmed.forEach(handle -> handle.confirm(receipt -> confirmed.came()));
+    }
+
+    private static List<SharePartitionHandle> handles(Stream<ShareTarget> targets) {
+        return targets.flatMap(target -> Stream.ofNullable(target.handle())).toList();
+    }
+
+    private void note(Delivered delivered) {
+        PartitionData answer = Objects.requireNonNull(parts.get(delivered.id()))
+                .answer()
+                .setErrorCode(delivered.error().code());
+        LogSlice records = delivered.records();
+        if (records != null) {
+            answer.setRecords(new SliceRecords(records));
+        }
+        delivered
+                .acquired()
+                .forEach(range -> answer.acquiredRecords()
+                        .add(new ShareFetchResponseData.AcquiredRecords()
+                                .setFirstOffset(range.first())
+                                .setLastOffset(range.last())
+                                .setDeliveryCount((short) range.deliveryCount())));
+    }
+
+    /** An empty answer would say that the queue is empty. Clients try again after this error. */
+    private void noteBlockage(ShareTarget target) {
+        Optional.ofNullable(target.handle())
+                .flatMap(SharePartitionHandle::blockage)
+                .ifPresent(reason -> Objects.requireNonNull(parts.get(target.id()))
+                        .answer()
+                        .setErrorCode(Errors.OFFSET_NOT_AVAILABLE.code())
+                        .setErrorMessage(reason));
+    }
+
+    private void answer() {
+        ClusterView now = new ClusterView(broker, broker.metadata().image(), cluster.access());
+        LeaderHints hints = new LeaderHints(now.image(), true);
+        Map<Uuid, ShareFetchableTopicResponse> topics = new LinkedHashMap<>();
+        long bytes = 0;
+        ShareTopicCount fetched = new ShareTopicCount();
+        ShareTopicCount acknowledged = new ShareTopicCount();
+        for (Part part : parts.values()) {
+            PartitionData answer = part.answer();
+            bytes += answer.records().sizeInBytes();
+            fetched.note(part.target(), answer.errorCode());
+            ShareVerdicts verdicts = named.get(part.target().id());
+            if (verdicts != null && !verdicts.isEmpty()) {
+                acknowledged.note(part.target(), answer.acknowledgeErrorCode());
+            }
+            if (verdicts != null
+                    || answer.errorCode() != Errors.NONE.code()
+                    || !answer.acquiredRecords().isEmpty()) {
+                finish(part, hints);
+                topics.computeIfAbsent(
+                                part.target().id().topicId(), id -> new ShareFetchableTopicResponse().setTopicId(id))
+                        .partitions()
+                        .add(answer);
+            }
+        }
+        fetched.countFetch(broker.shares());
+        acknowledged.countCarriedAcknowledgement(broker.shares());
+        context.quota().chargeFetch(bytes);
+        ShareFetchResponseData response = new ShareFetchResponseData().setAcquisitionLockTimeoutMs(session.lockMs());
+        response.responses().addAll(topics.values());
+        hints.forEachBroker(
+                context.caller(),
+                hinted -> response.nodeEndpoints()
+                        .add(new ShareFetchResponseData.NodeEndpoint()
+                                .setNodeId(hinted.id())
+                                .setHost(now.address(hinted).host())
+                                .setPort(now.address(hinted).port())
+                                .setRack(hinted.rack().orElse(null))));
+        reply.complete(response);
+        context.connection().eventLoop().execute(() -> timers.forEach(ClientConnection.Cancellable::cancel));
+    }
+
+    private void finish(Part part, LeaderHints hints) {
+        PartitionData answer = part.answer();
+        Errors error = Errors.forCode(answer.errorCode());
+        answer.currentLeader().setLeaderId(-1).setLeaderEpoch(-1);
+        hints.hint(error, part.target().topic(), answer.partitionIndex())
+                .ifPresent(leader ->
+                        answer.currentLeader().setLeaderId(leader.leader()).setLeaderEpoch(leader.leaderEpoch()));
+        WrongLeader.report(broker, context, answer.errorCode(), part.target().topic(), answer.partitionIndex());
+        if (error == Errors.NONE && part.target().handle() != null) {
+            traffic.fetched(part.target().topic(), answer.records().sizeInBytes());
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.ottla.protocol.api.share;
+
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionView;
+import io.ottla.coordinators.group.state.assignor.PartitionSet;
+import io.ottla.coordinators.group.state.consumer.GroupError;
+import io.ottla.coordinators.group.state.share.ShareGroupDescription;
+import io.ottla.coordinators.share.state.SharePartitionId;
+import io.ottla.coordinators.share.state.StateAnswer;
+import io.ottla.coordinators.share.state.StateRequest;
+import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.ClusterView;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponsePartition;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** Fills one group's part of a DescribeShareGroupOffsets response: start offsets from the share coordinators, lags from the leaders. */
+final class ShareOffsetsOfGroup {
+    private static final long LEADER_PATIENCE_MS = 5_000;
+
+    private final ClusterView cluster;
+    private final Broker broker;
+    private final DescribeShareGroupOffsetsResponseGroup group;
+    private final Runnable done;
+    private final List<Wanted> wanted = new ArrayList<>();
+
+    private record Wanted(
+            SharePartitionId id,
+            TopicPartition partition,
+            int leader,
+            DescribeShareGroupOffsetsResponsePartition answer) {}
+
+    ShareOffsetsOfGroup(ClusterView cluster, DescribeShareGroupOffsetsResponseGroup group, Runnable done) {
+        this.cluster = cluster;
+        this.broker = cluster.broker();
+        this.group = group;
+        this.done = done;
+    }
+
+    void refuse(GroupError refusal) {
+        group.setTopics(List.of())
+                .setErrorCode(refusal.error().code())
+                .setErrorMessage(refusal.message().orElse(null));
+        done.run();
+    }
+
+    /** Describes the partitions that have a state, as far as the caller may see them. An unknown group has none. */
+    void describeAll(ShareGroupDescription description) {
+        Optional<GroupError> refusal =
+                description.refusal().filter(found -> found.error() != Errors.GROUP_ID_NOT_FOUND);
+        if (refusal.isPresent()) {
+            refuse(refusal.get());
+            return;
+        }
+        PartitionSet all = description.initialized();
+        for (Uuid id : all.topics()) {
+            cluster.image()
+                    .topics()
+                    .name(id)
+                    .filter(cluster::listsTopic)
+                    .ifPresent(name ->
+                            add(name, Arrays.stream(all.partitions(id)).boxed().toList()));
+        }
+        describe();
+    }
+
+    void add(String name, List<Integer> partitions) {
+        boolean shown = cluster.showsTopic(name);
+        Optional<TopicImage> topic = cluster.image().topics().topic(name).filter(unused -> shown);
+        var result = new DescribeShareGroupOffsetsResponseTopic()
+                .setTopicName(name)
+                .setTopicId(topic.map(TopicImage::id).orElse(Uuid.ZERO_UUID));
+        group.topics().add(result);
+        for (int number : partitions) {
+            var answer = new DescribeShareGroupOffsetsResponsePartition()
+                    .setPartitionIndex(number)
+                    .setStartOffset(-1)
+                    .setLag(-1)
+                    .setErrorCode((shown ? Errors.NONE : Errors.TOPIC_AUTHORIZATION_FAILED).code());
+            result.partitions().add(answer);
+            topic.flatMap(found -> found.partition(number))
+                    .ifPresent(partition -> wanted.add(new Wanted(
+                            new SharePartitionId(group.groupId(), result.topicId(), number),
+                            new TopicPartition(name, number),
+                            partition.leader(),
+                            answer)));
+        }
+    }
+
+    /** Describes what was added. The high watermarks are read after the states, so that no lag is too small. */
+    void describe() {
+        List<StateRequest> requests = wanted.stream()
+                .<StateRequest>map(one -> new StateRequest.Summarize(one.id()))
+                .toList();
+        broker.shares()
+                .states()
+                .callAll(requests)
+                .thenCompose(states -> highWatermarks().thenAccept(ends -> {
+                    for (int i = 0; i < states.size(); i++) {
+                        fill(
+                                wanted.get(i).answer(),
+                                states.get(i),
+                                ends.get(wanted.get(i).partition()));
+                    }
+                }))
+                .whenComplete((unused, failure) -> {
+                    if (failure == null) {
+                        done.run();
+                    } else {
+                        refuse(new GroupError(Errors.COORDINATOR_NOT_AVAILABLE, Optional.empty()));
+                    }
+                });
+    }
+
+    /** A partition whose leader does not answer has a start offset, and no lag. */
+    private static void fill(DescribeShareGroupOffsetsResponsePartition answer, StateAnswer found, @Nullable Long end) {
+        long start = found.state().startOffset();
+        if (found.isTransient()) {
+            answer.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code());
+        } else if (start >= 0) {
+            answer.setStartOffset(start).setLeaderEpoch(found.state().leaderEpoch());
+            answer.setLag(end == null ? -1 : Math.max(0, end - start - found.completeCount()));
+        }
+    }
+
+    private CompletableFuture<Map<TopicPartition, Long>> highWatermarks() {
+        Map<TopicPartition, Long> ends = new ConcurrentHashMap<>();
+        Map<Integer, Set<TopicPartition>> elsewhere = new HashMap<>();
+        for (Wanted one : wanted) {
+            PartitionHandle here = broker.partitions().find(one.partition());
+            PartitionView view = here == null ? null : here.leadingView();
+            if (view != null) {
+                ends.put(one.partition(), view.log().highWatermark());
+            } else if (one.leader() != PartitionImage.NO_LEADER && one.leader() != broker.nodeId()) {
+                elsewhere
+                        .computeIfAbsent(one.leader(), unused -> new HashSet<>())
+                        .add(one.partition());
+            }
+        }
+        return CompletableFuture.allOf(elsewhere.entrySet().stream()
+                        .map(node -> broker.shares()
+                                .remote()
+                                .highWatermarks(node.getKey(), node.getValue())
+                                .thenAccept(ends::putAll)
+                                .toCompletableFuture())
+                        .toArray(CompletableFuture<?>[]::new))
+                .orTimeout(LEADER_PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .handle((unused, failure) -> ends);
+    }
+}

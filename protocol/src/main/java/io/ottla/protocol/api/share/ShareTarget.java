@@ -1,0 +1,49 @@
+package io.ottla.protocol.api.share;
+
+import io.ottla.actors.access.Operation;
+import io.ottla.actors.access.Resource;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.coordinators.delivery.SharePartitionHandle;
+import io.ottla.coordinators.delivery.ShareSession;
+import io.ottla.coordinators.share.state.SharePartitionId;
+import io.ottla.protocol.api.ClusterView;
+import io.ottla.protocol.partition.Lookup;
+import io.ottla.protocol.partition.Replicas;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A partition of a member's request, as this node finds it.
+ *
+ * @param topic the topic's name; empty if the id is unknown
+ * @param handle null if there is an error
+ * @param isNew whether the session uses the share partition for the first time
+ */
+record ShareTarget(
+        SharePartitionId id,
+        String topic,
+        Errors error,
+        @Nullable SharePartitionHandle handle,
+        boolean isNew) {
+    /** Finds the share partition, with the caller's rights. */
+    static ShareTarget find(ClusterView cluster, ShareSession session, SharePartitionId id) {
+        TopicImage topic = cluster.image().topics().topic(id.topicId()).orElse(null);
+        if (topic == null) {
+            return refused(id, "", Errors.UNKNOWN_TOPIC_ID);
+        }
+        if (!cluster.allows(Operation.READ, Resource.topic(topic.name()))) {
+            return refused(id, topic.name(), Errors.TOPIC_AUTHORIZATION_FAILED);
+        }
+        Lookup lookup = new Replicas(cluster.broker().partitions()).leader(topic, id.partition(), Replicas.ANY_EPOCH);
+        if (lookup instanceof Lookup.Refused refusal) {
+            return refused(id, topic.name(), refusal.error());
+        }
+        return session.reach(id, ((Lookup.Leader) lookup).handle())
+                .map(reached -> new ShareTarget(id, topic.name(), Errors.NONE, reached.handle(), reached.isNew()))
+                .orElseGet(() -> refused(id, topic.name(), Errors.NOT_LEADER_OR_FOLLOWER));
+    }
+
+    private static ShareTarget refused(SharePartitionId id, String topic, Errors error) {
+        return new ShareTarget(id, topic, error, null, false);
+    }
+}

@@ -1,0 +1,40 @@
+package io.ottla.protocol.api.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.actors.config.AlterationResult;
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.TierSettings;
+import io.ottla.actors.controller.state.TierSwitch;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.MetadataReplay;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+class ConfigDecisionTest {
+    private static final BrokerSettings BROKER =
+            BrokerSettings.of(Map.of(TierSettings.SYSTEM_ENABLE, "true", TierSettings.URL, "file:///store"));
+
+    private static final ConfigAsked TIER = new ConfigAsked(
+            ConfigResource.Type.TOPIC.id(),
+            "orders",
+            List.of(new ConfigAsked.Change(TierSettings.ENABLE, AlterConfigOp.OpType.SET.id(), "true")));
+
+    private static MetadataImage atLevel(int level) {
+        return MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.FeatureChanged("ottla.version", level));
+    }
+
+    @Test
+    void belowLevel3TheBrokerRefusesTieringBecauseAnOlderControllerWouldNot() {
+        AlterationResult refused = new AlterationResult.Refused(Errors.INVALID_CONFIG, TierSwitch.LEVEL_TOO_LOW);
+
+        assertThat(ConfigDecision.change(TIER, atLevel(2), BROKER)).isEqualTo(refused);
+        assertThat(ConfigDecision.replace(TIER, atLevel(2), BROKER)).isEqualTo(refused);
+        assertThat(ConfigDecision.change(TIER, atLevel(3), BROKER)).isInstanceOf(AlterationResult.Accepted.class);
+    }
+}
