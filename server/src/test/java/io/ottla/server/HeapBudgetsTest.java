@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shares of the heap that callers can fill leave room for the node, and docs/limits.md shows them. */
+/** The budgets that callers can fill leave room for the node, and docs/internals/memory.md shows them. */
 class HeapBudgetsTest {
     private static final long MIB = 1 << 20;
 
@@ -39,7 +39,7 @@ class HeapBudgetsTest {
         expected.add(columns(HeapBudgetsTest::sum));
 
         assertThat(Pattern.compile("(?m)^\\|.*?\\| (\\d+\\.\\d \\| \\d+\\.\\d) \\|")
-                        .matcher(Files.readString(Path.of("../docs/limits.md")))
+                        .matcher(Files.readString(Path.of("../docs/internals/memory.md")))
                         .results()
                         .map(row -> row.group(1)))
                 .containsExactlyInAnyOrderElementsOf(expected);

@@ -1,6 +1,6 @@
 package io.ottla.limits;
 
-/** The shares of the heap that callers can fill, on the Kafka port unless another is named. docs/limits.md adds them up. */
+/** The parts of the heap that callers can fill, on the Kafka port unless another is named. See docs/internals/memory.md. */
 public enum HeapBudget {
     /** Open connections of clients. */
     CONNECTIONS(10),

@@ -15,9 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The monitoring page, the alert rules and the dashboard match what a scrape shows. */
+/** The reference pages, the alert rules and the dashboard match what a scrape shows. */
 class MonitoringDocsTest {
-    private static final Path PAGE = Path.of("../../docs/monitoring.md");
+    private static final Path METRICS_PAGE = Path.of("../../docs/reference/metrics.md");
+    private static final Path DASHBOARDS_PAGE = Path.of("../../docs/reference/dashboards.md");
     private static final Path ALERTS = Path.of("../../docs/alerts.yml");
     private static final Path DASHBOARD = Path.of("../../docs/dashboard.json");
     private static final String METRIC = "\\b((?:kafka|ottla|jvm|process)_\\w+)";
@@ -67,7 +68,7 @@ class MonitoringDocsTest {
 
     @Test
     void everyRenamingRuleMatchesAMetric() throws IOException {
-        List<String> rules = find("\\[__name__]\\s+regex: '(.+)'", PAGE);
+        List<String> rules = find("\\[__name__]\\s+regex: '(.+)'", DASHBOARDS_PAGE);
 
         assertThat(rules).isNotEmpty();
         for (String rule : rules) {
@@ -77,7 +78,7 @@ class MonitoringDocsTest {
 
     @Test
     void theTablesListExactlyTheKafkaMetrics() throws IOException {
-        List<String> listed = find("(?m)^\\| `(kafka_[^`]+)`", PAGE).stream()
+        List<String> listed = find("(?m)^\\| `(kafka_[^`]+)`", METRICS_PAGE).stream()
                 .flatMap(MonitoringDocsTest::expand)
                 .toList();
 
