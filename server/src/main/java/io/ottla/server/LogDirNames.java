@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /** Checks the entries of {@code log.dirs}, so that records are never written to an unintended folder. */
 final class LogDirNames {
+    /** The file that marks a folder as a log folder. */
+    static final String META_PROPERTIES = "meta.properties";
+
     private static final Pattern QUOTED_OR_COMMENTED = Pattern.compile("^[\"']|\\s[#;]");
 
     private LogDirNames() {}
@@ -40,7 +43,7 @@ final class LogDirNames {
             }
         }
         // The first release took an empty entry for the working folder and stored partitions there.
-        if (entries.size() > 1 && entries.contains("") && Files.exists(workingFolder.resolve(MetaProperties.FILE))) {
+        if (entries.size() > 1 && entries.contains("") && Files.exists(workingFolder.resolve(META_PROPERTIES))) {
             throw StartFailure.usage("log.dirs has an empty entry, and the working folder is a log folder: replace the"
                     + " empty entry with " + workingFolder.toAbsolutePath() + " to keep its partitions, or remove it");
         }

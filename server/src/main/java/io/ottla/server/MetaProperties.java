@@ -24,7 +24,7 @@ import org.apache.kafka.common.Uuid;
  * @param directoryId the folder itself, drawn when it was formatted
  */
 record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
-    static final String FILE = "meta.properties";
+    static final String FILE = LogDirNames.META_PROPERTIES;
 
     /** What a folder says of itself, if it was formatted. */
     static Optional<MetaProperties> load(Path folder) {

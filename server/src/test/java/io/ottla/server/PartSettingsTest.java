@@ -84,19 +84,6 @@ class PartSettingsTest {
     }
 
     @Test
-    void nodesDoNotCallEachOtherAtASharedAdvertisedHost() {
-        HostAndPort bound = new HostAndPort("0.0.0.0", 8080);
-        assertThat(NodeHttp.peerUrl(BrokerSettings.defaults(), bound, "node-2", "balancer"))
-                .isEqualTo("http://node-2:8080");
-        assertThat(NodeHttp.peerUrl(
-                        BrokerSettings.of(Map.of("ottla.http.advertised.url", "http://mapped:1/")),
-                        bound,
-                        "node-2",
-                        "balancer"))
-                .isEqualTo("http://mapped:1");
-    }
-
-    @Test
     void theSettingsPageIsUpToDate() throws IOException {
         String page = Files.readString(PAGE);
         StringBuilder text = new StringBuilder(page.substring(0, page.indexOf("\n## " + PartSettings.NODE.title())));

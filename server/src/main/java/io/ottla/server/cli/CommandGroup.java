@@ -5,23 +5,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** A command that only holds subcommands, such as {@code topic}. */
-abstract sealed class CommandGroup implements Runnable
-        permits TopicCommand,
-                GroupCommand,
-                SchemaCommand,
-                ClusterCommand,
-                LogCommand,
-                MirrorCommand,
-                LinkCommand,
-                StreamsCommand,
-                ConnectCommand,
-                UserCommand,
-                AclCommand,
-                PartitionCommand,
-                SettingCommand,
-                TransactionCommand,
-                TierCommand,
-                QuotaCommand {
+abstract class CommandGroup implements Runnable {
     @Spec
     private CommandSpec spec;
 

@@ -19,9 +19,6 @@ import picocli.CommandLine.Option;
 
 /** The login and TLS options of every command that calls a node, over the Kafka protocol or HTTP. */
 final class CredentialOptions {
-    static final String LOGIN_ADVICE = "give valid credentials with --login USER or --client-config FILE";
-    static final String TRUST_ADVICE = "give the CA's certificate with --tls-ca FILE, or use --client-config FILE";
-
     @Option(
             names = "--client-config",
             paramLabel = "FILE",

@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 
 /** The certificates and settings of {@code dev --secure}. Its files are in the data folder, under {@code security}. */
 final class DevSecurity {
-    static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
-
     /** With one of these, connectors may have another login or another cluster, which must not get this password. */
     private static final List<String> OWN_CONNECT_LOGIN = List.of(
             "ottla.connect.user",
@@ -97,7 +95,7 @@ final class DevSecurity {
                 "ottla.cluster.certificates",
                 certificates(node).toString(),
                 "authorizer.class.name",
-                AUTHORIZER));
+                FailureMessages.STANDARD_AUTHORIZER));
         if (runsConnect(given) && OWN_CONNECT_LOGIN.stream().noneMatch(given::containsKey)) {
             settings.putAll(users.connectSettings());
         }

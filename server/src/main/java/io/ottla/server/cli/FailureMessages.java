@@ -20,6 +20,10 @@ import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 
 /** Turns an exception into one line with the cause and, if known, the remedy. */
 final class FailureMessages {
+    static final String LOGIN_ADVICE = "give valid credentials with --login USER or --client-config FILE";
+    static final String TRUST_ADVICE = "give the CA's certificate with --tls-ca FILE, or use --client-config FILE";
+    static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
     private FailureMessages() {}
 
     /** Nothing listens at the address. */
@@ -58,14 +62,14 @@ final class FailureMessages {
     private static Optional<String> ofSecurity(Throwable cause) {
         if (cause instanceof SslAuthenticationException) {
             String reason = oneLine(Objects.requireNonNullElse(cause.getCause(), cause));
-            return Optional.of("the TLS handshake failed (" + reason + "); " + CredentialOptions.TRUST_ADVICE);
+            return Optional.of("the TLS handshake failed (" + reason + "); " + TRUST_ADVICE);
         }
         if (cause instanceof UnsupportedSaslMechanismException || cause instanceof IllegalSaslStateException) {
             return Optional.of("the listener does not accept this kind of login (" + oneLine(cause)
                     + "); omit the login, or set sasl.mechanism in --client-config FILE");
         }
         if (cause instanceof AuthenticationException) {
-            return Optional.of("authentication failed (" + oneLine(cause) + "); " + CredentialOptions.LOGIN_ADVICE);
+            return Optional.of("authentication failed (" + oneLine(cause) + "); " + LOGIN_ADVICE);
         }
         if (cause instanceof AuthorizationException) {
             return Optional.of("access denied (" + oneLine(cause) + "); an administrator can grant it with '"
@@ -73,7 +77,7 @@ final class FailureMessages {
         }
         if (cause instanceof SecurityDisabledException) {
             return Optional.of(
-                    "ACLs are switched off; start the nodes with authorizer.class.name=" + DevSecurity.AUTHORIZER);
+                    "ACLs are switched off; start the nodes with authorizer.class.name=" + STANDARD_AUTHORIZER);
         }
         return Optional.empty();
     }

@@ -13,15 +13,15 @@ final class HttpFailures {
     static String unanswered(String service, String url, Throwable cause) {
         String advice = "";
         if (cause instanceof SSLException) {
-            advice = "; if the port uses TLS, " + CredentialOptions.TRUST_ADVICE;
+            advice = "; if the port uses TLS, " + FailureMessages.TRUST_ADVICE;
         } else if (url.startsWith("http:") && !(cause instanceof HttpTimeoutException)) {
-            advice = "; if the port uses TLS, use https:// and " + CredentialOptions.TRUST_ADVICE;
+            advice = "; if the port uses TLS, use https:// and " + FailureMessages.TRUST_ADVICE;
         }
         return "the " + service + " at " + url + " did not answer: " + cause.getMessage() + advice;
     }
 
     /** The text to append for an HTTP status, or for an error code that starts with one, such as 40101. */
     static String advice(int code) {
-        return code == UNAUTHORIZED || code / 100 == UNAUTHORIZED ? "; " + CredentialOptions.LOGIN_ADVICE : "";
+        return code == UNAUTHORIZED || code / 100 == UNAUTHORIZED ? "; " + FailureMessages.LOGIN_ADVICE : "";
     }
 }

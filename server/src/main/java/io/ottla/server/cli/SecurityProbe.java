@@ -46,7 +46,7 @@ final class SecurityProbe {
             }
             return responds(socket, ApiKeys.API_VERSIONS, 0, 0)
                     ? missingLogin(socket, settings)
-                    : Optional.of("closed the connection and may require TLS: " + CredentialOptions.TRUST_ADVICE);
+                    : Optional.of("closed the connection and may require TLS: " + FailureMessages.TRUST_ADVICE);
         } catch (ProtocolException http) {
             return Optional.of(
                     "answers with HTTP: this is an HTTP port; give --bootstrap the node's Kafka port, by default 9092");
@@ -76,7 +76,7 @@ final class SecurityProbe {
     private static Optional<String> missingLogin(Socket socket, Map<String, String> settings) throws IOException {
         return ClientSecurity.usesSasl(settings) || responds(socket, ApiKeys.METADATA, METADATA_VERSION, METADATA_BYTES)
                 ? Optional.empty()
-                : Optional.of("requires a login: " + CredentialOptions.LOGIN_ADVICE);
+                : Optional.of("requires a login: " + FailureMessages.LOGIN_ADVICE);
     }
 
     private static boolean responds(Socket socket, ApiKeys api, int version, int bodyBytes) throws IOException {

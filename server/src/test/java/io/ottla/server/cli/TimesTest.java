@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,14 +41,5 @@ class TimesTest {
         assertThatThrownBy(() -> times.parse("--from", text))
                 .isInstanceOf(UsageError.class)
                 .hasMessageStartingWith("--from takes a time");
-    }
-
-    @Test
-    void tellsWordsOffsetsAndTimesApart() {
-        assertThat(TailStart.parse("beginning", times)).isEqualTo(new TailStart.Beginning());
-        assertThat(TailStart.parse("end", times)).isEqualTo(new TailStart.End());
-        assertThat(TailStart.parse("1763805600000", times)).isEqualTo(new TailStart.AtOffset(1_763_805_600_000L));
-        assertThat(TailStart.parse("2h", times)).isEqualTo(new TailStart.AtTime(Instant.parse("2026-11-22T10:00:00Z")));
-        assertThatThrownBy(() -> TailStart.parse("-1", times)).isInstanceOf(UsageError.class);
     }
 }

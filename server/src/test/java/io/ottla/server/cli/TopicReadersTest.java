@@ -109,7 +109,7 @@ class TopicReadersTest {
         return Authorizers.of(
                 BrokerSettings.of(Map.of(
                         "authorizer.class.name",
-                        DevSecurity.AUTHORIZER,
+                        "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                         "super.users",
                         "User:admin",
                         "allow.everyone.if.no.acl.found",

@@ -1,0 +1,16 @@
+package io.ottla.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class KeyValuesTest {
+    @Test
+    void readsPairsWithFurtherEqualsSigns() {
+        assertThat(KeyValues.parseAll("--set", List.of("a=b=c", "d=", "a=x"))).isEqualTo(Map.of("a", "x", "d", ""));
+        assertThatThrownBy(() -> KeyValues.parse("--set", "=x")).isInstanceOf(UsageError.class);
+    }
+}
