@@ -7,6 +7,7 @@ import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.coordinators.delivery.ShareCounters;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
+import io.ottla.server.parts.NodeTiers;
 import io.ottla.server.stats.NodeStats;
 import io.ottla.web.jmx.BrokerBeans;
 import io.ottla.web.metrics.SeriesLimits;

@@ -2,6 +2,12 @@ package io.ottla.server;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.protocol.sasl.ReplayCache;
+import io.ottla.server.lifecycle.Awaits;
+import io.ottla.server.lifecycle.StartFailure;
+import io.ottla.server.logging.Logging;
+import io.ottla.server.options.NodeOptions;
+import io.ottla.server.options.Roles;
+import io.ottla.server.security.HttpAccess;
 import io.ottla.storage.codec.Codecs;
 import java.io.IOException;
 import java.io.OutputStream;

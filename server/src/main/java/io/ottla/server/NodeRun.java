@@ -1,6 +1,10 @@
 package io.ottla.server;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.server.lifecycle.Awaits;
+import io.ottla.server.lifecycle.NodeResources;
+import io.ottla.server.options.NodeOptions;
+import io.ottla.server.options.NodeSettings;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import java.util.List;

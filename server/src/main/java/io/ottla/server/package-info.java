@@ -1,2 +1,5 @@
-/** Assembles the node: its options, its logging, its start and its end. */
+/** Assembles a node from the other modules, starts it and stops it. */
+@NullMarked
 package io.ottla.server;
+
+import org.jspecify.annotations.NullMarked;

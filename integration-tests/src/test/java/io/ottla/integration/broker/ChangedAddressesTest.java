@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.server.JoinOptions;
 import io.ottla.server.Node;
-import io.ottla.server.NodeOptions;
+import io.ottla.server.options.JoinOptions;
+import io.ottla.server.options.NodeOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

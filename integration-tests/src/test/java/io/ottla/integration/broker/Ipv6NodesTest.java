@@ -3,10 +3,10 @@ package io.ottla.integration.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.ottla.server.JoinOptions;
 import io.ottla.server.Node;
-import io.ottla.server.NodeOptions;
 import io.ottla.server.address.HostAndPort;
+import io.ottla.server.options.JoinOptions;
+import io.ottla.server.options.NodeOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

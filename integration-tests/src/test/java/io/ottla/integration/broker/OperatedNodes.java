@@ -3,11 +3,11 @@ package io.ottla.integration.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.server.JoinOptions;
 import io.ottla.server.Node;
-import io.ottla.server.NodeOptions;
-import io.ottla.server.StartFailure;
 import io.ottla.server.address.HostAndPort;
+import io.ottla.server.lifecycle.StartFailure;
+import io.ottla.server.options.JoinOptions;
+import io.ottla.server.options.NodeOptions;
 import io.ottla.testkit.TestkitInternals;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.ottla.server.cli;
 
+import io.ottla.server.cli.output.Console;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;

@@ -1,7 +1,10 @@
 package io.ottla.server.cli;
 
 import io.ottla.clients.admin.InvalidChoiceException;
-import io.ottla.server.StartFailure;
+import io.ottla.server.cli.command.FailureMessages;
+import io.ottla.server.cli.command.OttlaCommand;
+import io.ottla.server.cli.command.UsageError;
+import io.ottla.server.lifecycle.StartFailure;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;

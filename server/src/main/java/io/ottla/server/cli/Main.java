@@ -1,7 +1,7 @@
 package io.ottla.server.cli;
 
 import io.ottla.parts.worker.NameCache;
-import io.ottla.server.StartFailure;
+import io.ottla.server.lifecycle.StartFailure;
 
 /** The entry point: runs the command line and exits with its code. */
 public final class Main {

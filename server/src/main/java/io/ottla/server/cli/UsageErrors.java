@@ -1,5 +1,7 @@
 package io.ottla.server.cli;
 
+import io.ottla.server.cli.command.FailureMessages;
+import io.ottla.server.cli.options.Proposals;
 import java.io.PrintWriter;
 import java.nio.file.InvalidPathException;
 import java.util.Arrays;

@@ -1,9 +1,12 @@
 package io.ottla.server.cli;
 
-import io.ottla.server.Logging;
 import io.ottla.server.Node;
-import io.ottla.server.NodeOptions;
 import io.ottla.server.address.HostAndPort;
+import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.command.FailureMessages;
+import io.ottla.server.cli.output.Console;
+import io.ottla.server.logging.Logging;
+import io.ottla.server.options.NodeOptions;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

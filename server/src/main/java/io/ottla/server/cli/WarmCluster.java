@@ -1,9 +1,11 @@
 package io.ottla.server.cli;
 
-import io.ottla.server.JoinOptions;
 import io.ottla.server.Node;
-import io.ottla.server.NodeOptions;
 import io.ottla.server.address.HostAndPort;
+import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.command.FailureMessages;
+import io.ottla.server.options.JoinOptions;
+import io.ottla.server.options.NodeOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

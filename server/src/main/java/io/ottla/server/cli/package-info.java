@@ -1,5 +1,8 @@
 /**
- * The {@code ottla} command line: one class a command. Commands that look at a cluster reach it through the public Kafka
- * clients alone, so they work against any Kafka cluster too.
+ * The {@code ottla} command line: its entry point and its tree of commands. Each family of commands has a package
+ * below. Commands that look at a cluster use the public Kafka clients, so they work against any Kafka cluster too.
  */
+@NullMarked
 package io.ottla.server.cli;
+
+import org.jspecify.annotations.NullMarked;

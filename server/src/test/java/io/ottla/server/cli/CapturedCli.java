@@ -2,25 +2,26 @@ package io.ottla.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.server.cli.output.Console;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /** A command line whose streams a test can look at. */
-final class CapturedCli {
+public final class CapturedCli {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     /** Runs space-separated arguments, checks the exit code, and returns both output streams. */
-    static String expect(int exitCode, String line) {
+    public static String expect(int exitCode, String line) {
         CapturedCli cli = new CapturedCli();
         int actual = cli.execute(line.split(" "));
         assertThat(actual).as("%s: %s", line, cli.err()).isEqualTo(exitCode);
         return cli.out() + cli.err();
     }
 
-    int execute(String... arguments) {
+    public int execute(String... arguments) {
         Console console = new Console(
                 new ByteArrayInputStream(new byte[0]),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
@@ -33,7 +34,7 @@ final class CapturedCli {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    String err() {
+    public String err() {
         return err.toString(StandardCharsets.UTF_8);
     }
 }

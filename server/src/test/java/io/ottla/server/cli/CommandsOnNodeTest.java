@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.metadata.Feature;
 import io.ottla.server.Node;
-import io.ottla.server.NodeOptions;
+import io.ottla.server.options.NodeOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.clients.admin.GroupPositions;
 import io.ottla.server.Node;
-import io.ottla.server.NodeOptions;
+import io.ottla.server.options.NodeOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

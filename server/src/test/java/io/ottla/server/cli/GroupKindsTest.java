@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.clients.BrokerConnections;
 import io.ottla.clients.ClusterClients;
 import io.ottla.server.Node;
-import io.ottla.server.NodeOptions;
+import io.ottla.server.options.NodeOptions;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -2,6 +2,7 @@ package io.ottla.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.server.cli.output.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.server.Node;
-import io.ottla.server.NodeOptions;
+import io.ottla.server.cli.connect.ConnectFiles;
+import io.ottla.server.cli.options.RegistryAccess;
+import io.ottla.server.cli.output.Console;
+import io.ottla.server.options.NodeOptions;
 import io.ottla.web.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

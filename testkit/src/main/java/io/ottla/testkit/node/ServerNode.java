@@ -1,10 +1,10 @@
 package io.ottla.testkit.node;
 
 import io.ottla.actors.metadata.security.FirstUser;
-import io.ottla.server.JoinOptions;
 import io.ottla.server.Node;
-import io.ottla.server.NodeOptions;
 import io.ottla.server.address.HostAndPort;
+import io.ottla.server.options.JoinOptions;
+import io.ottla.server.options.NodeOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

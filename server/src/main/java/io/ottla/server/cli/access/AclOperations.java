@@ -1,0 +1,53 @@
+package io.ottla.server.cli.access;
+
+import io.ottla.clients.admin.AclRules;
+import io.ottla.server.cli.command.UsageError;
+import io.ottla.server.cli.output.Words;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+import picocli.CommandLine.Option;
+
+/** The options that name the operations of ACLs, directly or by a role. */
+final class AclOperations {
+    @Option(
+            names = "--operation",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Such as read, write, create, delete, alter, describe, alter-configs or all.")
+    private List<String> names = List.of();
+
+    @Option(names = "--producer", description = "Write, describe and create topics; use transactional ids.")
+    private boolean producer;
+
+    @Option(names = "--consumer", description = "Read and describe topics; read groups.")
+    private boolean consumer;
+
+    boolean isEmpty() {
+        return names.isEmpty() && !producer && !consumer;
+    }
+
+    /** The operations that the options mean for a type of resource. */
+    Set<AclOperation> on(ResourceType type) {
+        Set<AclOperation> operations = EnumSet.noneOf(AclOperation.class);
+        names.forEach(name -> operations.add(parse(name)));
+        if (producer) {
+            operations.addAll(AclRules.ofProducer(type));
+        }
+        if (consumer) {
+            operations.addAll(AclRules.ofConsumer(type));
+        }
+        return operations;
+    }
+
+    /** Accepts {@code alter-configs}, {@code ALTER_CONFIGS} and {@code AlterConfigs}. */
+    private static AclOperation parse(String name) {
+        Set<AclOperation> known = EnumSet.complementOf(EnumSet.of(AclOperation.UNKNOWN, AclOperation.ANY));
+        return known.stream()
+                .filter(one -> one.name().replace("_", "").equalsIgnoreCase(name.replaceAll("[-_ ]", "")))
+                .findFirst()
+                .orElseThrow(() -> new UsageError("--operation: '" + name + "' is not one of " + Words.commas(known)));
+    }
+}

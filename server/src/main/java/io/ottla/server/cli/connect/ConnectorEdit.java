@@ -1,0 +1,71 @@
+package io.ottla.server.cli.connect;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.command.UsageError;
+import io.ottla.server.cli.options.ConnectOptions;
+import io.ottla.server.cli.options.KeyValues;
+import io.ottla.web.Json;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code connect edit}. Settings that it does not name stay, so secrets need not be typed again. */
+final class ConnectorEdit {
+    @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Set a setting. May be repeated.")
+    private List<String> set = List.of();
+
+    @Option(names = "--unset", paramLabel = "NAME", description = "Remove a setting. May be repeated.")
+    private List<String> unset = List.of();
+
+    @Option(names = "--file", paramLabel = "FILE", description = "Set the settings in this file, as 'create' takes it.")
+    private @Nullable Path file;
+
+    /** Sends the changes, and says what changed. It names no values, because they may be secret. */
+    String apply(ConnectOptions api, String connector) {
+        if (set.isEmpty() && unset.isEmpty() && file == null) {
+            throw new UsageError("say what to change with --set, --unset or --file");
+        }
+        ObjectNode patch = wanted();
+        String path = ConnectOptions.path(connector) + "/config";
+        JsonNode current = api.get(path);
+        if (patch.has("name") && !patch.path("name").asText().equals(connector)) {
+            throw new CommandFailure("the settings are those of connector '"
+                    + patch.path("name").asText() + "', and a name cannot change");
+        }
+        for (String name : unset) {
+            if (!current.has(name)) {
+                throw new CommandFailure(
+                        "connector '" + connector + "' has no setting '" + name + "'; nothing was changed");
+            }
+            patch.putNull(name);
+        }
+        List<String> changed = patch.properties().stream()
+                .filter(entry -> !entry.getValue().equals(current.path(entry.getKey())))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        if (changed.isEmpty()) {
+            return "connector " + connector + " has these settings already";
+        }
+        api.send("PATCH", path, patch.retain(changed).toString());
+        return "changed " + String.join(", ", changed) + " of connector " + connector;
+    }
+
+    private ObjectNode wanted() {
+        ObjectNode patch = Json.object();
+        if (file != null) {
+            JsonNode given = ConnectFiles.read(file);
+            JsonNode settings = given.path("config").isObject() ? given.path("config") : given;
+            settings.properties().forEach(entry -> patch.set(entry.getKey(), entry.getValue()));
+            if (given.has("name")) {
+                patch.set("name", given.path("name"));
+            }
+        }
+        KeyValues.parseAll("--set", set).forEach(patch::put);
+        return patch;
+    }
+}

@@ -1,0 +1,5 @@
+/** {@code ottla connect}. */
+@NullMarked
+package io.ottla.server.cli.connect;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,77 @@
+package io.ottla.server.cli.group;
+
+import io.ottla.clients.admin.DescribedGroup;
+import io.ottla.clients.admin.StreamsTopics;
+import io.ottla.server.cli.command.Await;
+import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.output.Console;
+import io.ottla.server.cli.output.OutputOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code ottla group describe GROUP...}. */
+@Command(
+        name = "describe",
+        description =
+                "Show a group's members, offsets and lag, with a streams group's tasks or a share group's dead letters.")
+final class GroupDescribeCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private DeliveryOptions deliveries;
+
+    @Parameters(arity = "1..*", paramLabel = "GROUP", description = "The groups.")
+    private List<String> names;
+
+    GroupDescribeCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        try (Admin admin = cluster.admin()) {
+            List<GroupReport> groups = new ArrayList<>();
+            for (String name : names) {
+                DescribedGroup group = Groups.existing(cluster, admin, name);
+                if (group.state().equals("NotReady")) {
+                    console.err().println(whyNotReady(admin, group));
+                }
+                groups.add(GroupReport.of(
+                        admin,
+                        group,
+                        group.isShared()
+                                ? deliveries.of(cluster, admin, name, console)
+                                : partition -> Optional.empty()));
+            }
+            output.print(console.out(), groups, out -> groups.forEach(group -> group.print(out)));
+        }
+        return 0;
+    }
+
+    private static String whyNotReady(Admin admin, DescribedGroup group) {
+        StreamsTopics topics = StreamsTopics.of(admin, group);
+        Set<String> existing = Await.result(admin.listTopics().names());
+        List<String> missing = Stream.concat(topics.sources().stream(), topics.internal().stream())
+                .filter(topic -> !existing.contains(topic))
+                .toList();
+        return "Group '" + group.id() + "' runs no tasks. "
+                + (missing.isEmpty()
+                        ? "The partition counts of its topics may not fit together; its members log the cause."
+                        : "These topics are missing or hidden from you: " + String.join(", ", missing)
+                                + ". Its members need the right to create internal topics.");
+    }
+}

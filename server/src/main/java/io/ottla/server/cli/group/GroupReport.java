@@ -1,0 +1,226 @@
+package io.ottla.server.cli.group;
+
+import io.ottla.clients.admin.DeadLetterTopic;
+import io.ottla.clients.admin.DescribedGroup;
+import io.ottla.clients.admin.GroupPositions;
+import io.ottla.clients.admin.PartitionLag;
+import io.ottla.server.cli.command.Await;
+import io.ottla.server.cli.group.DeliveryOptions.Deliveries;
+import io.ottla.server.cli.output.Table;
+import io.ottla.server.cli.output.Words;
+import io.ottla.server.cli.topic.Topics;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group with its members and its partitions, as {@code ottla group describe} shows it.
+ *
+ * @param deadLetters null unless it is a share group with a dead-letter topic
+ */
+record GroupReport(
+        String group,
+        String state,
+        String type,
+        String protocol,
+        String assignor,
+        int coordinator,
+        List<Member> members,
+        List<Partition> partitions,
+        @Nullable DeadLetterTopic deadLetters) {
+
+    /** A member and how many partitions it has. Only that of a streams group has tasks. */
+    record Member(
+            String memberId, String clientId, String host, int partitions, DescribedGroup.@Nullable Tasks tasks) {}
+
+    /**
+     * A partition that is assigned or has a committed offset; lag is absent until something was committed.
+     *
+     * @param committedOffset for a share group, its start offset
+     * @param deliveries null unless it is a share group's, and its leader has told
+     */
+    record Partition(
+            String topic,
+            int partition,
+            @Nullable Long committedOffset,
+            @Nullable Long endOffset,
+            @Nullable Long lag,
+            @Nullable String memberId,
+            @Nullable Long startOffset,
+            @Nullable String note,
+            @Nullable Deliveries deliveries) {}
+
+    /** Asks the cluster. */
+    static GroupReport of(
+            Admin admin, DescribedGroup group, Function<TopicPartition, Optional<Deliveries>> deliveries) {
+        Map<TopicPartition, String> owners = new HashMap<>();
+        group.members().forEach(member -> member.partitions().forEach(partition -> owners.put(partition, member.id())));
+        GroupPositions positions = GroupPositions.read(admin, group.id(), group.isShared());
+        Set<TopicPartition> all =
+                new TreeSet<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
+        all.addAll(group.type() == GroupType.STREAMS ? existing(admin, owners.keySet()) : owners.keySet());
+        all.addAll(positions.offsets().keySet());
+        Map<TopicPartition, Long> starts = Topics.offsets(admin, all, OffsetSpec.earliest());
+        Map<TopicPartition, Long> ends = Topics.offsets(admin, all, OffsetSpec.latest());
+        List<Partition> partitions = new ArrayList<>();
+        for (TopicPartition id : all) {
+            PartitionLag place = positions.place(id, starts.get(id), ends.get(id));
+            // A share group's partition may be with several members.
+            partitions.add(new Partition(
+                    id.topic(),
+                    id.partition(),
+                    place.committed(),
+                    place.end(),
+                    place.lag(),
+                    group.isShared() ? null : owners.get(id),
+                    place.start(),
+                    place.note(),
+                    deliveries.apply(id).orElse(null)));
+        }
+        return new GroupReport(
+                group.id(),
+                group.state(),
+                group.type().toString(),
+                group.protocol(),
+                group.assignor(),
+                group.coordinator(),
+                group.members().stream()
+                        .map(one -> new Member(
+                                one.id(),
+                                one.clientId(),
+                                one.host(),
+                                one.partitions().size(),
+                                one.tasks()))
+                        .toList(),
+                partitions,
+                group.isShared() ? DeadLetterTopic.of(admin, group.id()).orElse(null) : null);
+    }
+
+    /** The source topics of one subtopology may differ in size, so a task need not have a partition in each. */
+    private static List<TopicPartition> existing(Admin admin, Set<TopicPartition> partitions) {
+        Map<String, Integer> sizes = new HashMap<>();
+        admin.describeTopics(partitions.stream()
+                        .map(TopicPartition::topic)
+                        .distinct()
+                        .toList())
+                .topicNameValues()
+                .forEach((topic, asked) -> {
+                    try {
+                        sizes.put(topic, Await.result(asked).partitions().size());
+                    } catch (UnknownTopicOrPartitionException deleted) {
+                        sizes.put(topic, 0);
+                    }
+                });
+        return partitions.stream()
+                .filter(one -> one.partition() < sizes.getOrDefault(one.topic(), 0))
+                .toList();
+    }
+
+    void print(PrintStream out) {
+        out.println(group + "  (" + state + ", " + kind() + ", " + Words.count(members.size(), "member")
+                + ", coordinator " + coordinator + ")");
+        if (!members.isEmpty()) {
+            (is(GroupType.STREAMS) ? taskTable() : memberTable()).print(out);
+        }
+        if (!partitions.isEmpty()) {
+            (is(GroupType.SHARE) ? queueTable() : offsetTable())
+                    .withoutEmptyLastColumn()
+                    .print(out);
+        }
+        if (deadLetters != null) {
+            Long records = deadLetters.records();
+            out.println("Dead letters: " + deadLetters.topic() + ", "
+                    + (records == null
+                            ? "which is missing or cannot be read"
+                            : records + (records == 1 ? " record" : " records")));
+        }
+    }
+
+    private boolean is(GroupType kind) {
+        return type.equals(kind.toString());
+    }
+
+    /** The type, and for a classic group what its members are, where they are no consumers: "Classic connect". */
+    private String kind() {
+        return !is(GroupType.CLASSIC) || protocol.isEmpty() || protocol.equals("consumer")
+                ? type
+                : type + " " + protocol;
+    }
+
+    private Table memberTable() {
+        Table table = new Table("MEMBER", "CLIENT", "HOST", "PARTITIONS");
+        members.forEach(member -> table.row(member.memberId(), member.clientId(), host(member), member.partitions()));
+        return table;
+    }
+
+    private Table taskTable() {
+        Table table = new Table("MEMBER", "CLIENT", "HOST", "ACTIVE", "STANDBY", "WARM-UP");
+        for (Member member : members) {
+            DescribedGroup.Tasks tasks = Objects.requireNonNull(member.tasks());
+            table.row(
+                    member.memberId(),
+                    member.clientId(),
+                    host(member),
+                    list(tasks.active()),
+                    list(tasks.standby()),
+                    list(tasks.warmup()));
+        }
+        return table;
+    }
+
+    private static String host(Member member) {
+        return member.host().replaceFirst("^/", "");
+    }
+
+    private static String list(List<String> tasks) {
+        return tasks.isEmpty() ? "-" : String.join(",", tasks);
+    }
+
+    private Table offsetTable() {
+        Table table = new Table("TOPIC", "PARTITION", "COMMITTED", "END", "LAG", "MEMBER", "NOTE");
+        partitions.forEach(one -> table.row(
+                one.topic(),
+                one.partition(),
+                Words.orDash(one.committedOffset()),
+                Words.orDash(one.endOffset()),
+                Words.orDash(one.lag()),
+                Words.orDash(one.memberId()),
+                Words.orDash(one.note())));
+        return table;
+    }
+
+    private Table queueTable() {
+        Table table =
+                new Table("TOPIC", "PARTITION", "START", "END", "LAG", "HELD", "DLQ-WAITING", "DLQ-WRITTEN", "NOTE");
+        for (Partition one : partitions) {
+            Optional<Deliveries> known = Optional.ofNullable(one.deliveries());
+            table.row(
+                    one.topic(),
+                    one.partition(),
+                    Words.orDash(one.committedOffset()),
+                    Words.orDash(one.endOffset()),
+                    Words.orDash(one.lag()),
+                    Words.orDash(known.map(Deliveries::held).orElse(null)),
+                    Words.orDash(known.map(Deliveries::deadLettersWaiting).orElse(null)),
+                    Words.orDash(known.map(Deliveries::deadLettersWritten).orElse(null)),
+                    Words.orDash(known.map(Deliveries::stall)
+                            .map(reason -> "stalled: " + reason)
+                            .orElse(one.note())));
+        }
+        return table;
+    }
+}

@@ -1,0 +1,200 @@
+package io.ottla.server.cli.group;
+
+import io.ottla.clients.admin.DescribedGroup;
+import io.ottla.clients.admin.GroupPositions;
+import io.ottla.clients.admin.StreamsTopics;
+import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.command.Present;
+import io.ottla.server.cli.command.UsageError;
+import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.options.Times;
+import io.ottla.server.cli.output.Console;
+import io.ottla.server.cli.output.OutputOptions;
+import io.ottla.server.cli.output.Table;
+import io.ottla.server.cli.output.Words;
+import io.ottla.server.cli.topic.TopicSelection;
+import io.ottla.server.cli.topic.Topics;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.LocalDateTime;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ottla group reset GROUP}: shows what it would change, and changes it with {@code --execute}. */
+@Command(name = "reset", description = "Reset a group's committed offsets. This is a dry run without --execute.")
+final class GroupResetCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Parameters(paramLabel = "GROUP", description = "The group. It must have no members.")
+    private String group;
+
+    @Option(
+            names = "--topic",
+            paramLabel = "T[:p]",
+            description = "A topic, or some of its partitions, as T:0,2. May be repeated.")
+    private List<String> topics = List.of();
+
+    @Option(
+            names = "--all-topics",
+            description = "All topics in which the group has offsets, except a streams group's internal ones.")
+    private boolean allTopics;
+
+    @Option(names = "--share", description = "If the group does not exist, create a share group.")
+    private boolean shared;
+
+    @ArgGroup(multiplicity = "1")
+    private ResetTargetOptions targets;
+
+    @Option(names = "--execute", description = "Change the offsets.")
+    private boolean execute;
+
+    @Option(
+            names = "--undo-file",
+            paramLabel = "FILE",
+            description =
+                    "Save the previous offsets here for 'group undo' (default: a new file in the working folder).")
+    private @Nullable Path undoFile;
+
+    GroupResetCommand(Console console) {
+        this.console = console;
+    }
+
+    /** What one partition's offset was and will be. */
+    record Move(String topic, int partition, @Nullable Long committedOffset, long newOffset) {
+        TopicPartition topicPartition() {
+            return new TopicPartition(topic, partition);
+        }
+    }
+
+    @Override
+    public Integer call() {
+        if (allTopics != topics.isEmpty()) {
+            throw new UsageError("give either --topic or --all-topics");
+        }
+        ResetTarget target = targets.target(new Times(Clock.systemUTC()));
+        List<TopicSelection> selections = topics.stream()
+                .map(topic -> TopicSelection.parse("--topic", topic))
+                .toList();
+        try (Admin admin = cluster.admin()) {
+            GroupPositions positions = Groups.ofIdle(admin, group, shared);
+            Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>(positions.offsets());
+            Set<String> internal = DescribedGroup.find(admin, group)
+                    .map(found -> StreamsTopics.of(admin, found).internal())
+                    .orElse(Set.of());
+            // The input that is read again fills the repartition topics anew.
+            committed.keySet().removeIf(partition -> internal.contains(partition.topic()));
+            List<Move> moves =
+                    plan(admin, partitions(admin, allTopics ? topicsOf(committed) : selections), target, positions);
+            if (target instanceof ResetTarget.ToTime time) {
+                console.err().println(Times.understood(time.instant()));
+            }
+            if (execute) {
+                keep(moves, positions);
+                positions.change(admin, offsets(moves), Set.of());
+            }
+            output.print(console.out(), moves, out -> print(out, moves, positions.shared()));
+            if (!internal.isEmpty()) {
+                console.err().println(StreamsTopics.RESET_WARNING);
+            }
+        }
+        return 0;
+    }
+
+    /** Saves the current offsets before they are changed. */
+    private void keep(List<Move> moves, GroupPositions positions) {
+        Path file = undoFile == null ? UndoFile.named(group, LocalDateTime.now(Clock.systemUTC())) : undoFile;
+        new UndoFile(
+                        group,
+                        moves.stream()
+                                .map(move -> UndoFile.Was.of(
+                                        move.topicPartition(),
+                                        positions.offsets().get(move.topicPartition())))
+                                .toList(),
+                        positions.shared() ? true : null)
+                .write(file);
+        console.err()
+                .println("Saved the previous offsets. Restore them with: "
+                        + cluster.command("group", "undo", file.toAbsolutePath().toString(), "--execute"));
+    }
+
+    private List<TopicSelection> topicsOf(Map<TopicPartition, OffsetAndMetadata> committed) {
+        if (committed.isEmpty()) {
+            throw new CommandFailure(
+                    "group '" + group + "' has no offsets; check its name, or name a topic with --topic");
+        }
+        return committed.keySet().stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .sorted()
+                .map(topic -> new TopicSelection(topic, List.of()))
+                .toList();
+    }
+
+    private List<TopicPartition> partitions(Admin admin, List<TopicSelection> selections) {
+        Set<String> names = selections.stream().map(TopicSelection::topic).collect(Collectors.toSet());
+        return TopicSelection.resolve(selections, Topics.describe(cluster, admin, names));
+    }
+
+    private static List<Move> plan(
+            Admin admin, List<TopicPartition> partitions, ResetTarget target, GroupPositions positions) {
+        Map<TopicPartition, Long> earliest = Topics.offsets(admin, partitions, OffsetSpec.earliest());
+        Map<TopicPartition, Long> latest = Topics.offsets(admin, partitions, OffsetSpec.latest());
+        Map<TopicPartition, Long> atInstant = target instanceof ResetTarget.ToTime time
+                ? Topics.offsets(
+                        admin,
+                        partitions,
+                        OffsetSpec.forTimestamp(time.instant().toEpochMilli()))
+                : Map.of();
+        return partitions.stream()
+                .map(partition -> {
+                    PartitionOffsets offsets = new PartitionOffsets(
+                            partition,
+                            positions.offset(partition),
+                            Present.in(earliest, partition),
+                            Present.in(latest, partition));
+                    long moved = offsets.moved(target, atInstant.getOrDefault(partition, -1L));
+                    return new Move(partition.topic(), partition.partition(), offsets.committed(), moved);
+                })
+                .toList();
+    }
+
+    private static Map<TopicPartition, OffsetAndMetadata> offsets(List<Move> moves) {
+        return moves.stream()
+                .collect(Collectors.toMap(Move::topicPartition, move -> new OffsetAndMetadata(move.newOffset())));
+    }
+
+    private void print(PrintStream out, List<Move> moves, boolean ofShareGroup) {
+        Table table = new Table("TOPIC", "PARTITION", ofShareGroup ? "START" : "COMMITTED", "NEW");
+        moves.forEach(move ->
+                table.row(move.topic(), move.partition(), Words.orDash(move.committedOffset()), move.newOffset()));
+        table.print(out);
+        if (ofShareGroup) {
+            console.err()
+                    .println("Every record from the new offsets on is delivered anew, even if it was acknowledged.");
+        }
+        if (!execute) {
+            console.err().println("Nothing was changed; add --execute to apply these offsets.");
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.ottla.server.cli.group;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.command.FailureMessages;
+import io.ottla.server.cli.output.JsonOutput;
+import io.ottla.text.TextFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group's offsets before a reset, saved for {@code ottla group undo}.
+ *
+ * @param group whose
+ * @param offsets of each partition that was moved
+ * @param shareGroup true for a share group; otherwise absent, so that earlier releases can read the file
+ */
+record UndoFile(
+        String group,
+        List<Was> offsets,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean shareGroup) {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
+
+    /** What was committed for a partition; absent if nothing was. Programs such as Kafka Streams keep what they need in the metadata. */
+    record Was(
+            String topic,
+            @JsonProperty(required = true) int partition,
+            @JsonProperty(required = true) @Nullable Long committedOffset,
+            @Nullable Integer leaderEpoch,
+            @Nullable String metadata) {
+        static Was of(TopicPartition partition, @Nullable OffsetAndMetadata committed) {
+            return committed == null
+                    ? new Was(partition.topic(), partition.partition(), null, null, null)
+                    : new Was(
+                            partition.topic(),
+                            partition.partition(),
+                            committed.offset(),
+                            committed.leaderEpoch().orElse(null),
+                            committed.metadata());
+        }
+
+        TopicPartition topicPartition() {
+            return new TopicPartition(topic, partition);
+        }
+
+        /** What to commit so that it is as it was; empty if nothing was. */
+        Optional<OffsetAndMetadata> committed() {
+            return Optional.ofNullable(committedOffset)
+                    .map(offset -> new OffsetAndMetadata(
+                            offset, Optional.ofNullable(leaderEpoch), metadata == null ? "" : metadata));
+        }
+    }
+
+    /** A file in the working folder, named after the group as far as names of files go. */
+    static Path named(String group, LocalDateTime now) {
+        return Path.of("undo-" + group.replaceAll("[^A-Za-z0-9._-]", "_") + "-" + TIME.format(now) + ".json");
+    }
+
+    /** Writes it to a file that is not there yet. */
+    void write(Path file) {
+        try {
+            Files.writeString(file, JsonOutput.text(this), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    "no offset was changed, because the undo file cannot be written (" + FailureMessages.of(e)
+                            + "): choose another with --undo-file",
+                    e);
+        }
+    }
+
+    /** Reads one. */
+    static UndoFile read(Path file) {
+        try {
+            UndoFile read = JsonOutput.read(TextFiles.read(file), UndoFile.class);
+            if (read == null
+                    || read.group == null
+                    || read.offsets == null
+                    || read.offsets.stream().anyMatch(was -> was == null || was.topic() == null)) {
+                throw new CommandFailure(
+                        file + " is not an undo file of 'group reset': the group or a topic is missing");
+            }
+            return read;
+        } catch (JsonProcessingException e) {
+            String cause = String.valueOf(e.getOriginalMessage()).replaceAll("\\s+", " ");
+            throw new CommandFailure(file + " is not an undo file of 'group reset': " + cause, e);
+        } catch (IOException e) {
+            throw new CommandFailure("cannot read the undo file: " + FailureMessages.of(e), e);
+        }
+    }
+}

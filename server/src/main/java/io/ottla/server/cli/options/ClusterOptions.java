@@ -1,0 +1,79 @@
+package io.ottla.server.cli.options;
+
+import io.ottla.server.cli.command.Launcher;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that select a cluster and configure the Kafka client. */
+public final class ClusterOptions {
+    private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
+    private static final int REQUEST_TIMEOUT_MS = 10_000;
+    private static final int API_TIMEOUT_MS = 15_000;
+
+    @Option(
+            names = {"-b", "--bootstrap", "--bootstrap-server"},
+            paramLabel = "HOST:PORT",
+            description = "Comma-separated broker addresses (default: bootstrap.servers of the client config, else "
+                    + DEFAULT_BOOTSTRAP + ").")
+    private @Nullable String bootstrap;
+
+    @Mixin
+    private CredentialOptions credentials;
+
+    /** The brokers to ask first: those of the option, else those of the user's file, else the default. */
+    String bootstrap() {
+        return bootstrap != null ? bootstrap : credentials.brokers().orElse(DEFAULT_BOOTSTRAP);
+    }
+
+    /** Whether it addresses a node on this machine with the default ports. */
+    public boolean isDefault() {
+        return bootstrap().equals(DEFAULT_BOOTSTRAP);
+    }
+
+    /** A command to suggest to the user. It addresses the same cluster with the same credentials. */
+    public String command(String... words) {
+        List<String> arguments = new ArrayList<>(List.of(words));
+        if (bootstrap != null) {
+            arguments.addAll(List.of("--bootstrap", bootstrap));
+        }
+        arguments.addAll(credentials.arguments());
+        return Launcher.command(arguments);
+    }
+
+    /** Connects for administration. Fails at once, and with advice, when nothing listens at the address. */
+    public Admin admin() {
+        requireBroker();
+        return Admin.create(clientSettings(Map.of(
+                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS,
+                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MS)));
+    }
+
+    /** The settings of a client: the command's own, under those of the user's file, under the address. */
+    public Map<String, Object> clientSettings(Map<String, Object> ofCommand) {
+        Map<String, Object> settings = new HashMap<>(ofCommand);
+        settings.putAll(credentials.settings());
+        settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap());
+        settings.putIfAbsent(CommonClientConfigs.CLIENT_ID_CONFIG, "ottla-cli");
+        settings.putIfAbsent(CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, false);
+        settings.putIfAbsent(CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG, "");
+        return settings;
+    }
+
+    /** Fails at once if no broker listens, or if it expects another security protocol. */
+    public void requireBroker() {
+        BrokerProbe.requireListener(bootstrap(), credentials.settings());
+    }
+
+    /** The login and TLS options, for a command that also calls the HTTP port. */
+    public CredentialOptions credentials() {
+        return credentials;
+    }
+}

@@ -1,0 +1,83 @@
+package io.ottla.server.cli.options;
+
+import io.ottla.records.SchemaCatalog;
+import io.ottla.schemas.Fingerprint;
+import io.ottla.schemas.NamedSchema;
+import io.ottla.schemas.Reference;
+import io.ottla.schemas.SchemaType;
+import io.ottla.serdes.SchemaSources;
+import io.ottla.serdes.registry.HttpRegistry;
+import io.ottla.serdes.registry.RegistryClient;
+import io.ottla.serdes.registry.RegistryConnection;
+import io.ottla.serdes.registry.RegistryException;
+import io.ottla.serdes.registry.SchemaDetails;
+import io.ottla.serdes.registry.SchemaText;
+import io.ottla.server.cli.command.CommandFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map.Entry;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** The schemas of a registry that is reached over HTTP. */
+record HttpCatalog(RegistryAddress address, ClusterOptions cluster) implements SchemaCatalog {
+    @Override
+    public Entry byId(String subject, int id) {
+        return find("schema " + id, connection -> entry(connection, subject, id));
+    }
+
+    @Override
+    public Entry byGuid(String subject, UUID guid) {
+        return find(
+                "schema " + guid,
+                connection -> entry(connection, subject, new HttpRegistry(connection).idOf(subject, guid)));
+    }
+
+    @Override
+    public Entry latest(String subject) {
+        return find(
+                "subject " + subject,
+                connection -> entry(
+                        connection,
+                        subject,
+                        new HttpRegistry(connection).latest(subject).id()));
+    }
+
+    private Entry find(String what, Function<RegistryConnection, Entry> lookup) {
+        try {
+            return address.send(cluster, lookup);
+        } catch (CommandFailure failure) {
+            // The registry's own codes have five digits. A plain 404 is from another kind of server.
+            if (failure.getCause() instanceof RegistryException refusal && refusal.errorCode() / 100 == 404) {
+                throw new Missing("there is no " + what);
+            }
+            if (failure.getCause() instanceof RegistryException refusal
+                    && (refusal.errorCode() == 403 || refusal.errorCode() / 100 == 403)) {
+                throw new Missing(String.valueOf(refusal.getMessage()));
+            }
+            throw new Unavailable(String.valueOf(failure.getMessage()), failure);
+        }
+    }
+
+    private static Entry entry(RegistryConnection connection, String subject, int id) {
+        RegistryClient registry = new HttpRegistry(connection);
+        SchemaText schema = registry.byId(subject, id);
+        SchemaDetails details = registry.details(subject, id);
+        SchemaType type = SchemaType.valueOf(schema.kind().name());
+        List<NamedSchema> sources = new ArrayList<>();
+        SchemaSources.of(schema, registry).forEach((name, text) -> sources.add(new NamedSchema(name, text)));
+        List<Reference> references = schema.references().stream()
+                .map(one -> new Reference(one.name(), one.subject(), one.version()))
+                .toList();
+        boolean fromLevel1 = Fingerprint.of(type, schema.text(), references, details.metadata(), details.ruleSet())
+                .equals(details.guid());
+        SortedMap<String, Integer> versions = new TreeMap<>();
+        connection
+                .get("/schemas/ids/" + id + "/versions?deleted=true&subject=" + RegistryConnection.encode(subject))
+                .forEach(use -> versions.merge(
+                        use.path("subject").asText(), use.path("version").asInt(), Math::max));
+        return new Entry(id, type, schema.text(), sources, details.ruleSet(), fromLevel1, versions);
+    }
+}

@@ -1,0 +1,129 @@
+package io.ottla.server.cli.options;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.records.SchemaCatalog;
+import io.ottla.serdes.registry.RegistryConnection;
+import io.ottla.serdes.registry.RegistryCredentials;
+import io.ottla.serdes.registry.RegistryException;
+import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.command.Launcher;
+import io.ottla.server.cli.command.UsageError;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say where a schema registry is. */
+public final class RegistryAddress {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final String IN_FILE = "schema.registry.url";
+
+    @Option(
+            names = {"--url", "--registry"},
+            paramLabel = "URL",
+            description =
+                    "The schema registry, which is a node's HTTP port (default: schema.registry.url of the client config;"
+                            + " else, if the brokers are on loopback, http://127.0.0.1:8080, or https with TLS settings).")
+    private @Nullable String registry;
+
+    @Option(
+            names = {"--http-config", "--registry-config"},
+            paramLabel = "FILE",
+            description = "A properties file with credentials and TLS settings: basic.auth.user.info,"
+                    + " bearer.auth.token, schema.registry.ssl.*")
+    private @Nullable Path config;
+
+    private @Nullable RegistryConnection connection;
+    private String url = "";
+
+    /** Asks the registry with the credentials of the Kafka client. It connects at the first question. */
+    public SchemaCatalog catalog(ClusterOptions cluster) {
+        return new HttpCatalog(this, cluster);
+    }
+
+    /** The question to add to a message about an unknown subject; empty if no name is near. */
+    public String proposal(ClusterOptions cluster, String subject) {
+        List<String> subjects = send(cluster, open -> open.get("/subjects"))
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+        return Proposals.nearest(subjects, subject)
+                .map(name -> " did you mean '" + name + "'? Otherwise")
+                .orElse("");
+    }
+
+    /** Asks the registry that belongs to these brokers. */
+    <T> T send(ClusterOptions cluster, Function<RegistryConnection, T> request) {
+        return send(cluster.credentials(), Optional.of(cluster.bootstrap()), request);
+    }
+
+    /** Throws a {@link CommandFailure} with advice, whose cause is the {@link RegistryException}. */
+    <T> T send(CredentialOptions credentials, Optional<String> brokers, Function<RegistryConnection, T> request) {
+        if (connection == null) {
+            url = url(credentials, brokers);
+            connection = connect(credentials);
+        }
+        try {
+            return request.apply(connection);
+        } catch (RegistryException e) {
+            throw new CommandFailure(message(withoutLogins(url), e), e);
+        }
+    }
+
+    /** This machine's registry may be another cluster's, whose ids mean other schemas. */
+    String url(CredentialOptions credentials, Optional<String> brokers) {
+        Optional<String> named = Optional.ofNullable(registry).or(() -> credentials.setting(IN_FILE));
+        if (named.isEmpty() && brokers.isPresent() && !BrokerProbe.isLoopback(brokers.get())) {
+            throw new CommandFailure("the schema registry of the brokers at " + brokers.get()
+                    + " is not known; name it with --url URL, or with " + IN_FILE + " in the client config");
+        }
+        return credentials.url(named.orElse(null));
+    }
+
+    private RegistryConnection connect(CredentialOptions credentials) {
+        boolean inFile = registry == null && credentials.setting(IN_FILE).isPresent();
+        List<String> urls = inFile ? List.of(url.split("\\s*,\\s*")) : List.of(url);
+        List<URI> addresses = urls.stream().map(one -> address(one, inFile)).toList();
+        // The rule against sending a password in clear must hold for each address.
+        String weakest = urls.stream()
+                .filter(one -> one.matches("(?i)http:.*"))
+                .findAny()
+                .orElse(url);
+        RegistryCredentials access = (inFile && config == null && !addresses.isEmpty()
+                        ? RegistryAccess.ofClientConfig(credentials, addresses.get(0))
+                        : Optional.<RegistryCredentials>empty())
+                .orElseGet(() -> credentials.forHttp(withoutLogins(weakest), config));
+        return new RegistryConnection(
+                urls.stream().map(one -> address(withoutLogins(one), inFile)).toList(), access, TIMEOUT, TIMEOUT);
+    }
+
+    private static URI address(String url, boolean inFile) {
+        return RegistryConnection.address(url)
+                .orElseThrow(() -> new UsageError((inFile ? IN_FILE : "--url") + " " + withoutLogins(url)
+                        + " is not a URL like http://host:8080"));
+    }
+
+    private static String withoutLogins(String urls) {
+        return urls.replaceAll("//[^/]*@", "//");
+    }
+
+    private static String message(String url, RegistryException failure) {
+        Throwable cause = failure.getCause();
+        if (cause instanceof ConnectException) {
+            return "no schema registry at " + url + ": is a node running? Start one with '" + Launcher.name()
+                    + " dev', or name another with --url URL";
+        }
+        if (cause instanceof IOException && !(cause instanceof JsonProcessingException)) {
+            return HttpFailures.unanswered("schema registry", url, cause);
+        }
+        return String.valueOf(failure.getMessage()).replace("(error code ", "(")
+                + HttpFailures.advice(failure.errorCode());
+    }
+}

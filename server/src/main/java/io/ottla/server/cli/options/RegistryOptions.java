@@ -1,0 +1,41 @@
+package io.ottla.server.cli.options;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.serdes.registry.RegistryConnection;
+import java.util.function.Function;
+import picocli.CommandLine.Mixin;
+
+/** The options that select a schema registry, and the requests to it. */
+public final class RegistryOptions {
+
+    @Mixin
+    private RegistryAddress address;
+
+    @Mixin
+    private CredentialOptions credentials;
+
+    public JsonNode get(String path) {
+        return send(connection -> connection.get(path));
+    }
+
+    public JsonNode delete(String path) {
+        return send(connection -> connection.delete(path));
+    }
+
+    public JsonNode post(String path, JsonNode body) {
+        return send(connection -> connection.post(path, body));
+    }
+
+    public JsonNode put(String path, JsonNode body) {
+        return send(connection -> connection.put(path, body));
+    }
+
+    /** A name as one segment of a path. */
+    public static String part(String name) {
+        return RegistryConnection.encode(name);
+    }
+
+    private JsonNode send(Function<RegistryConnection, JsonNode> request) {
+        return address.send(credentials, credentials.brokers(), request);
+    }
+}

@@ -1,0 +1,71 @@
+package io.ottla.server.cli.records;
+
+import io.ottla.records.Format;
+import io.ottla.records.RecordDecoder;
+import io.ottla.records.codec.UnfitData;
+import io.ottla.records.search.RecordFilter;
+import io.ottla.server.cli.command.UsageError;
+import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.options.RegistryAddress;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of {@code tail} that decode and filter records. */
+final class DecodingOptions {
+    private static final int MAX_DECODED_MIB = 64;
+    private static final String FORMATS = "auto, schema, text, hex, int, long, double or uuid";
+
+    @Option(
+            names = "--decode",
+            description = "Print keys, values and headers as the console shows them, with the schemas of the registry.")
+    private boolean decode;
+
+    @Option(names = "--key-as", paramLabel = "FORMAT", description = "Decode keys as " + FORMATS + ".")
+    private @Nullable Format keys;
+
+    @Option(names = "--value-as", paramLabel = "FORMAT", description = "Decode values as " + FORMATS + ".")
+    private @Nullable Format values;
+
+    @Option(names = "--key-equals", paramLabel = "KEY", description = "Only records with this decoded key.")
+    private @Nullable String key;
+
+    @Option(
+            names = "--contains",
+            paramLabel = "TEXT",
+            description = "Only records with this text, in any case, in the decoded key, value or headers.")
+    private @Nullable String text;
+
+    @Option(
+            names = "--where",
+            paramLabel = "CONDITION",
+            description = "Only records whose field meets a condition, such as 'customer.id = 5'. May be repeated.")
+    private List<String> where = List.of();
+
+    @Mixin
+    private RegistryAddress registry;
+
+    /** Whether decoded records are to be printed. */
+    boolean decodes() {
+        return decode || keys != null || values != null;
+    }
+
+    RecordDecoder decoder(ClusterOptions cluster) {
+        return new RecordDecoder(
+                Objects.requireNonNullElse(keys, Format.AUTO),
+                Objects.requireNonNullElse(values, Format.AUTO),
+                registry.catalog(cluster),
+                MAX_DECODED_MIB);
+    }
+
+    RecordFilter filter(RecordDecoder decoder) {
+        try {
+            return new RecordFilter(decoder, Optional.ofNullable(key), Optional.ofNullable(text), where);
+        } catch (UnfitData e) {
+            throw new UsageError("--where: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.ottla.server.cli.records;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.records.DeadLetters;
+import io.ottla.records.codec.JsonData;
+import io.ottla.records.codec.UnfitData;
+import io.ottla.records.exchange.JsonLines;
+import io.ottla.server.cli.command.UsageError;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code produce} for lines that are whole records, as {@code tail --json} prints them. */
+final class ReplayOptions {
+    @Option(
+            names = "--json",
+            description = "Each line is a record with key, value and headers, as 'tail --json' prints it.")
+    private boolean json;
+
+    @Option(
+            names = "--keep-partition",
+            description = "With --json: write each record to the partition that its line names.")
+    private boolean keepPartition;
+
+    @Option(names = "--keep-time", description = "With --json: keep the timestamps. Retention then counts from them.")
+    private boolean keepTime;
+
+    @Option(
+            names = "--send-back",
+            description =
+                    "With --json: the records are dead letters. Send those that came from TOPIC back to their partitions, without the headers of the failure.")
+    private boolean sendBack;
+
+    /** Whether lines are whole records. */
+    boolean isOn() {
+        if (!json && (keepPartition || keepTime || sendBack)) {
+            throw new UsageError("--keep-partition, --keep-time and --send-back need --json");
+        }
+        return json;
+    }
+
+    /**
+     * The record of a line; empty for a dead letter of another topic.
+     *
+     * @param schemas a key or value that it encodes is taken from the line's decoded data, if there is any
+     */
+    Optional<ProducerRecord<byte @Nullable [], byte @Nullable []>> parse(
+            JsonNode line, String topic, int partitions, EncodingOptions schemas) {
+        ConsumerRecord<byte[], byte[]> read = JsonLines.read(line);
+        if (sendBack
+                && !DeadLetters.origin(read)
+                        .orElseThrow(() -> new UnfitData("no header names the topic that the record came from"))
+                        .equals(topic)) {
+            return Optional.empty();
+        }
+        if (keepPartition && (read.partition() < 0 || read.partition() >= partitions)) {
+            throw new UnfitData("the field 'partition' must be one of the topic's, 0 to " + (partitions - 1));
+        }
+        ProducerRecord<byte @Nullable [], byte @Nullable []> record = sendBack
+                ? DeadLetters.restored(read, topic, partitions)
+                : new ProducerRecord<>(
+                        topic, keepPartition ? read.partition() : null, read.key(), read.value(), read.headers());
+        return Optional.of(new ProducerRecord<>(
+                topic,
+                record.partition(),
+                keepTime && read.timestamp() >= 0 ? read.timestamp() : null,
+                data(line, "key", record.key(), schemas.usesSchema(true)),
+                data(line, "value", record.value(), schemas.usesSchema(false)),
+                record.headers()));
+    }
+
+    private static byte @Nullable [] data(JsonNode line, String part, byte @Nullable [] written, boolean forSchema) {
+        JsonNode decoded = line.path("decoded").path(part);
+        JsonNode decoding = line.path("decoding").path(part);
+        if (forSchema
+                && (decoding.hasNonNull("problem")
+                        || decoding.path("format").asText().equals("hex"))) {
+            throw new UnfitData("the " + part + " has no data for a schema, because it could not be decoded");
+        }
+        if (forSchema && decoding.hasNonNull("guess")) {
+            String format = decoding.path("format").asText();
+            throw new UnfitData("reading the " + part + " as " + format + " is a guess, and a guess is not encoded;"
+                    + " print the records again with 'tail --" + part + "-as schema'"
+                    + (decoding.has("schemaId") ? "" : " or 'tail --" + part + "-as " + format + "'"));
+        }
+        return forSchema && written != null && !decoded.isMissingNode() ? JsonData.bytes(decoded) : written;
+    }
+}

@@ -1,0 +1,80 @@
+package io.ottla.server.cli.records;
+
+import io.ottla.records.search.Range;
+import io.ottla.records.search.RangeReader;
+import io.ottla.records.search.RecordFilter;
+import io.ottla.records.search.TopicSearch;
+import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.output.Console;
+import io.ottla.server.cli.output.Words;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.stream.StreamSupport;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/** Runs a search of {@code tail} in steps, and shows its progress on a terminal. */
+record TailSearch(Console console, RecordFilter filter) {
+    private static final int STEP_RECORDS = 2_000;
+    private static final Duration STEP = Duration.ofSeconds(1);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** Returns whether the printer wants more. */
+    boolean printAll(RangeReader reader, Map<TopicPartition, Range> ranges, RecordPrinter printer) {
+        return run(new TopicSearch(reader, ranges, false, filter), () -> STEP_RECORDS, printer::print);
+    }
+
+    /** Prints the last matches, the oldest first. */
+    boolean printLast(RangeReader reader, Map<TopicPartition, Range> ranges, int count, RecordPrinter printer) {
+        Deque<ConsumerRecord<byte[], byte[]>> last = new ArrayDeque<>();
+        run(new TopicSearch(reader, ranges, true, filter), () -> count - last.size(), matches -> {
+            matches.forEach(last::addFirst);
+            return last.size() < count;
+        });
+        return printer.print(last);
+    }
+
+    List<ConsumerRecord<byte[], byte[]>> matches(Iterable<ConsumerRecord<byte[], byte[]>> records) {
+        return StreamSupport.stream(records.spliterator(), false).filter(filter).toList();
+    }
+
+    private boolean run(TopicSearch search, IntSupplier limit, Predicate<List<ConsumerRecord<byte[], byte[]>>> taker) {
+        long total = search.remaining();
+        boolean wantsMore = true;
+        while (wantsMore && search.remaining() > 0) {
+            long began = System.nanoTime();
+            long before = search.remaining();
+            List<ConsumerRecord<byte[], byte[]>> matches = search.next(
+                    limit.getAsInt(),
+                    () -> System.nanoTime() - began > (search.remaining() < before ? STEP : PATIENCE).toNanos());
+            if (search.remaining() == before) {
+                throw new CommandFailure("the search stands still, because a partition's leader does not answer");
+            }
+            showProgress("");
+            wantsMore = taker.test(matches);
+            if (matches.isEmpty() && search.remaining() > 0) {
+                showProgress("searched " + 100 * (total - search.remaining()) / total + " %");
+            }
+        }
+        showProgress("");
+        filter.absentField().ifPresent(remark -> console.err().println("ottla: " + remark));
+        if (filter.undecoded() > 0) {
+            console.err()
+                    .println("ottla: " + Words.count(filter.undecoded(), "record")
+                            + " could not be decoded, and may match after all");
+        }
+        return wantsMore;
+    }
+
+    private void showProgress(String line) {
+        if (console.errIsTerminal()) {
+            console.err().print("\r" + String.format(Locale.ROOT, "%-16s", line) + "\r");
+        }
+    }
+}

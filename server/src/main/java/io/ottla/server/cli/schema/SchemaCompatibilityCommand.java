@@ -1,0 +1,73 @@
+package io.ottla.server.cli.schema;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.server.cli.command.UsageError;
+import io.ottla.server.cli.options.RegistryOptions;
+import io.ottla.server.cli.output.Console;
+import io.ottla.server.cli.output.OutputOptions;
+import io.ottla.web.Json;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ottla schema compatibility [SUBJECT]}. */
+@Command(name = "compatibility", description = "Show or change the compatibility level of a subject, or the default.")
+final class SchemaCompatibilityCommand implements Callable<Integer> {
+    private static final List<String> LEVELS = List.of(
+            "BACKWARD", "BACKWARD_TRANSITIVE", "FORWARD", "FORWARD_TRANSITIVE", "FULL", "FULL_TRANSITIVE", "NONE");
+
+    private final Console console;
+
+    @Mixin
+    private RegistryOptions registry;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SUBJECT",
+            description = "The subject (default: the level of all that have none).")
+    private Optional<String> subject;
+
+    @Option(
+            names = "--set",
+            paramLabel = "LEVEL",
+            description = "BACKWARD, FORWARD or FULL, each also with _TRANSITIVE, or NONE.")
+    private Optional<String> level;
+
+    @Option(names = "--unset", description = "Go back to the default.")
+    private boolean unset;
+
+    SchemaCompatibilityCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        Optional<String> wanted =
+                level.map(text -> text.toUpperCase(Locale.ROOT).replace('-', '_'));
+        if (wanted.isPresent() && (unset || !LEVELS.contains(wanted.get()))) {
+            throw new UsageError(
+                    unset ? "use either --set or --unset" : "--set takes one of " + String.join(", ", LEVELS));
+        }
+        String path = "/config"
+                + subject.map(name -> "/" + RegistryOptions.part(name)).orElse("");
+        if (wanted.isPresent()) {
+            registry.put(path, Json.object().put("compatibility", wanted.get()));
+        } else if (unset) {
+            registry.delete(path);
+        }
+        JsonNode config = registry.get(path + "?defaultToGlobal=true");
+        output.print(
+                console.out(),
+                config,
+                out -> out.println(config.path("compatibilityLevel").asText()));
+        return 0;
+    }
+}

@@ -1,0 +1,53 @@
+package io.ottla.server.cli.schema;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.ottla.server.cli.options.RegistryOptions;
+import io.ottla.server.cli.output.Console;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ottla schema delete SUBJECT}. */
+@Command(
+        name = "delete",
+        description = "Soft-delete a subject or one version. Repeat with --permanent to hard-delete it.")
+final class SchemaDeleteCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private RegistryOptions registry;
+
+    @Parameters(paramLabel = "SUBJECT", description = "The subject.")
+    private String subject;
+
+    @Option(names = "--version", paramLabel = "N", description = "Delete only this version.")
+    private Optional<String> version;
+
+    @Option(names = "--permanent", description = "Hard-delete. Requires an earlier soft delete.")
+    private boolean permanent;
+
+    SchemaDeleteCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        String path = "/subjects/" + RegistryOptions.part(subject)
+                + version.map(number -> "/versions/" + RegistryOptions.part(number))
+                        .orElse("");
+        JsonNode gone = registry.delete(path + "?permanent=" + permanent);
+        List<String> versions = new ArrayList<>();
+        (gone.isArray() ? gone : JsonNodeFactory.instance.arrayNode().add(gone))
+                .forEach(number -> versions.add(number.asText()));
+        console.out()
+                .println("deleted " + subject + " version" + (versions.size() == 1 ? " " : "s ")
+                        + String.join(", ", versions));
+        return 0;
+    }
+}

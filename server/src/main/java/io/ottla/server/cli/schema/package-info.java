@@ -1,0 +1,5 @@
+/** {@code ottla schema}. */
+@NullMarked
+package io.ottla.server.cli.schema;
+
+import org.jspecify.annotations.NullMarked;

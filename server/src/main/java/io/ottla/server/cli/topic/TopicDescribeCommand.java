@@ -1,0 +1,214 @@
+package io.ottla.server.cli.topic;
+
+import io.ottla.clients.admin.TopicPurpose;
+import io.ottla.clients.admin.TopicUse;
+import io.ottla.server.cli.command.Await;
+import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.command.Present;
+import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.options.JsonService;
+import io.ottla.server.cli.output.Console;
+import io.ottla.server.cli.output.OutputOptions;
+import io.ottla.server.cli.output.Table;
+import io.ottla.server.cli.output.Words;
+import io.ottla.server.cli.tier.TierApi;
+import io.ottla.server.cli.tier.TierTables;
+import io.ottla.server.tier.TierStatus;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ottla topic describe NAME...}. */
+@Command(name = "describe", description = "Show a topic's partitions, offsets and settings.")
+final class TopicDescribeCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description =
+                    "A node's HTTP port, for the sizes and lag of a tiered topic (default: that of the default brokers).")
+    private @Nullable String url;
+
+    @Parameters(arity = "1..*", paramLabel = "NAME", description = "The topics.")
+    private List<String> names;
+
+    TopicDescribeCommand(Console console) {
+        this.console = console;
+    }
+
+    /** A topic and the settings it has of its own. {@code tiered} is empty unless it is tiered and a node's HTTP port tells of it. */
+    record Topic(
+            String name,
+            String topicId,
+            boolean internal,
+            Map<String, @Nullable String> configs,
+            List<Partition> partitions,
+            @Nullable Long records,
+            @Nullable Long lastWriteMs,
+            List<TopicUse.Reader> groups,
+            boolean groupsComplete,
+            @Nullable String purpose,
+            List<TierStatus.PartitionRow> tiered) {}
+
+    /** A partition; offsets are absent while it has no leader. Only a tiered one has a local start. */
+    record Partition(
+            int partition,
+            @Nullable Integer leader,
+            List<Integer> replicas,
+            List<Integer> isr,
+            @Nullable Long startOffset,
+            @Nullable Long endOffset,
+            @Nullable Long localStartOffset) {}
+
+    @Override
+    public Integer call() {
+        try (Admin admin = cluster.admin()) {
+            Map<String, TopicDescription> found = Topics.describe(cluster, admin, names);
+            List<Topic> topics = names.stream()
+                    .map(name -> topic(admin, Present.in(found, name)))
+                    .toList();
+            output.print(console.out(), topics, out -> topics.forEach(topic -> print(out, topic)));
+        }
+        return 0;
+    }
+
+    private Topic topic(Admin admin, TopicDescription topic) {
+        List<TopicPartition> led = topic.partitions().stream()
+                .filter(partition -> partition.leader() != null)
+                .map(partition -> new TopicPartition(topic.name(), partition.partition()))
+                .toList();
+        Map<TopicPartition, Long> starts = Topics.offsets(admin, led, OffsetSpec.earliest());
+        Map<TopicPartition, Long> ends = Topics.offsets(admin, led, OffsetSpec.latest());
+        Map<String, @Nullable String> configs = ownConfigs(admin, topic.name());
+        boolean tiered = "true".equalsIgnoreCase(configs.get("remote.storage.enable"));
+        Map<TopicPartition, Long> localStarts =
+                tiered ? Topics.offsets(admin, led, OffsetSpec.earliestLocal()) : Map.of();
+        List<Partition> partitions = topic.partitions().stream()
+                .map(info -> {
+                    TopicPartition key = new TopicPartition(topic.name(), info.partition());
+                    return partition(info, starts.get(key), ends.get(key), localStarts.get(key));
+                })
+                .toList();
+        TopicUse use = TopicUse.of(
+                admin,
+                partitions.stream()
+                        .map(one -> new TopicPartition(topic.name(), one.partition()))
+                        .toList());
+        return new Topic(
+                topic.name(),
+                topic.topicId().toString(),
+                topic.isInternal(),
+                configs,
+                partitions,
+                use.records(),
+                use.lastWriteMs(),
+                use.groups(),
+                use.groupsComplete(),
+                TopicPurpose.of(topic.name()).orElse(null),
+                tiered ? tierRows(topic.name()) : List.of());
+    }
+
+    /** The default HTTP port is asked only beside the default brokers, because it may be another cluster's. */
+    private List<TierStatus.PartitionRow> tierRows(String topic) {
+        if (url == null && !cluster.isDefault()) {
+            console.err().println("Topic '" + topic + "' is tiered. Add --url to see its sizes and lag.");
+            return List.of();
+        }
+        try {
+            String address = cluster.credentials().url(url);
+            JsonService service = new JsonService(
+                    TierApi.NAME, "--url", address, cluster.credentials().forHttp(address, null));
+            return new TierApi(service).status(topic).partitions();
+        } catch (CommandFailure failure) {
+            console.err().println("The sizes and lag of '" + topic + "' are unknown: " + failure.getMessage());
+            return List.of();
+        }
+    }
+
+    private static Partition partition(
+            TopicPartitionInfo info, @Nullable Long start, @Nullable Long end, @Nullable Long localStart) {
+        Node leader = info.leader();
+        return new Partition(
+                info.partition(),
+                leader == null ? null : leader.id(),
+                ids(info.replicas()),
+                ids(info.isr()),
+                start,
+                end,
+                localStart);
+    }
+
+    private static List<Integer> ids(List<Node> nodes) {
+        return nodes.stream().map(Node::id).toList();
+    }
+
+    private static Map<String, @Nullable String> ownConfigs(Admin admin, String topic) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        Map<String, @Nullable String> own = new TreeMap<>();
+        for (ConfigEntry entry : Await.result(
+                        Present.in(admin.describeConfigs(List.of(resource)).values(), resource))
+                .entries()) {
+            if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
+                own.put(entry.name(), entry.value());
+            }
+        }
+        return own;
+    }
+
+    private static void print(PrintStream out, Topic topic) {
+        out.println(topic.name() + "  (id " + topic.topicId() + ")");
+        if (topic.purpose() != null) {
+            out.println("  Ottla needs this topic. " + topic.purpose());
+        }
+        out.println("  "
+                + (topic.records() == null ? "unknown number of records" : Words.count(topic.records(), "record"))
+                + (topic.lastWriteMs() == null ? "" : ", last write " + Instant.ofEpochMilli(topic.lastWriteMs())));
+        topic.configs().forEach((name, value) -> out.println("  " + name + "=" + value));
+        Table table = new Table("PARTITION", "LEADER", "REPLICAS", "ISR", "START", "END", "LOCAL-START");
+        for (Partition partition : topic.partitions()) {
+            table.row(
+                    partition.partition(),
+                    Words.orDash(partition.leader()),
+                    Words.commas(partition.replicas()),
+                    Words.commas(partition.isr()),
+                    Words.orDash(partition.startOffset()),
+                    Words.orDash(partition.endOffset()),
+                    Words.orDash(partition.localStartOffset()));
+        }
+        table.withoutEmptyLastColumn().print(out);
+        if (!topic.tiered().isEmpty()) {
+            TierTables.partitions(topic.tiered()).print(out);
+        }
+        if (!topic.groups().isEmpty()) {
+            Table groups = new Table("GROUP", "LAG");
+            topic.groups().forEach(reader -> groups.row(reader.group(), Words.orDash(reader.lag())));
+            groups.print(out);
+        }
+        if (!topic.groupsComplete()) {
+            out.println("Groups may be missing: ACLs hide them from you, or a coordinator did not answer.");
+        }
+    }
+}

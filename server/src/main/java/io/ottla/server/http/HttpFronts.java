@@ -1,0 +1,116 @@
+package io.ottla.server.http;
+
+import akka.Done;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import io.ottla.actors.health.Warnings;
+import io.ottla.actors.node.BrokerNode;
+import io.ottla.coordinators.NodeCoordinators;
+import io.ottla.server.address.HostAndPort;
+import io.ottla.server.health.StopCheck;
+import io.ottla.server.listeners.PortClaims;
+import io.ottla.server.stats.NodeStats;
+import io.ottla.web.FrontAccess;
+import io.ottla.web.HttpFront;
+import io.ottla.web.HttpLimits;
+import io.ottla.web.HttpMemory;
+import io.ottla.web.RouteSource;
+import io.ottla.web.health.HealthCheck;
+import io.ottla.web.health.HealthRoutes;
+import io.ottla.web.metrics.MetricsRoutes;
+import io.ottla.web.metrics.NodeMetrics;
+import io.ottla.web.metrics.SeriesLimits;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** The node's HTTP servers: one for each address, all with the same routes. Thread-safe. */
+public final class HttpFronts {
+    private final ActorSystem<?> system;
+    private final List<RouteSource> sources;
+    private final FrontAccess access;
+    private final HttpMemory memory = new HttpMemory();
+    private final List<CompletionStage<HttpFront>> started = new ArrayList<>();
+
+    /** Fronts that serve these to those who have access. */
+    HttpFronts(ActorSystem<?> system, List<RouteSource> sources, FrontAccess access) {
+        this.system = system;
+        this.access = access;
+        this.sources = sources.stream().<RouteSource>map(AskedOnce::new).toList();
+    }
+
+    /**
+     * Looks whether the address can be had, before anything is started: the server itself listens only once the broker runs,
+     * and would fail in many lines.
+     *
+     * @throws StartFailure if it is in use or not this machine's
+     */
+    public static void requireFree(HostAndPort address) {
+        PortClaims.requireFree("the HTTP port (--http)", address);
+    }
+
+    /**
+     * Everything that a node answers.
+     *
+     * @param checks what must be ready
+     * @param parts what is served beside health and metrics
+     * @param partMetrics asked at the first scrape
+     */
+    static List<RouteSource> sources(
+            ActorSystem<?> system,
+            BrokerNode<NodeCoordinators> node,
+            NodeStats stats,
+            List<HealthCheck> checks,
+            List<RouteSource> parts,
+            Supplier<MultiCollector[]> partMetrics) {
+
+        List<RouteSource> sources = new ArrayList<>();
+        sources.add(new HealthRoutes(checks, new StopCheck(node, Warnings.of(system))));
+        sources.add(new MetricsRoutes(
+                () -> NodeMetrics.registry(stats, SeriesLimits.defaults(), partMetrics.get()),
+                system.dispatchers().lookup(DispatcherSelector.blocking())));
+        sources.addAll(parts);
+        return sources;
+    }
+
+    /** Starts one; it fails when the address is in use. */
+    synchronized CompletionStage<HttpFront> start(HostAndPort address) {
+        CompletionStage<HttpFront> front =
+                HttpFront.start(system, address.host(), address.port(), sources, HttpLimits.defaults(), access, memory);
+        started.add(front);
+        return front;
+    }
+
+    /** The counter of request heads that the servers have refused. */
+    MultiCollector metric() {
+        return () -> MetricSnapshots.of(CounterSnapshot.builder()
+                .name("ottla_http_refused_heads")
+                .help("HTTP requests refused for the size or the framing of their head or trailers")
+                .dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
+                        .value((double) memory.refusedHeads())
+                        .build())
+                .build());
+    }
+
+    HttpMemory memory() {
+        return memory;
+    }
+
+    /** Stops them all; one that never started is stopped already. */
+    synchronized CompletionStage<Void> stop() {
+        return CompletableFuture.allOf(started.stream()
+                .map(starting -> stopped(starting).toCompletableFuture())
+                .toArray(CompletableFuture[]::new));
+    }
+
+    private static CompletionStage<Done> stopped(CompletionStage<HttpFront> starting) {
+        return starting.handle((front, failure) ->
+                        failure == null ? front.stop() : CompletableFuture.<Done>completedFuture(Done.getInstance()))
+                .thenCompose(done -> done);
+    }
+}

@@ -1,0 +1,279 @@
+package io.ottla.server.parts;
+
+import akka.actor.typed.ActorSystem;
+import akka.http.javadsl.HttpsConnectionContext;
+import io.ottla.actors.access.Caller;
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.metadata.Feature;
+import io.ottla.clients.ClientSettings;
+import io.ottla.clients.ClusterClients;
+import io.ottla.parts.ClusterFacts;
+import io.ottla.parts.NodeMirrors;
+import io.ottla.parts.Part;
+import io.ottla.parts.PartContext;
+import io.ottla.parts.SettingGroup;
+import io.ottla.parts.worker.Worker;
+import io.ottla.parts.worker.WorkerProcess;
+import io.ottla.protocol.Broker;
+import io.ottla.protocol.net.PortSecurity;
+import io.ottla.server.lifecycle.NodeResources;
+import io.ottla.server.lifecycle.StartFailure;
+import io.ottla.server.listeners.AdvertisedAddresses;
+import io.ottla.server.listeners.AuthoritiesFile;
+import io.ottla.server.listeners.InternalClients;
+import io.ottla.server.listeners.UserConnection;
+import io.ottla.server.options.PartSettings;
+import io.ottla.server.security.HttpUsers;
+import io.ottla.web.access.Tls;
+import io.ottla.web.endpoint.CallObserver;
+import io.ottla.web.endpoint.EndpointTimings;
+import io.ottla.web.peer.PeerNodes;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+
+/** Starts the parts of one incarnation of a node, and owns what they are given. Thread-safe. */
+public final class NodeParts {
+    private final ActorSystem<?> system;
+    private final Broker broker;
+    private final BrokerSettings settings;
+    private final PeerNodes peers;
+    private final ClusterFacts facts;
+    private final Optional<Tls> tls;
+    private final PortSecurity security;
+    private final NodeResources resources;
+    private final Path dataDirectory;
+    private final List<MultiCollector> exported = new CopyOnWriteArrayList<>();
+    private final EndpointTimings timings = new EndpointTimings();
+    private final Map<String, ClusterClients> clientsByPart = new ConcurrentHashMap<>();
+    private final Map<String, AuthoritiesFile> authorities = new ConcurrentHashMap<>();
+    private final Map<Class<?>, AutoCloseable> services = new HashMap<>();
+
+    public NodeParts(
+            ActorSystem<?> system,
+            Broker broker,
+            ClusterFacts facts,
+            PeerNodes peers,
+            Optional<Tls> tls,
+            PortSecurity security,
+            NodeResources resources,
+            Path dataDirectory) {
+        this.dataDirectory = dataDirectory;
+        this.system = system;
+        this.broker = broker;
+        this.settings = broker.settings().get();
+        this.peers = peers;
+        this.facts = facts;
+        this.tls = tls;
+        this.security = security;
+        this.resources = resources;
+    }
+
+    /** Refuses settings with which no part could create a Kafka client. */
+    public static void checkClients(BrokerSettings settings) {
+        try {
+            ClientSettings.check(PartSettings.CLIENTS.read(settings.given()));
+        } catch (IllegalArgumentException e) {
+            throw StartFailure.usage(PartSettings.CLIENTS.prefix() + e.getMessage());
+        }
+        UserConnection.check(settings);
+    }
+
+    /** Starts a part whose clients reach the node's cluster as the node, unless the settings name another cluster. */
+    public Part.Running start(Part part, InternalClients internal, AdvertisedAddresses advertised) {
+        AbstractConfig given = PartSettings.CLIENTS.read(settings.given());
+        ClusterClients clients = internal.needsTickets() && given.getString("bootstrap.servers") == null
+                ? new ClusterClients(
+                        internal.bootstrap().toString(),
+                        internal.asNode(),
+                        Optional.of(caller -> internal.as(principal(caller))))
+                : ClientSettings.clients(given, internal.bootstrap().toString());
+        resources.add(clients);
+        clientsByPart.put(part.name(), clients);
+        Part.Running running = part.start(new Context(part.name(), clients, advertised));
+        resources.add(running.stop());
+        return running;
+    }
+
+    /** Callers of the HTTP port are always users, so none of them can be the workers' principal. */
+    private static KafkaPrincipal principal(String name) {
+        return name.equals(Caller.CONNECT_WORKER.toString()) ? Caller.CONNECT_WORKER : HttpUsers.principal(name);
+    }
+
+    /** The node's one instance of a service. The first caller creates it. */
+    public <T extends AutoCloseable> T shared(Class<T> type, Supplier<T> create) {
+        synchronized (services) {
+            AutoCloseable service = services.get(type);
+            if (service == null) {
+                service = create.get();
+                services.put(type, service);
+                resources.add(service);
+            }
+            return type.cast(service);
+        }
+    }
+
+    /** Adds metrics of the node itself. */
+    public void export(MultiCollector metrics) {
+        exported.add(metrics);
+    }
+
+    /** The timings of the parts' endpoints, and the number of their Kafka clients. */
+    public MultiCollector[] metrics() {
+        MultiCollector clients = () -> {
+            GaugeSnapshot.Builder open = GaugeSnapshot.builder()
+                    .name("ottla_part_kafka_clients")
+                    .help("Open Kafka clients of each part of the node");
+            clientsByPart.forEach((part, own) -> open.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
+                    .labels(Labels.of("part", part))
+                    .value(own.openClients())
+                    .build()));
+            return MetricSnapshots.of(open.build());
+        };
+        return Stream.concat(Stream.<MultiCollector>of(timings, clients), exported.stream())
+                .toArray(MultiCollector[]::new);
+    }
+
+    private Optional<Path> authoritiesOf(String listener) {
+        Supplier<List<X509Certificate>> trusted = () -> security.tls(listener)
+                .map(running -> AuthoritiesFile.forClientsOf(running.certificates()))
+                .orElse(List.of());
+        if (trusted.get().isEmpty()) {
+            return Optional.empty();
+        }
+        Path file = dataDirectory.resolve("authorities-" + listener + ".pem");
+        return Optional.of(authorities
+                .computeIfAbsent(listener, name -> new AuthoritiesFile(file, trusted).follow(system))
+                .path());
+    }
+
+    private final class Context implements PartContext {
+        private final String part;
+        private final ClusterClients clients;
+        private final AdvertisedAddresses advertised;
+
+        Context(String part, ClusterClients clients, AdvertisedAddresses advertised) {
+            this.advertised = advertised;
+            this.part = part;
+            this.clients = clients;
+        }
+
+        @Override
+        public ActorSystem<?> system() {
+            return system;
+        }
+
+        @Override
+        public AbstractConfig settings(SettingGroup group) {
+            return group.read(settings.given());
+        }
+
+        @Override
+        public ClusterClients clients() {
+            return clients;
+        }
+
+        @Override
+        public Map<String, Object> userConnection(boolean withPassword) {
+            return (clients.actsForUsers() || UserConnection.isSecured(settings))
+                    ? UserConnection.of(settings, advertised, withPassword, NodeParts.this::authoritiesOf)
+                    : clients.connection();
+        }
+
+        @Override
+        public CallObserver observer() {
+            return timings;
+        }
+
+        @Override
+        public int clusterLevel() {
+            return Feature.OTTLA_VERSION.level(broker.metadata().image());
+        }
+
+        @Override
+        public boolean hasRole(String role) {
+            return settings.findList(PartSettings.ROLES)
+                    .map(roles -> roles.contains(role))
+                    .orElse(true);
+        }
+
+        @Override
+        public Path dataDirectory() {
+            return dataDirectory;
+        }
+
+        @Override
+        public NodeMirrors mirrors() {
+            return new BrokerMirrors(broker);
+        }
+
+        @Override
+        public boolean hasTopic(String name) {
+            return broker.metadata().image().topics().topic(name).isPresent();
+        }
+
+        @Override
+        public void keepReplicas(String topic, int replicas) {
+            shared(PartTopics.class, () -> new PartTopics(system, broker)).keep(topic, replicas);
+        }
+
+        @Override
+        public void export(MultiCollector metrics) {
+            exported.add(metrics);
+        }
+
+        @Override
+        public List<Integer> liveNodes() {
+            var image = broker.metadata().image();
+            return image.nodes().keySet().stream()
+                    .filter(id -> image.liveNode(id).isPresent())
+                    .toList();
+        }
+
+        @Override
+        public String clusterId() {
+            return broker.clusterId();
+        }
+
+        @Override
+        public ClusterFacts facts() {
+            return facts;
+        }
+
+        @Override
+        public PeerNodes peers() {
+            return peers;
+        }
+
+        @Override
+        public Optional<HttpsConnectionContext> peerTls() {
+            return tls.map(Tls::client);
+        }
+
+        @Override
+        public <T extends AutoCloseable> T shared(Class<T> type, Supplier<T> create) {
+            return NodeParts.this.shared(type, create);
+        }
+
+        @Override
+        public WorkerProcess worker(Class<? extends Worker> worker, Map<String, String> workerSettings) {
+            WorkerProcess process = new WorkerProcess(
+                    part + "-worker", worker, settings(PartSettings.NODE).getInt("worker.heap.mb"), workerSettings);
+            resources.add(process);
+            return process;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.ottla.server.parts;
+
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.node.CoordinationContext;
+import io.ottla.s3.S3Store;
+import io.ottla.tier.TierAdmin;
+import io.ottla.tier.Tiers;
+import io.ottla.tier.store.ObjectStore;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Gives a node its tiered storage. It is the only class that names the module for S3, which is loaded at the first request. */
+public final class NodeTiers implements AutoCloseable {
+    /** A topic that is created right after the start should find the store known. A store that hangs must not keep the node from starting. */
+    private static final long FIRST_CHECK_SECONDS = 8;
+
+    private volatile Optional<Tiers> tiers = Optional.empty();
+
+    public Tiers create(CoordinationContext node, Path dataDir) {
+        Tiers created = new Tiers(node, dataDir, NodeTiers::openS3);
+        tiers = Optional.of(created);
+        return created;
+    }
+
+    private static ObjectStore openS3(URI url, BrokerSettings settings) throws IOException {
+        return S3Store.open(url, settings);
+    }
+
+    /** Begins the work, and waits a moment for the first check of the store. */
+    public void start() {
+        tiers.orElseThrow()
+                .start()
+                .thenApply(checked -> true)
+                .toCompletableFuture()
+                .completeOnTimeout(false, FIRST_CHECK_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    /** What operators see and do; empty on a node without tiered storage. */
+    public Optional<TierAdmin> admin() {
+        return tiers.flatMap(Tiers::admin);
+    }
+
+    @Override
+    public void close() {
+        tiers.ifPresent(Tiers::close);
+    }
+}
