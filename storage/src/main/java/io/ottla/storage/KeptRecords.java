@@ -10,7 +10,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records that leave a log although they may have been acknowledged. They become a {@link StrayLogs stray log} (safety rule R12). */
+/** Records that leave a log although they may have been acknowledged. They become a stray log (safety rule R12). */
 final class KeptRecords {
     private static final Logger LOG = LoggerFactory.getLogger(KeptRecords.class);
 
@@ -62,7 +62,7 @@ final class KeptRecords {
                 directory,
                 why,
                 folder,
-                StrayLogs.HOW_TO_READ);
+                PartitionFolder.HOW_TO_READ_STRAY);
         for (int index = segments.size() - 1; index >= 0; index--) {
             Segment segment = segments.get(index);
             segment.markGone();

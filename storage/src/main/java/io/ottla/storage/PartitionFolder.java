@@ -22,7 +22,12 @@ import org.apache.kafka.common.Uuid;
  * topic-7.0123abcd-future    a copy on its way here from another log directory
  * </pre>
  */
-final class PartitionFolder {
+public final class PartitionFolder {
+    /** The steps by which an operator reads the records of a kept folder. */
+    public static final String HOW_TO_READ_STRAY = "To read its records: create a topic with one replica"
+            + " on this node and retention.ms=-1, stop the node, delete all files but partition.metadata in"
+            + " the new partition folder, move the kept *.log files there, and start the node";
+
     private static final String DELETED = "-delete";
     private static final String STRAY = "-stray";
     private static final String FUTURE = "-future";

@@ -15,11 +15,6 @@ import org.slf4j.LoggerFactory;
  * <p>Methods may be called from any thread.
  */
 public final class StrayLogs {
-    /** The steps by which an operator reads the records of a kept folder. */
-    public static final String HOW_TO_READ = "To read its records: create a topic with one replica"
-            + " on this node and retention.ms=-1, stop the node, delete all files but partition.metadata in"
-            + " the new partition folder, move the kept *.log files there, and start the node";
-
     private static final Logger LOG = LoggerFactory.getLogger(StrayLogs.class);
 
     private final LogDirectory directory;
@@ -88,7 +83,7 @@ public final class StrayLogs {
                     PartitionFolder.straySince(name).isPresent()
                             ? "until ottla.unclaimed.logs.retention.ms has passed"
                             : "until you delete it",
-                    HOW_TO_READ);
+                    PartitionFolder.HOW_TO_READ_STRAY);
             context.disk().rename(folder, context.root().resolve(name));
             context.disk().syncDirectory(context.root());
         } catch (IOException failure) {

@@ -3,7 +3,7 @@ package io.ottla.server.tier;
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.storage.StrayLogs;
+import io.ottla.storage.PartitionFolder;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.restore.FoundPartition;
@@ -125,7 +125,7 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
                     "partition",
                     partition,
                     loss + ". Each replica keeps them in its log directory, in a folder " + partition
-                            + ".*-stray, for ottla.unclaimed.logs.retention.ms. " + StrayLogs.HOW_TO_READ);
+                            + ".*-stray, for ottla.unclaimed.logs.retention.ms. " + PartitionFolder.HOW_TO_READ_STRAY);
         }
     }
 }
