@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.fuzz.FuzzTarget;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,6 +2,9 @@ package io.ottla.storage;
 
 import io.ottla.fuzz.FuzzTarget;
 import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -64,7 +67,7 @@ public final class LogFilesTarget implements FuzzTarget {
         InMemoryDisk disk = diskWith(replaced, content);
         SampleLog.dump(disk, replaced);
         if ((choice & CRASHED) != 0) {
-            disk.delete(SampleLog.ROOT.resolve(CleanShutdownFile.NAME));
+            disk.delete(SampleLog.ROOT.resolve(".kafka_cleanshutdown"));
             if (!replaced.toString().contains("recovery-point")) {
                 disk.delete(SampleLog.ROOT.resolve("recovery-point-offset-checkpoint"));
             }

@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.disk.Io;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,11 +13,11 @@ import java.util.zip.CRC32C;
  * Walks the batches of a segment's file from one header to the next, through one window. It stops at the end of the range, or at the first bytes that
  * cannot be a batch ({@link #isIntact} tells which). One thread.
  */
-final class BatchCursor {
+public final class BatchCursor {
     /** Window for finding one offset: about the distance of two index entries. */
     static final int LOOKUP_WINDOW = 4 * 1024;
     /** Window for reading a file whole. */
-    static final int SCAN_WINDOW = 256 * 1024;
+    public static final int SCAN_WINDOW = 256 * 1024;
 
     private final FileChannel channel;
     private final int end;
@@ -26,7 +27,7 @@ final class BatchCursor {
     private int next;
     private boolean intact = true;
 
-    BatchCursor(FileChannel channel, int start, int end, int windowBytes) {
+    public BatchCursor(FileChannel channel, int start, int end, int windowBytes) {
         this(channel, start, end, ByteBuffer.allocate(Math.max(BatchHeader.BYTES, Math.min(windowBytes, end - start))));
     }
 
@@ -41,7 +42,7 @@ final class BatchCursor {
     }
 
     /** Moves to the next batch. */
-    boolean next() throws IOException {
+    public boolean next() throws IOException {
         position = next;
         if (position >= end) {
             return false;
@@ -60,16 +61,16 @@ final class BatchCursor {
     }
 
     /** Whether nothing but whole batches has been met so far. */
-    boolean isIntact() {
+    public boolean isIntact() {
         return intact;
     }
 
     /** Where the current batch starts, or where the walk stopped. */
-    int position() {
+    public int position() {
         return position;
     }
 
-    int sizeInBytes() throws IOException {
+    public int sizeInBytes() throws IOException {
         return BatchHeader.sizeInBytes(window, header());
     }
 
@@ -106,16 +107,16 @@ final class BatchCursor {
     }
 
     /** The current header in a buffer of its own (shared content, valid until the next call). */
-    ByteBuffer headerBytes() throws IOException {
+    public ByteBuffer headerBytes() throws IOException {
         return slice(position, BatchHeader.BYTES);
     }
 
     /** The whole current batch (shared content, valid until the next call). */
-    ByteBuffer batchBytes() throws IOException {
+    public ByteBuffer batchBytes() throws IOException {
         return slice(position, sizeInBytes());
     }
 
-    boolean crcMatches() throws IOException {
+    public boolean crcMatches() throws IOException {
         int size = sizeInBytes();
         long stored = BatchHeader.storedCrc(window, header());
         if (size <= SCAN_WINDOW) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Kafka's checkpoint files: a line with the version 0, a line with the number of entries, then one line an entry. */
-final class CheckpointText {
+public final class CheckpointText {
     private CheckpointText() {}
 
     static String format(List<String> entries) {
@@ -17,7 +17,7 @@ final class CheckpointText {
     }
 
     /** The entries' lines, split at blanks; empty when the content is no intact checkpoint. */
-    static Optional<List<String[]>> parse(ByteBuffer content) {
+    public static Optional<List<String[]>> parse(ByteBuffer content) {
         String[] lines = StandardCharsets.UTF_8.decode(content).toString().split("\n", -1);
         if (lines.length < 3 || !lines[0].equals("0") || !lines[1].matches("\\d{1,9}")) {
             return Optional.empty();

@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.StorageException;
+
 /**
  * Files that have left the log and wait to be deleted. To be run once, {@link #delayMs} after it was handed out, on a thread that may block; if that
  * never happens, the next opening of the log directory deletes them.
@@ -9,7 +11,7 @@ public final class Deletion implements Runnable {
     private final long delayMs;
     private final Runnable work;
 
-    Deletion(String what, long delayMs, Runnable work) {
+    public Deletion(String what, long delayMs, Runnable work) {
         this.what = what;
         this.delayMs = delayMs;
         this.work = work;

@@ -1,5 +1,11 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.DirectoryEntry;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileHandles;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.LogDirLockedException;
+import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,5 +1,7 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -11,10 +13,10 @@ import org.apache.kafka.common.TopicPartition;
  * The checkpoint files of a log directory: recovery points, log starts, high watermarks and compaction progress.
  * Thread-safe. A checkpoint never exceeds its log, or recovery would trust offsets that now hold other records.
  */
-final class DirectoryCheckpoints {
-    static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
-    static final String LOG_STARTS = "log-start-offset-checkpoint";
-    static final String HIGH_WATERMARKS = "replication-offset-checkpoint";
+public final class DirectoryCheckpoints {
+    public static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
+    public static final String LOG_STARTS = "log-start-offset-checkpoint";
+    public static final String HIGH_WATERMARKS = "replication-offset-checkpoint";
     static final String CLEANED = "cleaner-offset-checkpoint";
 
     private final OffsetCheckpointFile recoveryPointFile;
@@ -44,7 +46,7 @@ final class DirectoryCheckpoints {
     }
 
     /** Writes what these logs say of themselves, and what is known of others. */
-    synchronized void write(Collection<PartitionLog> logs) throws IOException {
+    public synchronized void write(Collection<PartitionLog> logs) throws IOException {
         for (PartitionLog log : logs) {
             LogView view = log.view();
             recoveryPoints.put(log.partition(), log.recoveryPoint());
@@ -68,7 +70,7 @@ final class DirectoryCheckpoints {
         lowerOrDelete(recoveryPointFile, recoveryPoints, partition, offset);
     }
 
-    synchronized void forget(TopicPartition partition) {
+    public synchronized void forget(TopicPartition partition) {
         recoveryPoints.remove(partition);
         logStarts.remove(partition);
         highWatermarks.remove(partition);
@@ -76,7 +78,7 @@ final class DirectoryCheckpoints {
     }
 
     /** As {@link #forget}, of the files, too: another log of this name is about to begin. */
-    synchronized void forgetForGood(TopicPartition partition) throws IOException {
+    public synchronized void forgetForGood(TopicPartition partition) throws IOException {
         forget(partition);
         if (Stream.of(recoveryPointFile, logStartFile, highWatermarkFile, cleanedFile)
                 .anyMatch(file -> file.mayHold(partition))) {
@@ -84,15 +86,15 @@ final class DirectoryCheckpoints {
         }
     }
 
-    synchronized long recoveryPoint(TopicPartition partition) {
+    public synchronized long recoveryPoint(TopicPartition partition) {
         return recoveryPoints.getOrDefault(partition, 0L);
     }
 
-    synchronized long logStart(TopicPartition partition) {
+    public synchronized long logStart(TopicPartition partition) {
         return logStarts.getOrDefault(partition, 0L);
     }
 
-    synchronized long highWatermark(TopicPartition partition) {
+    public synchronized long highWatermark(TopicPartition partition) {
         return highWatermarks.getOrDefault(partition, 0L);
     }
 

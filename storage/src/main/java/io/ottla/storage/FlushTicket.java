@@ -1,5 +1,9 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.ForceFailedException;
+import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;

@@ -1,5 +1,8 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.OpenFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

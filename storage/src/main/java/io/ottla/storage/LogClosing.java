@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 
 /** Has the disk know all that a log knows, so that the next opening can believe it. Used by the log's single writer. */

@@ -1,6 +1,9 @@
 package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchValidator;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileHandles;
+import io.ottla.storage.disk.PageCache;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -14,14 +17,14 @@ import java.nio.file.Path;
  * @param checkpoints the offsets that survive a crash
  * @param validators one for each thread that appends, because its buffers are too large to have one for each log
  */
-record LogContext(
+public record LogContext(
         Disk disk,
         Path root,
         FileHandles handles,
         LogDirectoryOptions options,
         DirectoryCheckpoints checkpoints,
         ThreadLocal<BatchValidator> validators) {
-    static LogContext create(Disk disk, Path root, LogDirectoryOptions options) throws IOException {
+    public static LogContext create(Disk disk, Path root, LogDirectoryOptions options) throws IOException {
         return new LogContext(
                 disk,
                 root,

@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.disk.OpenFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@ import org.apache.kafka.common.Uuid;
  * @param highWatermark high watermark of the last checkpoint
  * @param clean whether everything was forced to disk and then left alone
  */
-record LogOpening(
+public record LogOpening(
         TopicPartition partition,
         Uuid topicId,
         Path directory,

@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ public final class LogTiering {
         rebuild(handover, Long.MAX_VALUE, 0);
     }
 
-    /** The same for a log whose records from {@code lostFrom} on are not the store's. They become a {@link StrayLogs stray log}. */
+    /** The same for a log whose records from {@code lostFrom} on are not the store's. They become a {@code StrayLogs stray log}. */
     public void rebuild(Handover handover, long lostFrom, long nowMs) {
         try {
             new LogTruncation(log).rebuild(handover, lostFrom, nowMs);

@@ -3,6 +3,8 @@ package io.ottla.storage;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,5 +1,9 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.Io;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

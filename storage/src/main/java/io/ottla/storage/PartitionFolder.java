@@ -38,27 +38,27 @@ public final class PartitionFolder {
 
     private PartitionFolder() {}
 
-    static String name(TopicPartition partition) {
+    public static String name(TopicPartition partition) {
         return partition.topic() + "-" + partition.partition();
     }
 
-    static String deletedName(TopicPartition partition) {
+    public static String deletedName(TopicPartition partition) {
         return unique(partition, DELETED);
     }
 
-    static String strayName(TopicPartition partition) {
+    public static String strayName(TopicPartition partition) {
         return unique(partition, STRAY);
     }
 
     /** The name of a log that has been unclaimed since this time. */
-    static String strayName(TopicPartition partition, Instant since) {
+    public static String strayName(TopicPartition partition, Instant since) {
         String random =
                 Uuid.randomUuid().toString().replaceAll("[^A-Za-z0-9]", "0").substring(0, 8);
         return unique(partition, SINCE.format(since) + "." + random, STRAY);
     }
 
     /** Since when the log in a folder of this name has been unclaimed; empty for all others. */
-    static Optional<Instant> straySince(String name) {
+    public static Optional<Instant> straySince(String name) {
         String[] parts = name.split("\\.", -1);
         if (parts.length < 3 || !name.endsWith(STRAY)) {
             return Optional.empty();
@@ -70,18 +70,18 @@ public final class PartitionFolder {
         }
     }
 
-    static String futureName(TopicPartition partition) {
+    public static String futureName(TopicPartition partition) {
         return unique(partition, FUTURE);
     }
 
     /** The name that the folder of a copy gets when it is given up. */
-    static Path deletedFuture(Path folder) {
+    public static Path deletedFuture(Path folder) {
         String name = folder.getFileName().toString();
         return folder.resolveSibling(name.substring(0, name.length() - FUTURE.length()) + DELETED);
     }
 
     /** The number of the partition that a folder of this name is a copy of; its topic is told by the folder's identity alone. */
-    static OptionalInt parseFuture(String name) {
+    public static OptionalInt parseFuture(String name) {
         int dot = name.lastIndexOf('.');
         return dot > 0 && name.endsWith(FUTURE)
                 ? parse(name.substring(0, dot)).stream()
@@ -90,12 +90,12 @@ public final class PartitionFolder {
                 : OptionalInt.empty();
     }
 
-    static boolean isDeleted(String name) {
+    public static boolean isDeleted(String name) {
         return name.endsWith(DELETED) && name.indexOf('.') > 0;
     }
 
     /** The partition that a folder of this name holds. */
-    static Optional<TopicPartition> parse(String name) {
+    public static Optional<TopicPartition> parse(String name) {
         int dash = name.lastIndexOf('-');
         if (dash <= 0 || !name.substring(dash + 1).matches(DIGITS)) {
             return Optional.empty();

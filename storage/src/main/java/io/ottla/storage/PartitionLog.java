@@ -10,6 +10,7 @@ import io.ottla.storage.batch.Validation;
 import io.ottla.storage.compaction.Cleanable;
 import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,7 +35,7 @@ public final class PartitionLog implements AutoCloseable {
     private State state = State.OPEN;
 
     /** Whether the log may be used. */
-    enum State {
+    public enum State {
         /** In use. */
         OPEN,
         /** Everything is forced to disk. */
@@ -49,7 +50,7 @@ public final class PartitionLog implements AutoCloseable {
         this.writer = new LogWriter(log);
     }
 
-    static PartitionLog open(LogContext context, LogOpening opening, LogConfig config, long nowMs) {
+    public static PartitionLog open(LogContext context, LogOpening opening, LogConfig config, long nowMs) {
         try {
             LogLoader loader = new LogLoader(context, opening.partition(), opening.directory(), config, nowMs);
             LoadedLog loaded = loader.load(opening.recoveryPoint(), opening.startOffset(), opening.clean());
@@ -328,7 +329,7 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /** Where recovery would have to begin: at {@link #flushedOffset}, or a little below; from any thread. */
-    long recoveryPoint() {
+    public long recoveryPoint() {
         return log.flush.recoveryPoint();
     }
 
@@ -389,12 +390,12 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    State state() {
+    public State state() {
         return state;
     }
 
     /** Takes over what another log of the same records knows besides them, so that it lasts. */
-    void takeOverFrom(PartitionLog other, long nowMs) {
+    public void takeOverFrom(PartitionLog other, long nowMs) {
         requireOpen();
         log.changeEpochs(other.log.epochs());
         log.highWatermark = other.log.highWatermark;
@@ -408,7 +409,7 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /** Refuses any further use, and new readers: the folder is about to be renamed and deleted. */
-    void markGone() {
+    public void markGone() {
         state = State.ABANDONED;
         log.segments.markGone();
     }

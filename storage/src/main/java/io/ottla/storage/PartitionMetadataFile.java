@@ -1,5 +1,7 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.Io;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,8 +15,8 @@ import org.apache.kafka.common.Uuid;
  * The file {@code partition.metadata}. It holds the topic id, so that a recreated topic never gets the old topic's
  * records.
  */
-final class PartitionMetadataFile {
-    static final String NAME = "partition.metadata";
+public final class PartitionMetadataFile {
+    public static final String NAME = "partition.metadata";
 
     private static final String VERSION_LINE = "version: 0";
     private static final String TOPIC_ID_KEY = "topic_id: ";
@@ -22,7 +24,7 @@ final class PartitionMetadataFile {
     private PartitionMetadataFile() {}
 
     /** Writes the file of a new folder; torn by a crash, it is that of an empty log, which is then deleted. */
-    static void write(Disk disk, Path partitionDirectory, Uuid topicId) throws IOException {
+    public static void write(Disk disk, Path partitionDirectory, Uuid topicId) throws IOException {
         String content = VERSION_LINE + "\n" + TOPIC_ID_KEY + topicId + "\n";
         try (FileChannel channel = disk.open(partitionDirectory.resolve(NAME), Disk.Mode.CREATE)) {
             Io.writeFully(channel, ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8)), 0);
@@ -30,7 +32,7 @@ final class PartitionMetadataFile {
     }
 
     /** Empty when the file is missing or damaged. */
-    static Optional<Uuid> read(Disk disk, Path partitionDirectory) throws IOException {
+    public static Optional<Uuid> read(Disk disk, Path partitionDirectory) throws IOException {
         try {
             String[] lines = StandardCharsets.UTF_8
                     .decode(Io.readFile(disk, partitionDirectory.resolve(NAME)))

@@ -1,5 +1,9 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStates;
 import io.ottla.storage.producer.SequencedBatch;

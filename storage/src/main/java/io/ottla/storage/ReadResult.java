@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.StorageException;
 import java.util.concurrent.CompletionStage;
 
 /** The result of a read. */

@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.batch.ClaimedSizes;
+import io.ottla.storage.disk.StorageException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.Optional;

@@ -2,6 +2,8 @@ package io.ottla.storage;
 
 import io.ottla.storage.SealedSegmentsFile.Content;
 import io.ottla.storage.SealedSegmentsFile.Whole;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,13 @@ package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileHandle;
+import io.ottla.storage.disk.FileHandles;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.PageCacheEstimate;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

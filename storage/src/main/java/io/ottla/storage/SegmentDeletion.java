@@ -1,5 +1,7 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

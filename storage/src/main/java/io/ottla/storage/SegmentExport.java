@@ -1,6 +1,10 @@
 package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileHandle;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** Names of the files of a segment: 20 digits of its base offset and a suffix that tells the kind. */
-final class SegmentFiles {
-    static final String LOG = ".log";
-    static final String OFFSET_INDEX = ".index";
-    static final String TIME_INDEX = ".timeindex";
-    static final String TRANSACTION_INDEX = ".txnindex";
-    static final String SNAPSHOT = ".snapshot";
+public final class SegmentFiles {
+    public static final String LOG = ".log";
+    public static final String OFFSET_INDEX = ".index";
+    public static final String TIME_INDEX = ".timeindex";
+    public static final String TRANSACTION_INDEX = ".txnindex";
+    public static final String SNAPSHOT = ".snapshot";
     /** Appended to a file that has left the log. */
     static final String DELETED = ".deleted";
     /** Everything that belongs to one segment, the log first: without it the rest is nothing. */
@@ -28,13 +28,13 @@ final class SegmentFiles {
 
     private SegmentFiles() {}
 
-    static Path path(Path directory, long offset, String kind) {
+    public static Path path(Path directory, long offset, String kind) {
         String digits = Long.toString(offset);
         return directory.resolve("0".repeat(DIGITS - digits.length()) + digits + kind);
     }
 
     /** The offset in a file name of this kind. */
-    static OptionalLong offset(String name, String kind) {
+    public static OptionalLong offset(String name, String kind) {
         if (name.length() != DIGITS + kind.length() || !name.endsWith(kind)) {
             return OptionalLong.empty();
         }

@@ -1,5 +1,7 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.DirectoryEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

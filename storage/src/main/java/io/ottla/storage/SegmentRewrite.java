@@ -4,6 +4,8 @@ import io.ottla.storage.compaction.CompactionFilter;
 import io.ottla.storage.compaction.Pace;
 import io.ottla.storage.compaction.TransactionTracker;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.Io;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;

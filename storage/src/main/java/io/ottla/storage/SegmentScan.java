@@ -3,6 +3,8 @@ package io.ottla.storage;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.batch.ClaimedSizes;
 import io.ottla.storage.compaction.Pace;
+import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;

@@ -1,6 +1,9 @@
 package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,7 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.DirectoryEntry;
+import io.ottla.storage.disk.Disk;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class TieredView {
     }
 
     /** What a copy of the local segments must know of the records before them. Empty if the log has changed meanwhile. */
-    Optional<Handover> handoverAtLocalStart() {
+    public Optional<Handover> handoverAtLocalStart() {
         long start = view.localStartOffset();
         try {
             return link.replay()

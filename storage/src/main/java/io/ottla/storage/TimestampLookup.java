@@ -1,6 +1,8 @@
 package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,5 +1,10 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileHandle;
+import io.ottla.storage.disk.FileHandles;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.OpenFile;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +22,7 @@ import java.util.Optional;
  *
  * Written by one thread; a reader reads as many entries as its view knows.
  */
-final class TransactionIndex {
+public final class TransactionIndex {
     static final int ENTRY_BYTES = 34;
 
     private final Disk disk;
@@ -100,7 +105,7 @@ final class TransactionIndex {
         return Optional.of(parse(bytes.flip()));
     }
 
-    static List<AbortedTransaction> parse(ByteBuffer bytes) {
+    public static List<AbortedTransaction> parse(ByteBuffer bytes) {
         List<AbortedTransaction> transactions = new ArrayList<>();
         while (bytes.remaining() >= ENTRY_BYTES) {
             bytes.getShort();

@@ -11,6 +11,11 @@ import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.directory.FoundFuture;
+import io.ottla.storage.directory.FutureLog;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.ForceFailedException;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
 import java.util.Arrays;

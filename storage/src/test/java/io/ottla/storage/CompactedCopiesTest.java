@@ -13,6 +13,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.CompactionRig.Kept;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.FutureLog;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.directory.SecondLogs;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -14,6 +14,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.disk.ForceFailedException;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.simulated.FileAccess;
 import java.io.IOException;
 import java.util.function.Consumer;

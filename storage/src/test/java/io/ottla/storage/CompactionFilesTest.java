@@ -16,6 +16,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.compaction.Pace;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.ForceFailedException;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;

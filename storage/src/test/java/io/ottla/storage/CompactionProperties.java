@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.ottla.storage.CompactionRig.Kept;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
 import java.util.ArrayList;

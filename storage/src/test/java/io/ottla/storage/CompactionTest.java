@@ -16,6 +16,8 @@ import io.ottla.storage.CompactionRig.Kept;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
 import java.util.List;

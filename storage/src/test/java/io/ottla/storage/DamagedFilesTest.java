@@ -9,6 +9,8 @@ import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.ProducerStateSummary;
 import io.ottla.storage.producer.ProducerStates;
 import io.ottla.storage.simulated.FileAccess;

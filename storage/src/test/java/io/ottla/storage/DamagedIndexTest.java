@@ -6,6 +6,7 @@ import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.disk.StorageException;
 import java.io.EOFException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

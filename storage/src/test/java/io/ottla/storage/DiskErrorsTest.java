@@ -5,6 +5,8 @@ import static io.ottla.storage.Fixture.appendMany;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import org.junit.jupiter.api.Test;

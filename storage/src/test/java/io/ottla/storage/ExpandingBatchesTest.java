@@ -8,6 +8,7 @@ import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.disk.StorageException;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -5,6 +5,8 @@ import static io.ottla.storage.Fixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.ottla.storage.disk.LogDirLockedException;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,7 @@ import static io.ottla.storage.Fixture.batch;
 import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.disk.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,8 @@ package io.ottla.storage;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.Disk;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,12 +22,12 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** Records, logs and what tests ask of them. */
-final class Fixture {
-    static final TopicPartition PARTITION = new TopicPartition("orders", 0);
-    static final Uuid TOPIC_ID = new Uuid(7, 42);
-    static final Path ROOT = Path.of("/logs");
-    static final long NOW = 1_700_000_000_000L;
-    static final LogConfig SMALL = LogConfig.builder()
+public final class Fixture {
+    public static final TopicPartition PARTITION = new TopicPartition("orders", 0);
+    public static final Uuid TOPIC_ID = new Uuid(7, 42);
+    public static final Path ROOT = Path.of("/logs");
+    public static final long NOW = 1_700_000_000_000L;
+    public static final LogConfig SMALL = LogConfig.builder()
             .segmentBytes(2_000)
             .indexIntervalBytes(200)
             .fileDeleteDelayMs(0)
@@ -33,11 +35,11 @@ final class Fixture {
 
     private Fixture() {}
 
-    static LogDirectory directory(Disk disk) {
+    public static LogDirectory directory(Disk disk) {
         return LogDirectory.open(disk, ROOT, LogDirectoryOptions.DEFAULT);
     }
 
-    static PartitionLog open(LogDirectory directory, LogConfig config) {
+    public static PartitionLog open(LogDirectory directory, LogConfig config) {
         return directory.openLog(PARTITION, TOPIC_ID, config, NOW);
     }
 
@@ -57,7 +59,7 @@ final class Fixture {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static MemoryRecords batch(String... values) {
+    public static MemoryRecords batch(String... values) {
         return batchAt(NOW, values);
     }
 
@@ -68,26 +70,26 @@ final class Fixture {
         return MemoryRecords.withRecords(Compression.NONE, records);
     }
 
-    static MemoryRecords idempotent(long producerId, int epoch, int sequence, String... values) {
+    public static MemoryRecords idempotent(long producerId, int epoch, int sequence, String... values) {
         return MemoryRecords.withIdempotentRecords(
                 Compression.NONE, producerId, (short) epoch, sequence, records(values));
     }
 
-    static MemoryRecords transactional(long producerId, int epoch, int sequence, String... values) {
+    public static MemoryRecords transactional(long producerId, int epoch, int sequence, String... values) {
         return MemoryRecords.withTransactionalRecords(
                 Compression.NONE, producerId, (short) epoch, sequence, records(values));
     }
 
-    static MemoryRecords marker(long producerId, int epoch, ControlRecordType type, int coordinatorEpoch) {
+    public static MemoryRecords marker(long producerId, int epoch, ControlRecordType type, int coordinatorEpoch) {
         return MemoryRecords.withEndTransactionMarker(
                 NOW, producerId, (short) epoch, new EndTransactionMarker(type, coordinatorEpoch));
     }
 
-    static AppendResult.Appended append(PartitionLog log, MemoryRecords records) {
+    public static AppendResult.Appended append(PartitionLog log, MemoryRecords records) {
         return (AppendResult.Appended) log.appendAsLeader(records, AppendContext.client(1, NOW));
     }
 
-    static AppendResult.Appended appendMarker(PartitionLog log, MemoryRecords records) {
+    public static AppendResult.Appended appendMarker(PartitionLog log, MemoryRecords records) {
         return (AppendResult.Appended) log.appendAsLeader(records, AppendContext.coordinator(1, NOW));
     }
 
@@ -95,14 +97,14 @@ final class Fixture {
         return (AppendResult.Rejected) log.appendAsLeader(records, AppendContext.client(1, NOW));
     }
 
-    static void flush(PartitionLog log) {
+    public static void flush(PartitionLog log) {
         FlushTicket ticket = log.prepareFlush(NOW);
         ticket.force();
         log.flushed(ticket);
     }
 
     /** The values of all records from an offset to the log's end, in the form {@code offset=value}. */
-    static List<String> read(LogView view, long from) {
+    public static List<String> read(LogView view, long from) {
         List<String> values = new ArrayList<>();
         long offset = from;
         while (offset < view.logEndOffset()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.dump.LogDump;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.lang.annotation.Retention;

@@ -15,6 +15,9 @@ import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.FileHandles;
+import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.simulated.FileAccess;
 import java.io.IOException;
 import java.lang.annotation.RetentionPolicy;
@@ -162,7 +165,7 @@ class LimitsTest extends LogFixture {
     /** Beyond this many, the search for a flushed file to close gives up. */
     @BothSides
     void aDirectoryHoldsOnlySoManyFilesOpen(int over) throws IOException {
-        int most = Sizes.constant("FileHandles", "MAX_LOOKS_FOR_FLUSHED");
+        int most = Sizes.constant("disk.FileHandles", "MAX_LOOKS_FOR_FLUSHED");
         FileHandles handles = new FileHandles(disk, most, new PageCache(0));
         for (int i = 0; i < most + over; i++) {
             Segment.create(handles, FOLDER, 1 + i, NOW).write(batch("v").buffer());

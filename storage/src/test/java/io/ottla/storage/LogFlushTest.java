@@ -11,6 +11,7 @@ import static io.ottla.storage.Fixture.newLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.simulated.InMemoryDisk;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,7 @@ import static io.ottla.storage.Fixture.TOPIC_ID;
 import static io.ottla.storage.Fixture.appendMany;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.directory.LogDirectory;
 import java.io.IOException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.junit.jupiter.api.Test;

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.List;
 import java.util.Set;

@@ -17,6 +17,7 @@ import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStateSummary;
 import io.ottla.storage.simulated.InMemoryDisk;

@@ -13,6 +13,7 @@ import static io.ottla.storage.Fixture.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.simulated.InMemoryDisk;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.junit.jupiter.api.Test;

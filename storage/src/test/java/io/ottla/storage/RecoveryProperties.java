@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

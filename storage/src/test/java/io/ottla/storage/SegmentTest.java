@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.disk.FileHandles;
+import io.ottla.storage.disk.PageCache;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

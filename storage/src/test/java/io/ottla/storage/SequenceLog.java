@@ -10,6 +10,8 @@ import io.ottla.storage.append.Rejection;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.FutureLog;
+import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -4,6 +4,9 @@ import static io.ottla.storage.Fixture.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.SequenceHistory.Entry;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.directory.SecondLogs;
+import io.ottla.storage.disk.StorageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,8 @@ package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.disk.FileHandles;
+import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.file.Path;

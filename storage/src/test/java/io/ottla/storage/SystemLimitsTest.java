@@ -3,6 +3,11 @@ package io.ottla.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.FileHandles;
+import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.config.TierConfig;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.ProducerStateSummary;
 import io.ottla.storage.producer.ProducerStates;
 import io.ottla.storage.simulated.InMemoryDisk;

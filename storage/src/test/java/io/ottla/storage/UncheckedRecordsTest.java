@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.dump.LogDump;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.kafka.common.compress.Compression;

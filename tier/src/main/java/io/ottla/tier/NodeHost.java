@@ -11,7 +11,7 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.time.Uptime;
-import io.ottla.storage.Disk;
+import io.ottla.storage.disk.Disk;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.read.ReadContext;
 import io.ottla.tier.state.DiskRelief;

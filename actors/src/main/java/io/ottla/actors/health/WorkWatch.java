@@ -3,7 +3,7 @@ package io.ottla.actors.health;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.time.Uptime;
-import io.ottla.storage.StorageException;
+import io.ottla.storage.disk.StorageException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;

@@ -5,7 +5,7 @@ import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.storage.Deletion;
-import io.ottla.storage.LogDirectory;
+import io.ottla.storage.directory.LogDirectory;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;

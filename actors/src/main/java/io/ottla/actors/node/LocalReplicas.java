@@ -21,7 +21,7 @@ import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.time.Uptime;
-import io.ottla.storage.LogDirectory;
+import io.ottla.storage.directory.LogDirectory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -22,7 +22,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
-import io.ottla.storage.LogDirectory;
+import io.ottla.storage.directory.LogDirectory;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;

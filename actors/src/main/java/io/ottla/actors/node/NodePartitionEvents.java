@@ -3,7 +3,7 @@ package io.ottla.actors.node;
 import akka.actor.typed.ActorRef;
 import io.ottla.actors.partition.PartitionEvents;
 import io.ottla.actors.partition.PartitionHandle;
-import io.ottla.storage.LogDirectory;
+import io.ottla.storage.directory.LogDirectory;
 
 /** Forwards replica events to the node's actor and to other listeners. */
 final class NodePartitionEvents implements PartitionEvents {

@@ -5,7 +5,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.MovePace;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
-import io.ottla.storage.FoundFuture;
+import io.ottla.storage.directory.FoundFuture;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.ottla.actors.partition;
 
 import io.ottla.actors.partition.state.DiskRoom;
-import io.ottla.storage.LogDirectory;
-import io.ottla.storage.StorageException;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.StorageException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

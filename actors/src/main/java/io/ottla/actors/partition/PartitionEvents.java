@@ -1,6 +1,6 @@
 package io.ottla.actors.partition;
 
-import io.ottla.storage.LogDirectory;
+import io.ottla.storage.directory.LogDirectory;
 
 /** Receives the state changes of a node's partition actors. It runs on their threads, so it must only forward them. */
 public interface PartitionEvents {

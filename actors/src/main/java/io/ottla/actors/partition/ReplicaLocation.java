@@ -1,6 +1,6 @@
 package io.ottla.actors.partition;
 
-import io.ottla.storage.LogDirectory;
+import io.ottla.storage.directory.LogDirectory;
 
 /**
  * A replica's log directory and that directory's threads.

@@ -1,7 +1,7 @@
 package io.ottla.actors.partition;
 
 import io.ottla.actors.time.Backoff;
-import io.ottla.storage.DiskErrors;
+import io.ottla.storage.disk.DiskErrors;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

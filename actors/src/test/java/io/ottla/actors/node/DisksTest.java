@@ -3,9 +3,9 @@ package io.ottla.actors.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.storage.Disk;
-import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.Disk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

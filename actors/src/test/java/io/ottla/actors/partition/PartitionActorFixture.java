@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import io.ottla.actors.partition.state.ReplicationRules;
-import io.ottla.storage.Disk;
-import io.ottla.storage.LogDirectory;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.LogView;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.Disk;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -3,8 +3,8 @@ package io.ottla.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.storage.StorageException;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.disk.StorageException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;

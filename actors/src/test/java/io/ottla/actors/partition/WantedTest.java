@@ -2,7 +2,7 @@ package io.ottla.actors.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.StorageException;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,7 +7,7 @@ import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.SharePartition;
 import io.ottla.coordinators.delivery.state.Stall;
 import io.ottla.storage.LogView;
-import io.ottla.storage.StorageException;
+import io.ottla.storage.disk.StorageException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;

@@ -4,7 +4,7 @@ import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.Stall;
 import io.ottla.storage.LogView;
-import io.ottla.storage.StorageException;
+import io.ottla.storage.disk.StorageException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.ottla.protocol.fetch;
 
-import io.ottla.storage.StorageException;
+import io.ottla.storage.disk.StorageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;

@@ -7,7 +7,7 @@ import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.LogView;
 import io.ottla.storage.ReadResult;
-import io.ottla.storage.StorageException;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.util.List;
 import java.util.Optional;

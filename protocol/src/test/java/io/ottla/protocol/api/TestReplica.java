@@ -11,7 +11,7 @@ import io.ottla.actors.partition.PartitionEvents;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.Replication;
 import io.ottla.actors.partition.state.ReplicationRules;
-import io.ottla.storage.LogDirectory;
+import io.ottla.storage.directory.LogDirectory;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,7 @@ import io.ottla.actors.partition.PartitionView;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.protocol.Broker;
 import io.ottla.server.Node;
-import io.ottla.storage.Disk;
+import io.ottla.storage.disk.Disk;
 import io.ottla.web.metrics.BrokerStats;
 import java.lang.ref.WeakReference;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.ottla.storage.simulated;
 
-import io.ottla.storage.DirectoryEntry;
-import io.ottla.storage.Disk;
-import io.ottla.storage.DiskErrors;
-import io.ottla.storage.LogDirLockedException;
+import io.ottla.storage.disk.DirectoryEntry;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.LogDirLockedException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.Disk.Mode;
-import io.ottla.storage.DiskErrors;
-import io.ottla.storage.LogDirLockedException;
+import io.ottla.storage.disk.Disk.Mode;
+import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.LogDirLockedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;

@@ -4,7 +4,7 @@ import io.ottla.storage.BatchRange;
 import io.ottla.storage.LocalSegment;
 import io.ottla.storage.LogView;
 import io.ottla.storage.SegmentExport;
-import io.ottla.storage.StorageException;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;

@@ -2,7 +2,7 @@ package io.ottla.tier.read;
 
 import io.ottla.storage.DetachedSegment;
 import io.ottla.storage.DetachedSegments;
-import io.ottla.storage.Disk;
+import io.ottla.storage.disk.Disk;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.ottla.storage.DetachedSegment;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.ReadResult;
 import io.ottla.storage.RemoteLog;
-import io.ottla.storage.StorageException;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Summary;
 import io.ottla.tier.read.CachedPartition.Demand;

@@ -1,7 +1,7 @@
 package io.ottla.tier.store;
 
-import io.ottla.storage.DirectoryEntry;
-import io.ottla.storage.Disk;
+import io.ottla.storage.disk.DirectoryEntry;
+import io.ottla.storage.disk.Disk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package io.ottla.tier.store;
 
-import io.ottla.storage.StorageException;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.concurrent.CompletionException;

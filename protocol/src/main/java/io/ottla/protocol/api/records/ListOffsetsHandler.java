@@ -15,7 +15,7 @@ import io.ottla.protocol.api.WrongLeader;
 import io.ottla.protocol.api.config.LinkRequests;
 import io.ottla.protocol.partition.Lookup;
 import io.ottla.protocol.partition.Replicas;
-import io.ottla.storage.StorageException;
+import io.ottla.storage.disk.StorageException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

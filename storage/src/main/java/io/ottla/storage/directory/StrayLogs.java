@@ -1,0 +1,98 @@
+package io.ottla.storage.directory;
+
+import io.ottla.storage.LogContext;
+import io.ottla.storage.PartitionFolder;
+import io.ottla.storage.SegmentFiles;
+import io.ottla.storage.disk.DirectoryEntry;
+import io.ottla.storage.disk.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The logs of a directory that no replica claims. They are renamed, so that nothing takes them for partitions, and kept for a while: the metadata that
+ * does not name them may be an older one, restored from a backup, or the folders may have been copied here.
+ *
+ * <p>Methods may be called from any thread.
+ */
+public final class StrayLogs {
+    private static final Logger LOG = LoggerFactory.getLogger(StrayLogs.class);
+
+    private final LogDirectory directory;
+    private final LogContext context;
+
+    StrayLogs(LogDirectory directory, LogContext context) {
+        this.directory = directory;
+        this.context = context;
+    }
+
+    /**
+     * Takes a log that was found, and is not open, out of the partitions. Its name tells since when it is unclaimed, see {@link #deleteOlderThan}. One
+     * that holds no records is deleted at once.
+     */
+    public void setAside(FoundLog unclaimed, long nowMs) {
+        directory.takeOut(unclaimed);
+        rename(
+                unclaimed.partition(),
+                unclaimed.path(),
+                PartitionFolder.strayName(unclaimed.partition(), Instant.ofEpochMilli(nowMs)));
+    }
+
+    /** As {@link #setAside(FoundLog, long)}, of a copy that was on its way here and whose original is not on this node. */
+    public void setAside(FoundFuture unclaimed, long nowMs) {
+        directory.futures().forget(unclaimed);
+        String name = unclaimed.path().getFileName().toString();
+        TopicPartition partition =
+                PartitionFolder.parse(name.substring(0, name.lastIndexOf('.'))).orElseThrow();
+        rename(partition, unclaimed.path(), PartitionFolder.strayName(partition, Instant.ofEpochMilli(nowMs)));
+    }
+
+    /** Keeps a log whose topic nobody can tell, or that is there a second time, for as long as nobody removes it. */
+    void keep(TopicPartition partition, Path folder) {
+        rename(partition, folder, PartitionFolder.strayName(partition));
+    }
+
+    /** Deletes the logs that have been unclaimed since before this time. */
+    public void deleteOlderThan(long beforeMs) {
+        try {
+            for (DirectoryEntry entry : context.disk().list(context.root())) {
+                Optional<Instant> since = PartitionFolder.straySince(entry.name());
+                if (entry.directory() && since.isPresent() && since.get().toEpochMilli() < beforeMs) {
+                    LOG.warn("{}: deleted the log, unclaimed since {}", entry.name(), since.get());
+                    directory.deleteFolder(context.root().resolve(entry.name()));
+                }
+            }
+        } catch (IOException failure) {
+            throw new StorageException(context.root() + ": unclaimed logs cannot be deleted", failure);
+        }
+    }
+
+    private void rename(TopicPartition partition, Path folder, String name) {
+        try {
+            // What was never flushed was promised to nobody.
+            boolean empty = context.disk().list(folder).stream()
+                    .noneMatch(entry -> entry.name().endsWith(SegmentFiles.LOG) && entry.bytes() > 0);
+            if (empty) {
+                directory.deleteFolder(folder);
+                return;
+            }
+            LOG.warn(
+                    "{}: no replica claims this log of {}. It is kept as {} {}. {}",
+                    folder,
+                    partition,
+                    name,
+                    PartitionFolder.straySince(name).isPresent()
+                            ? "until ottla.unclaimed.logs.retention.ms has passed"
+                            : "until you delete it",
+                    PartitionFolder.HOW_TO_READ_STRAY);
+            context.disk().rename(folder, context.root().resolve(name));
+            context.disk().syncDirectory(context.root());
+        } catch (IOException failure) {
+            throw new StorageException(folder + ": the partition cannot be renamed", failure);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.ottla.storage.disk;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.FileSystemException;
+import java.util.List;
+import java.util.Locale;
+
+/** Classifies I/O errors: a failed disk, a full disk that can recover, or one partition's damaged log. */
+public final class DiskErrors {
+    /** What Linux, macOS and the simulated disk say when no block is left. */
+    public static final String NO_SPACE_LEFT = "No space left on device";
+
+    private static final List<String> BROKEN =
+            List.of("input/output error", "read-only file system", "structure needs cleaning", "stale file handle");
+
+    private DiskErrors() {}
+
+    /** Whether the failure only means that the disk (or the user's quota of it) is full. */
+    public static boolean isOutOfSpace(IOException failure) {
+        return SystemMessages.OF_THIS_MACHINE.saysOutOfSpace(reason(failure));
+    }
+
+    /** Whether a full disk or the limit of open files caused the failure, so that a later attempt may succeed. */
+    public static boolean isShortage(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof IOException error) {
+                return isOutOfSpace(error) || SystemMessages.OF_THIS_MACHINE.saysTooManyOpenFiles(reason(error));
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Whether the failure says by itself that the disk is broken. Contents that are not what they should be, or a file that is missing, do not:
+     * {@code LogDirectory.isFailedBy} asks the disk then.
+     */
+    public static boolean isOfTheDisk(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ForceFailedException) {
+                return true;
+            }
+            if (cause instanceof IOException error) {
+                return isOfTheDisk(error);
+            }
+        }
+        return false;
+    }
+
+    private static boolean isOfTheDisk(IOException failure) {
+        if (failure instanceof FileSystemException) {
+            // Opening, listing, renaming: that can go wrong for what one file is, too.
+            String reason = reason(failure);
+            return BROKEN.stream().anyMatch(reason::contains);
+        }
+        return !isOutOfSpace(failure) && !isOfTheProcess(failure) && !(failure instanceof EOFException);
+    }
+
+    /** Whether it is the process that has come to a limit, so that the disk was not even asked. */
+    public static boolean isOfTheProcess(IOException failure) {
+        return failure instanceof ClosedChannelException
+                || SystemMessages.OF_THIS_MACHINE.saysTooManyOpenFiles(reason(failure));
+    }
+
+    /** What the system said, without the file's name, which may say anything. */
+    private static String reason(IOException failure) {
+        String reason = failure instanceof FileSystemException named ? named.getReason() : failure.getMessage();
+        return String.valueOf(reason).toLowerCase(Locale.ROOT);
+    }
+}
