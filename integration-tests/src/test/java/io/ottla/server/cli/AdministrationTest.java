@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.clients.admin.Partitions;
 import io.ottla.integration.SmallClusters;
+import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.testkit.OttlaCluster;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -73,7 +74,7 @@ class AdministrationTest {
                 .set("auto.leader.rebalance.enable", "false")
                 .set("transaction.partition.verification.enable", "false")
                 .set("ottla.http.basic.users.file", users.toString())
-                .set("authorizer.class.name", DevSecurity.AUTHORIZER)
+                .set("authorizer.class.name", FailureMessages.STANDARD_AUTHORIZER)
                 .set("super.users", "User:admin;User:ANONYMOUS")
                 .start();
         operator = new Operator(cluster);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.server.cli.output.Console;
 import io.ottla.testkit.OttlaCluster;
 import io.ottla.web.Json;
 import java.io.ByteArrayInputStream;
