@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

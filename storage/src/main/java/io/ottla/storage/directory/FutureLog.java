@@ -9,6 +9,7 @@ import io.ottla.storage.ReadResult;
 import io.ottla.storage.TieredView;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.AppendResult.Appended;
+import io.ottla.storage.disk.StorageException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -66,7 +66,7 @@ class AclHandlersTest {
         node.with("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer")
                 .with("super.users", "User:ANONYMOUS");
         node.publish(new MetadataEvent.ClusterLevelRaised(2));
-        Sizes.ofLimit("api.DeleteAclsHandler", "MAX_MATCHES", (matches, within) -> {
+        Sizes.ofLimit("api.security.DeleteAclsHandler", "MAX_MATCHES", (matches, within) -> {
             for (int user = 0; user < acls; user++) {
                 allowReading("User:" + user);
             }

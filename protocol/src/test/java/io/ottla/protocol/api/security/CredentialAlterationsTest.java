@@ -17,7 +17,7 @@ class CredentialAlterationsTest {
     @Test
     void storesASaltUpToTheLimit() throws Exception {
         node.publish(new MetadataEvent.ClusterLevelRaised(2));
-        Sizes.ofLimit("api.CredentialAlterations", "MAX_SALT_BYTES", (bytes, within) -> {
+        Sizes.ofLimit("api.security.CredentialAlterations", "MAX_SALT_BYTES", (bytes, within) -> {
             var before = node.image().security();
             var request = new AlterUserScramCredentialsRequestData();
             request.upsertions()

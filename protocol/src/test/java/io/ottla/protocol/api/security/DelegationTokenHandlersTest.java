@@ -126,14 +126,14 @@ class DelegationTokenHandlersTest {
     @Test
     void takesRenewersAndTheirNamesUpToExactlyTheirLimits() throws Exception {
         Sizes.ofLimit(
-                "api.DelegationTokens",
+                "api.security.DelegationTokens",
                 "MAX_RENEWERS",
                 (count, within) -> assertThat(
                                 acceptsRenewers(IntStream.range(0, count).mapToObj(i -> "r" + i)))
                         .as("%d renewers", count)
                         .isEqualTo(within));
         Sizes.ofLimit(
-                "api.DelegationTokens",
+                "api.security.DelegationTokens",
                 "MAX_PRINCIPAL_CHARACTERS",
                 (chars, within) -> assertThat(
                                 acceptsRenewers(Stream.of("r".repeat(chars - "User:aliceUser:".length()))))
