@@ -25,6 +25,21 @@
       <artifactId>schemas</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>records</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>tier</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>http</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -2,12 +2,15 @@ package io.ottla.fuzz;
 
 import com.sun.management.ThreadMXBean;
 import io.ottla.actors.journal.JournalTarget;
+import io.ottla.http.rest.v3.JsonStreamTarget;
 import io.ottla.protocol.net.FramesTarget;
 import io.ottla.protocol.sasl.SaslTarget;
 import io.ottla.protocol.tls.PemTarget;
+import io.ottla.records.codec.AvroTarget;
 import io.ottla.schemas.protobuf.ProtoTarget;
 import io.ottla.storage.BatchesTarget;
 import io.ottla.storage.LogFilesTarget;
+import io.ottla.tier.format.TierTarget;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -29,7 +32,10 @@ public final class Fuzzer {
             "pem", PemTarget::new,
             "proto", ProtoTarget::new,
             "journal", JournalTarget::new,
-            "log", LogFilesTarget::new));
+            "log", LogFilesTarget::new,
+            "tier", TierTarget::new,
+            "json", JsonStreamTarget::new,
+            "avro", AvroTarget::new));
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static FuzzTarget fuzzed;

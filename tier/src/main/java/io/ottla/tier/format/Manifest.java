@@ -2,6 +2,7 @@ package io.ottla.tier.format;
 
 import io.ottla.storage.EpochStart;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Lists what the store holds of one partition. Entries that end at or below {@code start} count no more, also if a page still has them.
@@ -23,6 +24,14 @@ public record Manifest(
         List<PageName> pages,
         List<Entry> entries,
         List<String> adopted) {
+    public Manifest {
+        Objects.requireNonNull(topic);
+        epochs = List.copyOf(epochs);
+        pages = List.copyOf(pages);
+        entries = List.copyOf(entries);
+        adopted = List.copyOf(adopted);
+    }
+
     /** The leader epoch of the last record, or -1. */
     public int lastEpoch() {
         return epochs.isEmpty() ? -1 : epochs.get(epochs.size() - 1).epoch();

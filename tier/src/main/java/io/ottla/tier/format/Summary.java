@@ -3,6 +3,7 @@ package io.ottla.tier.format;
 import io.ottla.storage.BatchRange;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The index of an entry.
@@ -13,6 +14,12 @@ import java.util.List;
  */
 @SuppressWarnings("ArrayRecordComponent") // a stored record carries bytes; nobody compares them
 public record Summary(List<Chunk> chunks, List<AbortedTransaction> aborted, byte[] producers) {
+    public Summary {
+        chunks = List.copyOf(chunks);
+        aborted = List.copyOf(aborted);
+        Objects.requireNonNull(producers);
+    }
+
     /** The unit that is loaded and verified. Its position counts from the start of its piece. */
     public record Chunk(int piece, BatchRange batches) {}
 

@@ -9,6 +9,10 @@ import java.util.List;
  * @param versions of the restored manifest of partition n at index n; 0 without one
  */
 public record TakeOver(List<Long> versions) {
+    public TakeOver {
+        versions = List.copyOf(versions);
+    }
+
     /** The greatest version that was taken over in this folder of a partition. */
     public long version(String partitionFolder) {
         String name = partitionFolder.substring(partitionFolder.lastIndexOf('/') + 1);

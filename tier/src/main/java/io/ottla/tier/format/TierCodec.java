@@ -5,6 +5,7 @@ import io.ottla.actors.remote.Cbor;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 
@@ -60,7 +61,8 @@ public final class TierCodec {
                     StoreException.Kind.REFUSED, "a newer version of Ottla wrote " + key + ": upgrade this node");
         }
         try {
-            return MAPPER.readValue(encoded, HEADER_BYTES, encoded.length - HEADER_BYTES, type);
+            return Optional.ofNullable(MAPPER.readValue(encoded, HEADER_BYTES, encoded.length - HEADER_BYTES, type))
+                    .orElseThrow(() -> new IOException("it holds no record"));
         } catch (IOException malformed) {
             throw new StoreException(StoreException.Kind.DAMAGED, "the object " + key + " is malformed", malformed);
         }
