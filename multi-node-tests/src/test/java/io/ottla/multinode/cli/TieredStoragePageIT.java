@@ -6,11 +6,13 @@ import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.Requirement;
+import io.ottla.multinode.harness.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,11 +37,44 @@ class TieredStoragePageIT {
             }
             """;
 
+    private static final String DIRECTORY =
+            "--set remote.log.storage.system.enable=true --set ottla.tier.url=file://$PWD/store";
+
+    @TempDir
+    private Path folder;
+
     @Test
-    void doesWhatItSays(@TempDir Path folder) throws IOException {
+    void doesWhatItSays() throws IOException {
+        follow(page());
+    }
+
+    @Test
+    void doesTheSameWithItsSettingsForS3() throws IOException {
+        try (S3Server minio = new S3Server(S3Server.Program.MINIO, Files.createDirectory(folder.resolve("minio")))) {
+            Map<String, String> server = minio.settings();
+            Files.writeString(
+                    folder.resolve("s3.properties"),
+                    QueuesPageIT.blocks(page(), "properties")
+                            .get(0)
+                            .replace("s3://bucket", "s3://" + S3Server.BUCKET)
+                            .replace("eu-central-1", "us-east-1")
+                            .replace("ACCESS_KEY", server.get("ottla.tier.s3.access.key"))
+                            .replace("SECRET_KEY", server.get("ottla.tier.s3.secret.key"))
+                            .replace("https://minio.example.com:9000", server.get("ottla.tier.s3.endpoint")));
+
+            follow(page().replace(DIRECTORY, "--config s3.properties"));
+
+            assertThat(folder.resolve("store")).isEmptyDirectory();
+        }
+    }
+
+    private static String page() throws IOException {
+        return Files.readString(Build.source("docs/tiered-storage.md"));
+    }
+
+    private void follow(String page) {
         Requirement.program("curl");
         List<String> addresses = FreePorts.addresses(3);
-        String page = Files.readString(Build.source("docs/tiered-storage.md"));
 
         String output = ClientProcess.command(
                         "bash", "-euo", "pipefail", "-c", OTTLA + String.join("\n", QueuesPageIT.blocks(page, "sh")))
