@@ -56,9 +56,21 @@ class CutNetworkIT {
         });
     }
 
+    /** The node that is alone goes on telling what it knew. It learns what was decided when the network is whole again. */
     @Test
-    void aControllerThatIsCutOffIsReplacedAndComesBack() {
-        under("cut-controller", workload -> cutOff(cluster.controller(), workload));
+    void aControllerThatIsCutOffIsReplacedServesWhatItKnewAndComesBack() {
+        int alone = cluster.controller();
+        under("cut-controller", workload -> {
+            cutOff(alone, workload);
+            JavaClients.createTopic(cluster.node(alone % 3 + 1).bootstrap(), "meanwhile", 1, Map.of());
+
+            assertThat(cluster.seenBy(alone).brokers()).contains(alone);
+            assertThat(cluster.seenBy(alone).topics()).doesNotContain("meanwhile");
+        });
+        Awaitility.await("the minority learns")
+                .atMost(ClusterOfProcesses.WITHIN)
+                .ignoreExceptions()
+                .until(() -> cluster.seenBy(alone).topics().contains("meanwhile"));
     }
 
     @Test
@@ -86,25 +98,6 @@ class CutNetworkIT {
             workload.awaitAcknowledged(SOME);
             assertThat(cluster.seenBy(controller).brokers()).contains(1, 2, 3);
         });
-    }
-
-    /** The smaller part goes on telling what it knew; what is decided meanwhile it learns when the network is whole again. */
-    @Test
-    void aMinorityServesWhatItKnewAndDecidesNothing() {
-        int alone = cluster.controller();
-        int other = alone % 3 + 1;
-        network.isolate(alone);
-        awaitLost(alone);
-        JavaClients.createTopic(cluster.node(other).bootstrap(), "meanwhile", 1, Map.of());
-
-        assertThat(cluster.seenBy(alone).brokers()).contains(alone);
-        assertThat(cluster.seenBy(alone).topics()).doesNotContain("meanwhile");
-
-        network.heal();
-        Awaitility.await("the minority learns")
-                .atMost(ClusterOfProcesses.WITHIN)
-                .ignoreExceptions()
-                .until(() -> cluster.seenBy(alone).topics().contains("meanwhile"));
     }
 
     private static void cutOff(int node, Workload workload) {

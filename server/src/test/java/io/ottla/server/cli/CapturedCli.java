@@ -15,10 +15,16 @@ public final class CapturedCli {
 
     /** Runs space-separated arguments, checks the exit code, and returns both output streams. */
     public static String expect(int exitCode, String line) {
+        CapturedCli cli = run(exitCode, line);
+        return cli.out() + cli.err();
+    }
+
+    /** Runs space-separated arguments, and checks the exit code. */
+    static CapturedCli run(int exitCode, String line) {
         CapturedCli cli = new CapturedCli();
         int actual = cli.execute(line.split(" "));
         assertThat(actual).as("%s: %s", line, cli.err()).isEqualTo(exitCode);
-        return cli.out() + cli.err();
+        return cli;
     }
 
     public int execute(String... arguments) {

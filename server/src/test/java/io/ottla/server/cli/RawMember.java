@@ -1,4 +1,4 @@
-package io.ottla.multinode.cli;
+package io.ottla.server.cli;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
