@@ -38,14 +38,22 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- FrameworksTest reads the metrics of Streams through it. -->
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <version>1.18.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.kafka</groupId>
       <artifactId>spring-kafka</artifactId>
-      <version>4.1.3</version>
+      <version>4.2.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams-scala_${scala.binary}</artifactId>
+      <!-- The version of the API that the streams module implements. -->
       <version>4.3.1</version>
       <scope>test</scope>
       <exclusions>

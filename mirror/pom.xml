@@ -49,7 +49,8 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-mirror-client</artifactId>
-      <version>${connect.version}</version>
+      <!-- The version of the MirrorMaker that flows are compared with, in multi-node-tests/peers/kafka-mirror.xml. -->
+      <version>4.3.2</version>
       <exclusions>
         <exclusion>
           <groupId>org.apache.kafka</groupId>
@@ -72,18 +73,8 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>io.prometheus</groupId>
-          <artifactId>prometheus-metrics-exposition-formats</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <artifactId>prometheus-metrics-model</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -41,21 +41,6 @@
       <artifactId>jose4j</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
-      <exclusions>
-        <!-- The protobuf format: two megabytes for what no scraper needs, since all of them read the text formats. -->
-        <exclusion>
-          <groupId>io.prometheus</groupId>
-          <artifactId>prometheus-metrics-exposition-formats</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
     </dependency>
@@ -67,10 +52,10 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
       <exclusions>
-        <!-- Comes with Micrometer's registry, which leaves out its tracing. -->
+        <!-- Ottla has no traces that a metric could point to. -->
         <exclusion>
           <groupId>io.prometheus</groupId>
-          <artifactId>prometheus-metrics-core</artifactId>
+          <artifactId>prometheus-metrics-tracer-initializer</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

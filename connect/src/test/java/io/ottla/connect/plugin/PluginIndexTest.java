@@ -93,7 +93,7 @@ class PluginIndexTest {
                     "scala.Option",
                     "com.google.protobuf.Message",
                     "org.apache.avro.Schema",
-                    "io.micrometer.core.instrument.Meter",
+                    "io.prometheus.metrics.model.snapshots.Labels",
                     "ch.qos.logback.classic.Logger",
                     "com.fasterxml.jackson.datatype.jsr310.JavaTimeModule",
                     Plugins.class.getName())) {

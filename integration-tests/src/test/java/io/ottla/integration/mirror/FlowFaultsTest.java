@@ -53,11 +53,7 @@ class FlowFaultsTest {
             awaitValues(WEST, "big.big", "first", "after");
             flow.awaitProblem("skipped in big-0", "offset 1");
             flow.awaitCaughtUp("skipped in big-0");
-            assertThat(flow.registry
-                            .get("ottla.mirror.skipped.records")
-                            .counter()
-                            .count())
-                    .isEqualTo(1);
+            assertThat(flow.metric("skipped_records_total")).containsExactly(1.0);
         }
     }
 
@@ -84,13 +80,8 @@ class FlowFaultsTest {
                 RunningFlow flow = new RunningFlow("open", EAST, WEST)) {
             EAST.write("open", "c", "d");
             flow.awaitStall("transaction in open-0", "at offset 1");
-            soon(() -> assertThat(flow.registry
-                            .get("ottla.mirror.lag.records")
-                            .gauge()
-                            .value())
-                    .isEqualTo(3));
-            assertThat(flow.registry.get("ottla.mirror.lag.seconds").gauge().value())
-                    .isPositive();
+            soon(() -> assertThat(flow.metric("lag_records")).containsExactly(3.0));
+            assertThat(flow.metric("lag_seconds").get(0)).isPositive();
             open.commitTransaction();
             awaitValues(WEST, "open.open", "a", "b", "c", "d");
             flow.awaitCaughtUp();
@@ -111,7 +102,7 @@ class FlowFaultsTest {
                     .until(() -> flow.status().containsKey("task-0"));
             flow.awaitStall("task-0", "transaction timeout");
             assertThat(flow.report().lag()).isNull();
-            assertThat(flow.registry.find("ottla.mirror.lag.records").gauges()).isEmpty();
+            assertThat(flow.metric("lag_records")).isEmpty();
         }
     }
 

@@ -88,9 +88,7 @@ class FlowProgressTest {
     }
 
     private static void awaitCopied(RunningFlow flow, int records) {
-        soon(() -> assertThat(
-                        flow.registry.get("ottla.mirror.records").counter().count())
-                .isEqualTo(records));
+        soon(() -> assertThat(flow.metric("records_total")).containsExactly((double) records));
     }
 
     /** The size of the topics whose names start with the prefix. */

@@ -4,7 +4,6 @@ import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.ottla.clients.ClusterClients;
 import io.ottla.mirror.flow.Mirror;
 import io.ottla.testkit.OttlaCluster;
@@ -161,8 +160,7 @@ class FlowTest {
                         "true",
                         "sync.group.offsets.interval.seconds",
                         "1"),
-                List.of(),
-                new SimpleMeterRegistry());
+                List.of());
         mirrors.add(mirror);
         return mirror;
     }

@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.ottla.mirror.flow.FlowReport;
 import io.ottla.mirror.flow.Mirror;
+import io.ottla.mirror.job.Sample;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +20,6 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /** A flow in this JVM that copies the topics which start with its source's alias, and counts 1 s without progress as a stall. */
 final class RunningFlow implements AutoCloseable {
-    final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final Mirror mirror;
     private final String name;
 
@@ -47,7 +46,7 @@ final class RunningFlow implements AutoCloseable {
         for (String setting : more) {
             file.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
         }
-        mirror = Mirror.start(file, List.of(), registry);
+        mirror = Mirror.start(file, List.of());
     }
 
     Map<String, String> status() {
@@ -55,7 +54,7 @@ final class RunningFlow implements AutoCloseable {
     }
 
     FlowReport report() {
-        return mirror.reports(List.of()).get(0);
+        return mirror.reports().get(0);
     }
 
     void awaitProblem(String subject, String... words) {
@@ -66,7 +65,7 @@ final class RunningFlow implements AutoCloseable {
     void awaitStall(String... words) {
         awaitProblem("stalled", words);
         soon(() -> assertThat(report().stalled().get("reason")).contains(words));
-        assertThat(stalledSeconds()).isPositive();
+        assertThat(metric("stalled_seconds").get(0)).isPositive();
     }
 
     /** Waits until the lag is 0 and the status has no other subjects than these. */
@@ -74,12 +73,16 @@ final class RunningFlow implements AutoCloseable {
         soon(() -> {
             assertThat(status()).containsOnlyKeys(subjects);
             assertThat(report().lag()).isZero();
-            assertThat(stalledSeconds()).isZero();
+            assertThat(metric("stalled_seconds")).containsExactly(0.0);
         });
     }
 
-    private double stalledSeconds() {
-        return registry.get("ottla.mirror.stalled.seconds").gauge().value();
+    /** The values of the series of {@code ottla_mirror_NAME}. */
+    List<Double> metric(String name) {
+        return report().metrics().stream()
+                .filter(sample -> sample.name().equals("ottla_mirror_" + name))
+                .map(Sample::value)
+                .toList();
     }
 
     /** The values of partition 0, cut to 10 characters. */

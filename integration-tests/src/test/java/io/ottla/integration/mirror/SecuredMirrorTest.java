@@ -7,7 +7,6 @@ import static io.ottla.integration.mirror.Side.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.ottla.clients.ClusterClients;
 import io.ottla.integration.SmallClusters;
 import io.ottla.mirror.flow.Mirror;
@@ -241,7 +240,7 @@ class SecuredMirrorTest {
         Map<String, String> file = flowFile("payments");
         file.put("sync.topic.acls.interval.seconds", "1");
 
-        Mirror mirror = Mirror.start(file, List.of(), new SimpleMeterRegistry());
+        Mirror mirror = Mirror.start(file, List.of());
         try {
             soon(() -> assertThat(copiedAcls()).contains(acl("east.payments", AclOperation.READ)));
             west.awaitRecords("east.payments", "0:a");
@@ -263,7 +262,7 @@ class SecuredMirrorTest {
         login("PLAIN", PlainLoginModule.class, "carol", "secret")
                 .forEach((name, value) -> file.put("west." + name, value));
 
-        try (Mirror mirror = Mirror.start(file, List.of(), new SimpleMeterRegistry())) {
+        try (Mirror mirror = Mirror.start(file, List.of())) {
             west.awaitRecords("east.refunds", "0:a");
             assertThat(mirror.status().toString()).contains("copied at least once");
         }
@@ -281,7 +280,7 @@ class SecuredMirrorTest {
         file.put("west.offset.storage.topic", "invoices-progress");
         login("PLAIN", PlainLoginModule.class, "carol", "secret")
                 .forEach((name, value) -> file.put("east." + name, value));
-        try (Mirror mirror = Mirror.start(file, List.of(), new SimpleMeterRegistry())) {
+        try (Mirror mirror = Mirror.start(file, List.of())) {
             west.awaitRecords("east.invoices", "0:a");
             assertThat(mirror.status().toString())
                     .contains(

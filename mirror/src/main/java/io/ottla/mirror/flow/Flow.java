@@ -1,6 +1,5 @@
 package io.ottla.mirror.flow;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import io.ottla.mirror.job.Problems;
 import io.ottla.parts.stall.Stall;
 import java.util.Map;
@@ -28,7 +27,7 @@ record Flow(
         Map<TopicPartition, LostTail> lostTails,
         AtomicBoolean refusesNotes) {
     /** The context class loader of this thread must be that of the plugins. */
-    static Flow of(FlowSettings settings, MeterRegistry registry) {
+    static Flow of(FlowSettings settings) {
         Naming naming = new Naming(settings);
         Problems problems = new Problems("Flow " + settings.name());
         Backlog backlog = new Backlog(settings.stallLimitMs());
@@ -38,7 +37,7 @@ record Flow(
                 naming,
                 problems,
                 backlog,
-                new FlowMetrics(settings, naming, problems, backlog, registry),
+                new FlowMetrics(settings, naming, problems, backlog),
                 ConcurrentHashMap.newKeySet(),
                 new ConcurrentHashMap<>(),
                 new AtomicBoolean());

@@ -1,15 +1,13 @@
 package io.ottla.mirror.flow;
 
-import static java.util.Objects.requireNonNull;
-
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import io.ottla.mirror.job.MirrorMakerBeans;
 import io.ottla.mirror.job.Problems;
-import java.util.HashMap;
+import io.ottla.mirror.job.Sample;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.metrics.Sensor;
@@ -18,68 +16,40 @@ import org.apache.kafka.connect.mirror.Checkpoint;
 /** A flow's metrics: MirrorMaker's JMX beans and {@code ottla_mirror_*}. They are updated for each batch. Thread-safe. */
 final class FlowMetrics implements AutoCloseable {
     private final MirrorMakerBeans beans;
-    private final Map<TopicPartition, LagGauges> lags = new HashMap<>();
     private final Naming naming;
+    private final Problems problems;
     private final Backlog backlog;
-    private final MeterRegistry registry;
-    private final Tags tags;
+    private final Map<String, String> labels;
+    /** A counter appears with the first thing that it counts. */
+    private final Map<String, Double> counters = new ConcurrentHashMap<>();
 
-    /** The gauges of a partition. Between a lag becoming unknown and their removal, they keep their last values. */
-    private final class LagGauges {
-        final List<Gauge> gauges;
-        private final TopicPartition partition;
-        private volatile Backlog.Lag last;
-
-        LagGauges(TopicPartition partition, Backlog.Lag first) {
-            this.partition = partition;
-            last = first;
-            Tags all = tags.and("topic", partition.topic()).and("partition", String.valueOf(partition.partition()));
-            gauges = List.of(
-                    Gauge.builder("ottla.mirror.lag.records", () -> lag().records())
-                            .tags(all)
-                            .register(registry),
-                    Gauge.builder("ottla.mirror.lag.seconds", () -> lag().seconds())
-                            .tags(all)
-                            .register(registry));
-        }
-
-        private Backlog.Lag lag() {
-            Backlog.Lag lag = backlog.lag(partition, System.currentTimeMillis()).orElse(last);
-            last = lag;
-            return lag;
-        }
-    }
-
-    FlowMetrics(FlowSettings settings, Naming naming, Problems problems, Backlog backlog, MeterRegistry registry) {
+    FlowMetrics(FlowSettings settings, Naming naming, Problems problems, Backlog backlog) {
         beans = new MirrorMakerBeans(settings.source, settings.target);
         this.naming = naming;
+        this.problems = problems;
         this.backlog = backlog;
-        this.registry = registry;
-        tags = Tags.of("source", settings.source, "target", settings.target);
-        Gauge.builder("ottla.mirror.problems", () -> problems.current().size())
-                .tags(tags)
-                .register(registry);
-        Gauge.builder("ottla.mirror.stalled.seconds", () -> {
-                    long nowMs = System.currentTimeMillis();
-                    return backlog.stall(problems.current(), nowMs)
-                            .map(stall -> stall.seconds(nowMs))
-                            .orElse(0.0);
-                })
-                .tags(tags)
-                .register(registry);
+        labels = new TreeMap<>(Map.of("source", settings.source, "target", settings.target));
     }
 
-    /** Gives gauges to the partitions whose lag is known, and removes all others. */
-    synchronized void showKnownLags(long nowMs) {
-        Map<TopicPartition, Backlog.Lag> known = new HashMap<>();
-        backlog.partitions()
-                .forEach(partition -> backlog.lag(partition, nowMs).ifPresent(lag -> known.put(partition, lag)));
-        for (TopicPartition partition : List.copyOf(lags.keySet())) {
-            if (!known.containsKey(partition)) {
-                requireNonNull(lags.remove(partition)).gauges.forEach(gauge -> registry.remove(gauge));
-            }
+    /** The values of {@code ottla_mirror_*}. A partition whose lag is unknown has none. */
+    List<Sample> samples(long nowMs) {
+        List<Sample> samples = new ArrayList<>();
+        counters.forEach((name, count) -> samples.add(new Sample(name, labels, count)));
+        Map<String, String> current = problems.current();
+        samples.add(new Sample("ottla_mirror_problems", labels, current.size()));
+        double stalled =
+                backlog.stall(current, nowMs).map(stall -> stall.seconds(nowMs)).orElse(0.0);
+        samples.add(new Sample("ottla_mirror_stalled_seconds", labels, stalled));
+        for (TopicPartition partition : backlog.partitions()) {
+            backlog.lag(partition, nowMs).ifPresent(lag -> {
+                Map<String, String> all = new TreeMap<>(labels);
+                all.put("topic", partition.topic());
+                all.put("partition", String.valueOf(partition.partition()));
+                samples.add(new Sample("ottla_mirror_lag_records", all, (double) lag.records()));
+                samples.add(new Sample("ottla_mirror_lag_seconds", all, lag.seconds()));
+            });
         }
-        known.forEach((partition, lag) -> lags.computeIfAbsent(partition, unused -> new LagGauges(partition, lag)));
+        return samples;
     }
 
     synchronized void read(
@@ -91,13 +61,13 @@ final class FlowMetrics implements AutoCloseable {
     }
 
     void skipped(int records) {
-        registry.counter("ottla.mirror.skipped.records", tags).increment(records);
+        count("ottla_mirror_skipped_records_total", records);
     }
 
     synchronized void copied(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
         double bytes = (double) records.stream().mapToLong(SourceReader::size).sum();
-        registry.counter("ottla.mirror.records", tags).increment(records.size());
-        registry.counter("ottla.mirror.bytes", tags).increment(bytes);
+        count("ottla_mirror_records_total", records.size());
+        count("ottla_mirror_bytes_total", bytes);
         beans.sensor("record", "", naming.rules().remote(partition)).record(records.size());
         beans.sensor("byte", "", naming.rules().remote(partition)).record(bytes);
         recordAges("replication-latency-ms", partition, records);
@@ -107,6 +77,10 @@ final class FlowMetrics implements AutoCloseable {
     synchronized void checkpointed(Checkpoint checkpoint, long latencyMs) {
         beans.sensor("checkpoint-latency-ms", checkpoint.consumerGroupId(), checkpoint.topicPartition())
                 .record((double) latencyMs);
+    }
+
+    private void count(String name, double amount) {
+        counters.merge(name, amount, Double::sum);
     }
 
     private void recordAges(String name, TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {

@@ -24,19 +24,16 @@ public record FlowReport(
         List<Sample> metrics,
         @Nullable Long lag,
         @Nullable Map<String, String> stalled) {
-    static FlowReport of(Flow flow, List<Sample> all) {
+    static FlowReport of(Flow flow) {
         FlowSettings settings = flow.settings();
-        List<Sample> own = all.stream()
-                .filter(sample -> settings.source.equals(sample.labels().get("source"))
-                        && settings.target.equals(sample.labels().get("target")))
-                .toList();
-        OptionalLong lag = flow.backlog().lag(System.currentTimeMillis());
+        long nowMs = System.currentTimeMillis();
+        OptionalLong lag = flow.backlog().lag(nowMs);
         return new FlowReport(
                 settings.source,
                 settings.target,
                 settings.copies(),
                 flow.problems().current(),
-                own,
+                flow.metrics().samples(nowMs),
                 lag.isPresent() ? Long.valueOf(lag.getAsLong()) : null,
                 flow.stall().map(Stall::document).orElse(null));
     }

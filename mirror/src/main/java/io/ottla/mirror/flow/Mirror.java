@@ -6,10 +6,8 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.ottla.mirror.job.Job;
 import io.ottla.mirror.job.JobActor;
-import io.ottla.mirror.job.Sample;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,13 +34,13 @@ public final class Mirror implements AutoCloseable {
      * @param targets the aliases of the targets that this process serves; empty for all
      * @throws KafkaException if the file is wrong; no cluster has been contacted then
      */
-    public static Mirror start(Map<String, String> file, List<String> targets, MeterRegistry registry) {
+    public static Mirror start(Map<String, String> file, List<String> targets) {
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
         List<Flow> flows;
         Thread.currentThread().setContextClassLoader(Plugins.loader(file.getOrDefault("plugin.path", "")));
         try {
             flows = MirrorFile.flows(MirrorFile.resolve(file), targets).stream()
-                    .map(settings -> flow(settings, registry))
+                    .map(Mirror::flow)
                     .toList();
         } finally {
             Thread.currentThread().setContextClassLoader(previous);
@@ -50,9 +48,9 @@ public final class Mirror implements AutoCloseable {
         return new Mirror(flows, actors(flows));
     }
 
-    private static Flow flow(FlowSettings settings, MeterRegistry registry) {
+    private static Flow flow(FlowSettings settings) {
         new Conversion(settings).close(); // Checks the transforms and converters.
-        Flow flow = Flow.of(settings, registry);
+        Flow flow = Flow.of(settings);
         settings.unknownNames()
                 .forEach(name -> flow.problems().report("setting " + name, "unknown name: check its spelling"));
         return flow;
@@ -123,9 +121,9 @@ public final class Mirror implements AutoCloseable {
         return status;
     }
 
-    /** The state of each flow, with those of the metrics that belong to it. */
-    public List<FlowReport> reports(List<Sample> metrics) {
-        return flows.stream().map(flow -> FlowReport.of(flow, metrics)).toList();
+    /** The state of each flow, with its metrics. */
+    public List<FlowReport> reports() {
+        return flows.stream().map(FlowReport::of).toList();
     }
 
     /** Blocks until the flows have stopped. */

@@ -1,12 +1,13 @@
 package io.ottla.mirror.flow;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.ottla.mirror.job.Problems;
 import io.ottla.mirror.job.Sample;
 import io.ottla.parts.worker.Worker;
+import io.ottla.web.metrics.ScrapeFormat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -24,7 +25,6 @@ public final class MirrorProcess implements Worker {
     private static final String LOOPBACK = "127.0.0.1";
     private static final Logger LOG = LoggerFactory.getLogger(MirrorProcess.class);
 
-    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private volatile Optional<Mirror> running = Optional.empty();
 
     /** Logs only the flows' own lines. Kafka clients would log every retry of a problem that the flow reports once. */
@@ -41,7 +41,7 @@ public final class MirrorProcess implements Worker {
             Mirror mirror = open(file, targets);
             Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "mirror-stop"));
             if (server != null) {
-                server.start(mirror::status, this::reports, registry::scrape);
+                server.start(mirror::status, this::reports, this::metrics);
             }
             mirror.awaitStop();
         }
@@ -55,21 +55,27 @@ public final class MirrorProcess implements Worker {
         String file = settings.getOrDefault(FILE, "");
         try {
             Mirror mirror = open(Path.of(file), MirrorFile.list(settings.getOrDefault(TARGETS, "")));
-            server.start(mirror::status, this::reports, registry::scrape);
+            server.start(mirror::status, this::reports, this::metrics);
         } catch (KafkaException e) {
             String reason = Problems.describe(e);
             LOG.error("No flow runs. Correct {} and restart the node: {}", file, reason);
-            server.start(() -> Map.of("file", Map.of(file, reason)), this::reports, registry::scrape);
+            server.start(() -> Map.of("file", Map.of(file, reason)), this::reports, this::metrics);
         }
         return "http://" + LOOPBACK + ":" + server.port();
     }
 
     private List<FlowReport> reports() {
-        return running.map(mirror -> mirror.reports(Sample.of(registry))).orElse(List.of());
+        return running.map(Mirror::reports).orElse(List.of());
+    }
+
+    private String metrics() {
+        List<Sample> samples =
+                reports().stream().flatMap(flow -> flow.metrics().stream()).toList();
+        return new String(ScrapeFormat.PROMETHEUS.write(Sample.snapshots(samples)), UTF_8);
     }
 
     private Mirror open(Path file, List<String> targets) {
-        Mirror mirror = Mirror.start(MirrorFile.read(file), targets, registry);
+        Mirror mirror = Mirror.start(MirrorFile.read(file), targets);
         running = Optional.of(mirror);
         LOG.info(
                 "Started the flows and heartbeats of {}: {}",

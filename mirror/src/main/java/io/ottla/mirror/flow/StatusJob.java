@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the lag gauges true and logs stalls. It calls no cluster, so it goes on while the tasks wait for one. */
+/** Logs stalls. It calls no cluster, so it goes on while the tasks wait for one. */
 final class StatusJob extends Job {
     private static final Logger LOG = LoggerFactory.getLogger(StatusJob.class);
 
@@ -23,7 +23,6 @@ final class StatusJob extends Job {
         if (!hasElapsed("status", Duration.ofSeconds(1))) {
             return;
         }
-        flow.metrics().showKnownLags(System.currentTimeMillis());
         Optional<Stall> stall = flow.stall();
         String reason = stall.map(Stall::reason).orElse("");
         // What a task waits for changes with each retry, so only the first reason and reported problems are logged.

@@ -1,7 +1,5 @@
 package io.ottla.mirror.job;
 
-import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -10,25 +8,11 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** One value of a metric, under its Prometheus name. Names that end in {@code _total} are counters. */
 public record Sample(String name, Map<String, String> labels, double value) {
     private static final String COUNTER = "_total";
-
-    /** The counters and gauges of a registry. */
-    public static List<Sample> of(MeterRegistry registry) {
-        List<Sample> samples = new ArrayList<>();
-        registry.forEachMeter(meter -> {
-            Map<String, String> labels = new TreeMap<>();
-            meter.getId().getTags().forEach(tag -> labels.put(tag.getKey(), tag.getValue()));
-            String name = meter.getId().getName().replace('.', '_') + (meter instanceof Counter ? COUNTER : "");
-            samples.add(
-                    new Sample(name, labels, meter.measure().iterator().next().getValue()));
-        });
-        return samples;
-    }
 
     /** Groups samples into one family for each name. */
     public static MetricSnapshots snapshots(List<Sample> samples) {

@@ -14,7 +14,8 @@ class PluginsTest {
     void pluginsSeeKafkasApiAndNotTheLibrariesOfTheNode() throws IOException, ClassNotFoundException {
         try (URLClassLoader plugins = Plugins.loader("")) {
             assertThat(plugins.loadClass(ReplicationPolicy.class.getName())).isSameAs(ReplicationPolicy.class);
-            for (String hidden : List.of("akka.Done", "io.micrometer.core.instrument.Timer", Mirror.class.getName())) {
+            for (String hidden :
+                    List.of("akka.Done", "io.prometheus.metrics.model.snapshots.Labels", Mirror.class.getName())) {
                 assertThatThrownBy(() -> plugins.loadClass(hidden)).isInstanceOf(ClassNotFoundException.class);
             }
             assertThat(plugins.getResource("reference.conf")).isNull();

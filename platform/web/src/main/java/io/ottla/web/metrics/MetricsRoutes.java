@@ -8,14 +8,11 @@ import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.server.Route;
 import akka.util.ByteString;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Rights;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -23,15 +20,13 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /metrics}: every meter of the node, as Prometheus text 0.0.4 or as OpenMetrics by the Accept header. The
+ * {@code GET /metrics}: every metric of the node, as Prometheus text 0.0.4 or as OpenMetrics by the Accept header. The
  * registry is made by the first scrape, so that the node's start does not pay for it.
  */
 public final class MetricsRoutes implements RouteSource {
-    private static final int TYPICAL_BYTES = 64 << 10;
-
-    private final Supplier<PrometheusMeterRegistry> create;
+    private final Supplier<PrometheusRegistry> create;
     private final Executor executor;
-    private @Nullable PrometheusMeterRegistry registry;
+    private @Nullable PrometheusRegistry registry;
 
     /**
      * Scrapes the registry that {@code create} makes.
@@ -40,7 +35,7 @@ public final class MetricsRoutes implements RouteSource {
      * @param executor runs the scrapes, which take milliseconds where there are thousands of series: not the dispatcher
      *     that serves requests
      */
-    public MetricsRoutes(Supplier<PrometheusMeterRegistry> create, Executor executor) {
+    public MetricsRoutes(Supplier<PrometheusRegistry> create, Executor executor) {
         this.create = create;
         this.executor = executor;
     }
@@ -61,18 +56,13 @@ public final class MetricsRoutes implements RouteSource {
     }
 
     private HttpResponse scrape(ScrapeFormat format) {
-        ByteArrayOutputStream text = new ByteArrayOutputStream(TYPICAL_BYTES);
-        try {
-            registry().scrape(text, format.mediaType());
-        } catch (IOException e) {
-            throw new UncheckedIOException("metrics could not be written to memory", e);
-        }
+        byte[] text = format.write(registry().scrape());
         return HttpResponse.create()
-                .withEntity(HttpEntities.create(format.contentType(), ByteString.fromArrayUnsafe(text.toByteArray())));
+                .withEntity(HttpEntities.create(format.contentType(), ByteString.fromArrayUnsafe(text)));
     }
 
-    private synchronized PrometheusMeterRegistry registry() {
-        PrometheusMeterRegistry made = registry;
+    private synchronized PrometheusRegistry registry() {
+        PrometheusRegistry made = registry;
         if (made == null) {
             made = create.get();
             registry = made;

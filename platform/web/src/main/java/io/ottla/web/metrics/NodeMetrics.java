@@ -1,7 +1,5 @@
 package io.ottla.web.metrics;
 
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmClassLoadingMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmCompilationMetrics;
@@ -13,7 +11,7 @@ import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/** Makes the registry of one node: the broker, the JVM and the process. Other parts bind their own meters to it. */
+/** Makes the registry of one node: the broker, the JVM, the process and the parts. */
 public final class NodeMetrics {
     private NodeMetrics() {}
 
@@ -22,20 +20,19 @@ public final class NodeMetrics {
      *
      * @param others what other parts of the node have counted
      */
-    public static PrometheusMeterRegistry registry(BrokerStats stats, SeriesLimits limits, MultiCollector... others) {
-        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        PrometheusRegistry collectors = registry.getPrometheusRegistry();
-        collectors.register(new BrokerMetrics(stats, limits));
-        JvmMemoryMetrics.builder().register(collectors);
-        JvmGarbageCollectorMetrics.builder().register(collectors);
-        JvmBufferPoolMetrics.builder().register(collectors);
-        JvmClassLoadingMetrics.builder().register(collectors);
-        JvmCompilationMetrics.builder().register(collectors);
-        JvmThreadsMetrics.builder().register(collectors);
-        JvmRuntimeInfoMetric.builder().register(collectors);
-        ProcessMetrics.builder().register(collectors);
+    public static PrometheusRegistry registry(BrokerStats stats, SeriesLimits limits, MultiCollector... others) {
+        PrometheusRegistry registry = new PrometheusRegistry();
+        registry.register(new BrokerMetrics(stats, limits));
+        JvmMemoryMetrics.builder().register(registry);
+        JvmGarbageCollectorMetrics.builder().register(registry);
+        JvmBufferPoolMetrics.builder().register(registry);
+        JvmClassLoadingMetrics.builder().register(registry);
+        JvmCompilationMetrics.builder().register(registry);
+        JvmThreadsMetrics.builder().register(registry);
+        JvmRuntimeInfoMetric.builder().register(registry);
+        ProcessMetrics.builder().register(registry);
         for (MultiCollector other : others) {
-            collectors.register(other);
+            registry.register(other);
         }
         return registry;
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.ottla.web.metrics.BrokerStats;
 import io.ottla.web.metrics.FixedStats;
-import io.ottla.web.metrics.NodeMetrics;
+import io.ottla.web.metrics.Scrapes;
 import io.ottla.web.metrics.SeriesLimits;
 import java.lang.reflect.Proxy;
 import java.util.Comparator;
@@ -43,9 +43,7 @@ class BrokerBeansTest {
     @Test
     void everyNumberOfKafkaInAScrapeIsAnAttribute() throws JMException {
         open("c", SeriesLimits.defaults());
-        Map<String, Double> scraped = NodeMetrics.registry(figures, SeriesLimits.defaults())
-                .scrape()
-                .lines()
+        Map<String, Double> scraped = Scrapes.lines(figures, SeriesLimits.defaults()).stream()
                 .filter(line -> line.matches("kafka_(server|network|controller|log|cluster|coordinator)_.*"))
                 .filter(line -> !line.matches("\\w+(_sum|current_state)[{ ].*"))
                 .collect(Collectors.toMap(

@@ -123,24 +123,6 @@ class BrokerMetricsTest {
                 .contains(line);
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "jvm_memory_used_bytes{area=\"heap\"}",
-                "jvm_gc_collection_seconds_sum{",
-                "jvm_threads_current",
-                "jvm_classes_loaded_total",
-                "jvm_buffer_pool_used_bytes{",
-                "process_cpu_seconds_total",
-                "process_start_time_seconds",
-                "process_resident_memory_bytes",
-                "process_open_fds",
-            })
-    void showsTheProcess(String start) {
-        assertThat(scrape(FixedStats.ofOrdinaryNode(), SeriesLimits.defaults()))
-                .anyMatch(line -> line.startsWith(start));
-    }
-
     @Test
     void reportsZerosWhereTheControllerIsNotActive() {
         List<String> lines = scrape(FixedStats.ofOrdinaryNode(), SeriesLimits.defaults());
@@ -186,6 +168,6 @@ class BrokerMetricsTest {
     }
 
     private static List<String> scrape(BrokerStats stats, SeriesLimits limits) {
-        return NodeMetrics.registry(stats, limits).scrape().lines().toList();
+        return Scrapes.lines(stats, limits);
     }
 }

@@ -2,8 +2,9 @@ package io.ottla.web.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.ottla.web.RunningFront;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.net.http.HttpResponse;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,10 +45,11 @@ class MetricsRoutesTest {
     }
 
     @Test
-    void showsMetersThatPartsBoundToTheRegistry() throws Exception {
-        PrometheusMeterRegistry registry = registry();
-        registry.counter("connect.tasks.started").increment(3);
-        try (RunningFront front = front(() -> registry)) {
+    void showsWhatPartsHaveCounted() throws Exception {
+        MultiCollector part = () ->
+                new Families().counter("connect_tasks_started", "Tasks.", 3).all();
+        try (RunningFront front =
+                front(() -> NodeMetrics.registry(FixedStats.ofActiveController(2), SeriesLimits.defaults(), part))) {
             assertThat(front.get("/metrics").body()).contains("connect_tasks_started_total 3.0");
         }
     }
@@ -55,7 +57,7 @@ class MetricsRoutesTest {
     @Test
     void makesTheRegistryOnceAndNotBeforeTheFirstScrape() throws Exception {
         AtomicInteger made = new AtomicInteger();
-        Supplier<PrometheusMeterRegistry> counting = () -> {
+        Supplier<PrometheusRegistry> counting = () -> {
             made.incrementAndGet();
             return registry();
         };
@@ -71,7 +73,7 @@ class MetricsRoutesTest {
     @Test
     void triesAgainWhenTheRegistryCouldNotBeMade() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
-        Supplier<PrometheusMeterRegistry> failingOnce = () -> {
+        Supplier<PrometheusRegistry> failingOnce = () -> {
             if (attempts.incrementAndGet() == 1) {
                 throw new IllegalStateException("secret detail");
             }
@@ -85,11 +87,11 @@ class MetricsRoutesTest {
         }
     }
 
-    private static RunningFront front(Supplier<PrometheusMeterRegistry> registry) throws Exception {
+    private static RunningFront front(Supplier<PrometheusRegistry> registry) throws Exception {
         return RunningFront.serving(new MetricsRoutes(registry, SAME_THREAD));
     }
 
-    private static PrometheusMeterRegistry registry() {
+    private static PrometheusRegistry registry() {
         return NodeMetrics.registry(FixedStats.ofActiveController(2), SeriesLimits.defaults());
     }
 }
