@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
-  <!-- Kafka Connect's workers with the file connectors, and MirrorMaker 2, which is made of them. -->
+  <!-- Kafka Connect's workers with the file connectors. -->
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.ottla.peers</groupId>
   <artifactId>kafka-connect</artifactId>
@@ -11,16 +11,12 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-runtime</artifactId>
-      <version>4.3.1</version>
+      <version>4.4.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-file</artifactId>
-      <version>4.3.1</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>connect-mirror</artifactId>
+      <!-- A plugin that was built against the previous API, which must keep working. -->
       <version>4.3.1</version>
     </dependency>
     <dependency>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
-  <!-- Only for kafka.admin.ConfigCommand, which is in the broker's jar up to 4.3; its successor in kafka-tools 4.4 is not on Maven Central. -->
+  <!-- Apache Kafka's broker. Its version is that of kafka-clients, so both compress alike. -->
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.ottla.peers</groupId>
   <artifactId>kafka-server</artifactId>
@@ -11,7 +11,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>4.3.1</version>
+      <version>4.4.0</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -252,7 +252,7 @@ class KafkaToolsIT {
     }
 
     private static String configs(String... arguments) {
-        return Clients.kafkaServerTool("kafka.admin.ConfigCommand", words(arguments))
+        return Clients.kafkaTool("org.apache.kafka.tools.ConfigCommand", words(arguments))
                 .output();
     }
 

@@ -137,12 +137,11 @@ class SecurityIT {
     void oldJavaClientsLogIn(String mechanism) throws IOException, GeneralSecurityException {
         Path store = ClientIdentities.writeKeyStore(files);
         boolean sasl = !mechanism.equals("SSL");
-        String module =
-                switch (mechanism) {
-                    case "PLAIN" -> "plain.PlainLoginModule";
-                    case "OAUTHBEARER" -> "oauthbearer.OAuthBearerLoginModule";
-                    default -> "scram.ScramLoginModule";
-                };
+        String module = switch (mechanism) {
+            case "PLAIN" -> "plain.PlainLoginModule";
+            case "OAUTHBEARER" -> "oauthbearer.OAuthBearerLoginModule";
+            default -> "scram.ScramLoginModule";
+        };
         String secret = mechanism.equals("OAUTHBEARER") ? Files.readString(files.resolve("alice.jwt")) : password;
         Path settings = Files.write(
                 files.resolve("old.properties"),
@@ -265,8 +264,9 @@ class SecurityIT {
     }
 
     private static String configs(String line) {
-        return Clients.kafkaServerTool(
-                        "kafka.admin.ConfigCommand", as("admin", line + " --entity-type users --entity-name carol"))
+        return Clients.kafkaTool(
+                        "org.apache.kafka.tools.ConfigCommand",
+                        as("admin", line + " --entity-type users --entity-name carol"))
                 .output();
     }
 

@@ -24,7 +24,7 @@ public final class Plugins {
 
     /** Installs the file source and the file sink of Apache Kafka. */
     public static void installFileConnectors(Path plugins) throws IOException {
-        Files.copy(kafkaJar("connect-file"), plugins.resolve("file.jar"));
+        Files.copy(kafkaJar("kafka-connect", "connect-file"), plugins.resolve("file.jar"));
     }
 
     static void installPeer(Path plugins, String peer) throws IOException {
@@ -43,14 +43,12 @@ public final class Plugins {
 
     /** The jar has no service file, like those of older plugins. */
     static void installFaultySource(Path plugins, Path classes) {
-        String classPath = kafkaJar("connect-api") + ":" + kafkaJar("kafka-clients");
-        buildJar("FaultySource.java", classPath, classes, plugins.resolve("faulty.jar"));
+        buildJar("FaultySource.java", previousApi(), classes, plugins.resolve("faulty.jar"));
     }
 
     /** Installs the plugin that {@link ScriptedConnector} directs. */
     static void installScripted(Path plugins, Path classes) {
-        String classPath = kafkaJar("connect-api") + ":" + kafkaJar("kafka-clients");
-        buildJar("Scripted.java", classPath, classes, plugins.resolve("scripted.jar"));
+        buildJar("Scripted.java", previousApi(), classes, plugins.resolve("scripted.jar"));
     }
 
     /** Compiles one of the peers' source files into a jar. */
@@ -66,8 +64,13 @@ public final class Plugins {
                 .isZero();
     }
 
-    private static Path kafkaJar(String name) {
-        return files("kafka-connect", ".jar").stream()
+    /** Connect's API 4.3. Most plugins were built against an older API than the one that runs them. */
+    private static String previousApi() {
+        return kafkaJar("kafka-mirror", "connect-api") + ":" + kafkaJar("kafka-mirror", "kafka-clients");
+    }
+
+    private static Path kafkaJar(String peer, String name) {
+        return files(peer, ".jar").stream()
                 .filter(jar -> jar.getFileName().toString().startsWith(name))
                 .findFirst()
                 .orElseThrow();

@@ -56,11 +56,6 @@ public final class Clients {
         return java("kafka-tools", mainClass, arguments);
     }
 
-    /** A main class of Kafka's broker jar. */
-    public static ClientProcess kafkaServerTool(String mainClass, String... arguments) {
-        return java("kafka-server", mainClass, arguments);
-    }
-
     /** Our program for old client libraries, compiled against and run with one of them. */
     public static ClientProcess oldClient(String version, String... arguments) {
         return java(

@@ -16,9 +16,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.awaitility.Awaitility;
 
-/** A node of Apache Kafka, broker and controller in one: 4.3.1, as people have it who come to us, or 4.4.0. */
+/** A node of Apache Kafka 4.4.0, broker and controller in one. */
 public final class ApacheKafka {
-    private static final String USUAL = "kafka-server";
+    private static final String PEER = "kafka-server";
 
     private ApacheKafka() {}
 
@@ -29,12 +29,7 @@ public final class ApacheKafka {
 
     /** The same with adjusted settings. */
     public static String start(Peers peers, String name, UnaryOperator<Map<String, String>> adjustment) {
-        return startNode(peers, USUAL, name, adjustment).bootstrap();
-    }
-
-    /** Starts a node of 4.4.0, whose protocol Ottla implements. */
-    public static Node startNewest(Peers peers, String name, UnaryOperator<Map<String, String>> adjustment) {
-        return startNode(peers, "kafka-server-4.4", name, adjustment);
+        return startNode(peers, name, adjustment).bootstrap();
     }
 
     /** A running node, which is also every coordinator. */
@@ -52,11 +47,11 @@ public final class ApacheKafka {
     }
 
     public static Node startNode(Peers peers, String name) {
-        return startNode(peers, USUAL, name, unchanged -> unchanged);
+        return startNode(peers, name, unchanged -> unchanged);
     }
 
-    private static Node startNode(
-            Peers peers, String peer, String name, UnaryOperator<Map<String, String>> adjustment) {
+    /** Starts a node with adjusted settings. */
+    public static Node startNode(Peers peers, String name, UnaryOperator<Map<String, String>> adjustment) {
         List<String> addresses = FreePorts.addresses(2);
         Path dir = peers.folder(name);
         Path file = dir.resolve("server.properties");
@@ -87,7 +82,7 @@ public final class ApacheKafka {
                         entry("group.streams.heartbeat.interval.ms", "500"),
                         entry("group.initial.rebalance.delay.ms", "0"))));
         Clients.java(
-                        peer,
+                        PEER,
                         "kafka.tools.StorageTool",
                         "format",
                         "--cluster-id",
@@ -95,7 +90,7 @@ public final class ApacheKafka {
                         "--config",
                         file.toString())
                 .output();
-        PeerProcess process = peers.start(dir, peer, "kafka.Kafka", file.toString());
+        PeerProcess process = peers.start(dir, PEER, "kafka.Kafka", file.toString());
         awaitAnswer(addresses.get(0));
         return new Node(addresses.get(0), process, dir.resolve("data"));
     }

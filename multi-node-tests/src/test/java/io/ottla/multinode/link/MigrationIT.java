@@ -87,7 +87,7 @@ class MigrationIT {
     }
 
     private ConnectWorker startKafkaWithItsUsers() throws IOException {
-        ApacheKafka.Node node = ApacheKafka.startNewest(peers, "old-kafka", usual -> {
+        ApacheKafka.Node node = ApacheKafka.startNode(peers, "old-kafka", usual -> {
             Map<String, String> all = new HashMap<>(usual);
             all.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
             all.put("super.users", "User:ANONYMOUS");

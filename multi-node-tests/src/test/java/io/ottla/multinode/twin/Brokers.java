@@ -77,7 +77,7 @@ final class Brokers implements AutoCloseable {
         for (Map.Entry<String, String> setting : SETTINGS.entrySet()) {
             settings = settings.with(setting.getKey(), setting.getValue());
         }
-        ApacheKafka.Node kafka = ApacheKafka.startNewest(peers, "twin-kafka", usual -> {
+        ApacheKafka.Node kafka = ApacheKafka.startNode(peers, "twin-kafka", usual -> {
             Map<String, String> all = new HashMap<>(usual);
             all.putAll(SETTINGS);
             all.putAll(KAFKA_ALONE);
