@@ -114,30 +114,34 @@
     <!-- Set by the profile "coverage". -->
     <test.agent/>
     <scala.binary>2.13</scala.binary>
+    <!-- Newer releases of Akka and Akka HTTP are not under the Apache License yet: see NOTICE. -->
     <akka.version>2.8.5</akka.version>
     <akka-http.version>10.5.3</akka-http.version>
     <kafka.version>4.4.0</kafka.version>
+    <!-- Its BOM also chooses the netty-tcnative that this Netty was built with. -->
     <netty.version>4.2.22.Final</netty.version>
-    <jackson.version>2.22.4</jackson.version>
-    <jose4j.version>0.9.6</jose4j.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <prometheus.version>1.7.0</prometheus.version>
+    <logback.version>1.6.10</logback.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <avro.version>1.12.2</avro.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <json-schema.version>3.0.9</json-schema.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <aws.version>2.59.7</aws.version>
-    <asm.version>9.10.1</asm.version>
+    <aws.version>2.61.5</aws.version>
+    <asm.version>9.11.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
+    <!-- The extension in testkit must work in applications that are on JUnit 5. -->
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
-    <connect.version>4.3.1</connect.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
+    <connect.version>4.4.0</connect.version>
+    <!-- Newer ones do not run on Java 17. -->
     <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <palantir.version>2.103.0</palantir.version>
     <jspecify.version>1.0.1</jspecify.version>
   </properties>
 
@@ -291,7 +295,8 @@
       <dependency>
         <groupId>org.scala-lang</groupId>
         <artifactId>scala-library</artifactId>
-        <version>2.13.11</version>
+        <!-- Akka 2.8.5 is used in its build for Scala 2.13. -->
+        <version>2.13.18</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
@@ -438,17 +443,6 @@
         <version>${logback.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.micrometer</groupId>
-        <artifactId>micrometer-core</artifactId>
-        <version>${micrometer.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micrometer</groupId>
-        <artifactId>micrometer-registry-prometheus</artifactId>
-        <version>${micrometer.version}</version>
-      </dependency>
-      <!-- Prometheus' own client comes with Micrometer's registry; the version follows that one's. -->
-      <dependency>
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-model</artifactId>
         <version>${prometheus.version}</version>
@@ -492,12 +486,12 @@
       <dependency>
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
-        <version>1.8</version>
+        <version>1.9</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>
         <artifactId>pcollections</artifactId>
-        <version>4.0.2</version>
+        <version>5.0.0</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -565,22 +559,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -590,12 +584,14 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
+          <!-- Newer ones need Maven 3.9, and Debian 12 has 3.8. -->
           <version>3.6.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <!-- Newer ones need Maven 3.9, and Debian 12 has 3.8. -->
+          <version>3.6.4</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -603,7 +599,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.7.0</version>
         <executions>
           <execution>
             <id>toolchain</id>
@@ -638,6 +634,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
+        <!-- Newer ones need Maven 3.9, and Debian 12 has 3.8. -->
         <version>3.6.1</version>
         <configuration>
           <forkCount>${forkCount}</forkCount>
@@ -667,11 +664,11 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <palantirJavaFormat>
-              <version>2.94.0</version>
+              <version>${palantir.version}</version>
             </palantirJavaFormat>
             <removeUnusedImports/>
             <trimTrailingWhitespace/>
@@ -812,7 +809,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.13</version>
+            <version>0.8.16</version>
             <executions>
               <execution>
                 <id>record</id>
@@ -846,7 +843,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.4.0</version>
             <executions>
               <execution>
                 <goals>
@@ -858,7 +855,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.11.2</version>
+            <version>3.12.0</version>
             <configuration>
               <doclint>none</doclint>
             </configuration>

@@ -58,7 +58,7 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-artifact</artifactId>
-      <version>3.9.15</version>
+      <version>3.10.3</version>
       <exclusions>
         <exclusion>
           <groupId>org.codehaus.plexus</groupId>

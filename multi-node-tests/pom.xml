@@ -72,6 +72,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
+      <!-- The version of the API that the streams module implements. -->
       <version>4.3.1</version>
       <scope>test</scope>
     </dependency>

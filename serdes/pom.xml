@@ -11,6 +11,7 @@
   <name>Ottla :: serdes</name>
   <description>Serializers for kafka-clients whose schemas live in a registry.</description>
   <properties>
+    <!-- The next major versions of both need Jackson 3. Everything else here, and Kafka Connect, uses Jackson 2. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <jsonschema-generator.version>4.38.0</jsonschema-generator.version>
   </properties>

@@ -22,6 +22,8 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
+      <!-- That of Kafka Streams 4.3.1: applications compile their RocksDBConfigSetter against it.
+           An earlier release must also open the state folders again after a rollback. -->
       <version>10.1.3</version>
     </dependency>
   </dependencies>
@@ -37,6 +39,7 @@
             <configuration>
               <skip>${maven.test.skip}</skip>
               <outputDirectory>${project.build.directory}/oracle</outputDirectory>
+              <!-- The version of the API that this module implements. -->
               <artifactItems>
                 <artifactItem>
                   <groupId>org.apache.kafka</groupId>

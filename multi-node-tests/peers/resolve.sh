@@ -4,7 +4,7 @@
 set -u
 peers=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 out=$1
-plugin=org.apache.maven.plugins:maven-dependency-plugin:3.8.1
+plugin=org.apache.maven.plugins:maven-dependency-plugin:3.11.0
 mkdir -p "$out"
 
 # resolve NAME MVN_OPTION...: the jars of one peer

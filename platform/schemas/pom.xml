@@ -51,7 +51,7 @@
       <groupId>com.google.api.grpc</groupId>
       <artifactId>proto-google-common-protos</artifactId>
       <!-- google/type/*.proto, which schemas import without a reference. -->
-      <version>2.61.2</version>
+      <version>2.85.0</version>
     </dependency>
   </dependencies>
 </project>

@@ -62,15 +62,12 @@ public final class Registries {
                     tls);
         }
         String source = settings.word(SerdeSettings.BASIC_SOURCE);
-        Optional<String> user =
-                switch (source) {
-                    case "URL" -> Optional.ofNullable(address.getUserInfo());
-                    case "USER_INFO" ->
-                        Optional.of(settings.getPassword(SerdeSettings.BASIC_USER_INFO)
-                                .value());
-                    default ->
-                        throw new ConfigException(SerdeSettings.BASIC_SOURCE, source, "must be URL or USER_INFO");
-                };
+        Optional<String> user = switch (source) {
+            case "URL" -> Optional.ofNullable(address.getUserInfo());
+            case "USER_INFO" ->
+                Optional.of(settings.getPassword(SerdeSettings.BASIC_USER_INFO).value());
+            default -> throw new ConfigException(SerdeSettings.BASIC_SOURCE, source, "must be URL or USER_INFO");
+        };
         return RegistryCredentials.of(user, Optional.empty(), tls);
     }
 }

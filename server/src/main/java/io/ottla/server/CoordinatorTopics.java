@@ -84,13 +84,11 @@ public final class CoordinatorTopics implements TopicFormat {
 
     private static Object parse(String topic, byte[] key, @Nullable ByteBuffer value) {
         try {
-            Optional<?> record =
-                    switch (topic) {
-                        case Topic.GROUP_METADATA_TOPIC_NAME -> GroupRecordCodec.read(ByteBuffer.wrap(key), value);
-                        case Topic.TRANSACTION_STATE_TOPIC_NAME ->
-                            TransactionRecordCodec.read(ByteBuffer.wrap(key), value);
-                        default -> StateRecordCodec.read(ByteBuffer.wrap(key), value);
-                    };
+            Optional<?> record = switch (topic) {
+                case Topic.GROUP_METADATA_TOPIC_NAME -> GroupRecordCodec.read(ByteBuffer.wrap(key), value);
+                case Topic.TRANSACTION_STATE_TOPIC_NAME -> TransactionRecordCodec.read(ByteBuffer.wrap(key), value);
+                default -> StateRecordCodec.read(ByteBuffer.wrap(key), value);
+            };
             return record.orElseThrow(() -> new UnfitData("this version does not know the kind of its key"));
         } catch (MalformedRecordException e) {
             throw new UnfitData(String.valueOf(e.getMessage()));

@@ -117,19 +117,17 @@ public final class ConfigAlteration {
     private static AlterationResult check(
             ConfigResource resource, Map<String, String> current, Map<String, String> wanted, BrokerSettings broker) {
         Map<String, Optional<String>> changes = changes(current, wanted);
-        Optional<AlterationResult.Refused> fault =
-                switch (resource.type()) {
-                    case TOPIC ->
-                        invalid(TopicSettings.findFault(wanted)
-                                .or(() -> TierSettings.findFault(current, wanted, broker)));
-                    case GROUP -> invalid(GroupSettings.findFault(wanted, broker));
-                    case CLIENT_METRICS ->
-                        ClientMetricsSettings.findFault(wanted)
-                                .map(found -> new AlterationResult.Refused(found.error(), found.message()));
-                    case BROKER ->
-                        ruleOfOneBroker(resource, set(changes))
-                                .or(() -> BrokerAlteration.findFault(resource.name(), set(changes), wanted, broker));
-                };
+        Optional<AlterationResult.Refused> fault = switch (resource.type()) {
+            case TOPIC ->
+                invalid(TopicSettings.findFault(wanted).or(() -> TierSettings.findFault(current, wanted, broker)));
+            case GROUP -> invalid(GroupSettings.findFault(wanted, broker));
+            case CLIENT_METRICS ->
+                ClientMetricsSettings.findFault(wanted)
+                        .map(found -> new AlterationResult.Refused(found.error(), found.message()));
+            case BROKER ->
+                ruleOfOneBroker(resource, set(changes))
+                        .or(() -> BrokerAlteration.findFault(resource.name(), set(changes), wanted, broker));
+        };
         return fault.<AlterationResult>map(refused -> refused).orElseGet(() -> new AlterationResult.Accepted(changes));
     }
 

@@ -43,12 +43,11 @@ final class Invocations {
         try {
             return new PipeMessage.Reply(request.id(), 200, ConnectJson.tree(invoke(request)));
         } catch (Throwable failure) {
-            int status =
-                    switch (request.operation()) {
-                        case VALIDATE -> 400;
-                        case DESCRIBE -> failure instanceof ConnectException ? 404 : 500;
-                        default -> failure instanceof IllegalArgumentException ? 400 : 500;
-                    };
+            int status = switch (request.operation()) {
+                case VALIDATE -> 400;
+                case DESCRIBE -> failure instanceof ConnectException ? 404 : 500;
+                default -> failure instanceof IllegalArgumentException ? 400 : 500;
+            };
             String message = failure.getMessage();
             return new PipeMessage.Reply(
                     request.id(),

@@ -121,12 +121,11 @@ record AccessEndpoints(Backend backend) {
 
     private static Set<AclOperation> operations(ChangeRequest request, ResourceType type) {
         String wanted = request.text("operation");
-        Set<AclOperation> operations =
-                switch (wanted) {
-                    case "PRODUCER" -> AclRules.ofProducer(type);
-                    case "CONSUMER" -> AclRules.ofConsumer(type);
-                    default -> Set.of(request.choice("operation", OPERATIONS));
-                };
+        Set<AclOperation> operations = switch (wanted) {
+            case "PRODUCER" -> AclRules.ofProducer(type);
+            case "CONSUMER" -> AclRules.ofConsumer(type);
+            default -> Set.of(request.choice("operation", OPERATIONS));
+        };
         if (operations.isEmpty()) {
             throw HttpError.of(400, "The role " + wanted + " needs no right on a " + type + "; choose an operation");
         }

@@ -142,12 +142,11 @@ public final class Diagnosis {
         String subject = affected.size() == 1
                 ? "1 partition of " + topic.name() + " has "
                 : affected.size() + " partitions of " + topic.name() + " have ";
-        String symptom =
-                switch (state) {
-                    case OFFLINE -> "no leader and cannot be read or written";
-                    case UNDER_MINIMUM -> "too few copies to accept writes with acks=all";
-                    default -> "too few copies";
-                };
+        String symptom = switch (state) {
+            case OFFLINE -> "no leader and cannot be read or written";
+            case UNDER_MINIMUM -> "too few copies to accept writes with acks=all";
+            default -> "too few copies";
+        };
         String cause = names + (blamed.size() == 1 ? " is " : " are ") + (down.isEmpty() ? "not in sync" : "down");
         String remedy = down.isEmpty()
                 ? "If this lasts, check the log, disk and network of " + names + "."

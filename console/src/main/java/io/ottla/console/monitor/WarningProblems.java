@@ -52,12 +52,11 @@ public final class WarningProblems {
         NodeWarnings.Entry warning = oldest.warning();
         String more = count > 1 ? " and " + (count - 1) + " more" : "";
         // Every node reports the same voters.
-        String where =
-                switch (kind) {
-                    case VOTERS -> warning.subject();
-                    case CONTROLLER -> "on node " + oldest.node() + more;
-                    default -> warning.subject() + " on node " + oldest.node() + more;
-                };
+        String where = switch (kind) {
+            case VOTERS -> warning.subject();
+            case CONTROLLER -> "on node " + oldest.node() + more;
+            default -> warning.subject() + " on node " + oldest.node() + more;
+        };
         Wording wording = wording(kind);
         return new Problem(
                 wording.severity(),

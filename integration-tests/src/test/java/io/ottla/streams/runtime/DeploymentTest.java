@@ -42,13 +42,12 @@ class DeploymentTest extends OnCluster {
     /** The new topic joins the old one's sub-topology, or gets one of its own before or behind it. */
     private StreamsBuilder reading(String shape) {
         StreamsBuilder builder = new StreamsBuilder();
-        List<List<String>> parts =
-                switch (shape) {
-                    case "same" -> List.of(List.of(id, id + "-new"));
-                    case "before" -> List.of(List.of(id + "-new"), List.of(id));
-                    case "behind" -> List.of(List.of(id), List.of(id + "-new"));
-                    default -> List.of(List.of(id));
-                };
+        List<List<String>> parts = switch (shape) {
+            case "same" -> List.of(List.of(id, id + "-new"));
+            case "before" -> List.of(List.of(id + "-new"), List.of(id));
+            case "behind" -> List.of(List.of(id), List.of(id + "-new"));
+            default -> List.of(List.of(id));
+        };
         parts.forEach(topics -> builder.<String, String>stream(topics).foreach((key, value) -> seen.add(key)));
         return builder;
     }

@@ -31,21 +31,20 @@ record StreamShapes(Application app) {
             return ordered(need);
         }
         int next = depth - 1;
-        Flow<KStream<String, String>> stream =
-                switch (app.below(16)) {
-                    case 0 -> stateless(any(depth, need));
-                    case 1, 2 -> rekeyed(next, need);
-                    case 3 -> repartitioned(next, need);
-                    case 4 -> merged(next, need);
-                    case 5 -> collected(any(next, need));
-                    case 6 -> app.oneIn(2) ? updates(need) : withPrevious(need);
-                    case 7 -> groupedTwice(next, need);
-                    case 8, 9 -> joined(next, need);
-                    case 10, 11 -> need.mayLookUp() ? lookingUp(next, need) : rekeyed(next, need);
-                    case 12 -> need.mayLookUp() ? lookingUpGlobally(next, need) : merged(next, need);
-                    case 13 -> need.timely() ? joined(next, need) : lookingUpWithGrace(next, need);
-                    default -> need.timely() ? rekeyed(next, need) : app.windows.delayed(next, need);
-                };
+        Flow<KStream<String, String>> stream = switch (app.below(16)) {
+            case 0 -> stateless(any(depth, need));
+            case 1, 2 -> rekeyed(next, need);
+            case 3 -> repartitioned(next, need);
+            case 4 -> merged(next, need);
+            case 5 -> collected(any(next, need));
+            case 6 -> app.oneIn(2) ? updates(need) : withPrevious(need);
+            case 7 -> groupedTwice(next, need);
+            case 8, 9 -> joined(next, need);
+            case 10, 11 -> need.mayLookUp() ? lookingUp(next, need) : rekeyed(next, need);
+            case 12 -> need.mayLookUp() ? lookingUpGlobally(next, need) : merged(next, need);
+            case 13 -> need.timely() ? joined(next, need) : lookingUpWithGrace(next, need);
+            default -> need.timely() ? rekeyed(next, need) : app.windows.delayed(next, need);
+        };
         if (app.oneIn(5)) {
             app.writeStream(stream);
         }

@@ -36,20 +36,19 @@ record TableShapes(Application app) {
             return source(need);
         }
         int next = depth - 1;
-        Flow<KTable<String, String>> table =
-                switch (app.below(15)) {
-                    case 0, 1 -> aggregate(app.streams.any(next, need), need);
-                    case 3 -> app.oneIn(2) ? mapped(any(next, need), need) : converted(need);
-                    case 4 -> filtered(any(next, need), need);
-                    case 2, 5 -> cogrouped(next, need);
-                    case 6, 7 -> regrouped(any(next, need.with(app.partitions())), need);
-                    case 8, 9 -> joined(next, need);
-                    case 10 -> leftJoinedByForeignKey(next, need);
-                    case 11 -> need.mayLookUp() ? joinedByForeignKey(next, need) : joined(next, need);
-                    case 12 -> app.windows.regrouped(next, need);
-                    case 13 -> aggregate(app.streams.collected(app.streams.rekeyed(next, need)), need);
-                    default -> need.mayLookUp() && !need.uniform() ? groupedBehindAJoin(need) : cogrouped(next, need);
-                };
+        Flow<KTable<String, String>> table = switch (app.below(15)) {
+            case 0, 1 -> aggregate(app.streams.any(next, need), need);
+            case 3 -> app.oneIn(2) ? mapped(any(next, need), need) : converted(need);
+            case 4 -> filtered(any(next, need), need);
+            case 2, 5 -> cogrouped(next, need);
+            case 6, 7 -> regrouped(any(next, need.with(app.partitions())), need);
+            case 8, 9 -> joined(next, need);
+            case 10 -> leftJoinedByForeignKey(next, need);
+            case 11 -> need.mayLookUp() ? joinedByForeignKey(next, need) : joined(next, need);
+            case 12 -> app.windows.regrouped(next, need);
+            case 13 -> aggregate(app.streams.collected(app.streams.rekeyed(next, need)), need);
+            default -> need.mayLookUp() && !need.uniform() ? groupedBehindAJoin(need) : cogrouped(next, need);
+        };
         if (app.oneIn(5)) {
             app.writeTable(table);
         }
@@ -151,12 +150,11 @@ record TableShapes(Application app) {
         boolean apart = need.mayLookUp() && app.oneIn(2);
         var left = any(depth, apart ? need.lookingUp() : need.withoutCaches());
         var right = any(app.below(depth + 1), apart ? need.lookedUp() : need.withoutCaches());
-        var table =
-                switch (app.below(3)) {
-                    case 0 -> left.then("join", right, left.dsl().join(right.dsl(), JOIN, store(need)));
-                    case 1 -> left.then("leftJoin", right, left.dsl().leftJoin(right.dsl(), JOIN, store(need)));
-                    default -> left.then("outerJoin", right, left.dsl().outerJoin(right.dsl(), JOIN, store(need)));
-                };
+        var table = switch (app.below(3)) {
+            case 0 -> left.then("join", right, left.dsl().join(right.dsl(), JOIN, store(need)));
+            case 1 -> left.then("leftJoin", right, left.dsl().leftJoin(right.dsl(), JOIN, store(need)));
+            default -> left.then("outerJoin", right, left.dsl().outerJoin(right.dsl(), JOIN, store(need)));
+        };
         return table.without(ORDER, TIMESTAMPS, HEADERS);
     }
 

@@ -43,12 +43,11 @@ enum Scale {
     }
 
     Batch batch(RandomGenerator random) {
-        int valueBytes =
-                switch (random.nextInt(8)) {
-                    case 0 -> mostValueBytes;
-                    case 1, 2 -> random.nextInt(mostValueBytes);
-                    default -> spread(random, mostValueBytes);
-                };
+        int valueBytes = switch (random.nextInt(8)) {
+            case 0 -> mostValueBytes;
+            case 1, 2 -> random.nextInt(mostValueBytes);
+            default -> spread(random, mostValueBytes);
+        };
         int records = 1 + spread(random, Math.min(2_000, mostValueBytes / (valueBytes + 20)));
         CompressionType codec = CompressionType.forId(random.nextInt(CompressionType.values().length));
         int keys = random.nextInt(12) == 0 ? 0 : 3 + spread(random, 500);

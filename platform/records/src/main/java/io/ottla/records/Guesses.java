@@ -46,14 +46,12 @@ final class Guesses {
 
     static Payload ofBinary(byte[] bytes) {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        Format format =
-                switch (bytes.length) {
-                    case Integer.BYTES -> Format.INT;
-                    case Long.BYTES -> isDouble(buffer.getLong()) ? Format.DOUBLE : Format.LONG;
-                    case 2 * Long.BYTES ->
-                        isUuid(new UUID(buffer.getLong(), buffer.getLong())) ? Format.UUID : Format.HEX;
-                    default -> Format.HEX;
-                };
+        Format format = switch (bytes.length) {
+            case Integer.BYTES -> Format.INT;
+            case Long.BYTES -> isDouble(buffer.getLong()) ? Format.DOUBLE : Format.LONG;
+            case 2 * Long.BYTES -> isUuid(new UUID(buffer.getLong(), buffer.getLong())) ? Format.UUID : Format.HEX;
+            default -> Format.HEX;
+        };
         Payload shown = format.show(bytes);
         return format == Format.HEX
                 ? shown

@@ -412,12 +412,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     private void progressed() {
         motion.answered(responses.isWriting());
         requests.handleHeld();
-        boolean done =
-                switch (phase) {
-                    case SERVING -> false;
-                    case DRAINING -> responses.unfinished() == 0;
-                    case CLOSING -> !responses.hasSomethingToSend();
-                };
+        boolean done = switch (phase) {
+            case SERVING -> false;
+            case DRAINING -> responses.unfinished() == 0;
+            case CLOSING -> !responses.hasSomethingToSend();
+        };
         if (done) {
             close();
         } else if (phase == Phase.SERVING) {

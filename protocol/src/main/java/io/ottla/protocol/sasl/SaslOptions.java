@@ -40,30 +40,27 @@ public record SaslOptions(Map<String, Enabled> enabled, Optional<BearerTokens> b
             String name = written.toUpperCase(Locale.ROOT);
             BrokerSettings settings = broker.forMechanism(listener, name);
             settings.refusePlugins("sasl.server.callback.handler.class", "sasl.oauthbearer.jwt.validator.class");
-            Mechanism mechanism =
-                    switch (name) {
-                        case "PLAIN" ->
-                            new PlainMechanism(JaasUsers.load(listener, settings)
-                                    .orElseGet(() -> new ScramPasswords(credentials)));
-                        case "SCRAM-SHA-256", "SCRAM-SHA-512" ->
-                            new ScramLogins(ScramMechanism.forMechanismName(name), credentials);
-                        case "OAUTHBEARER" ->
-                            new BearerMechanism(
-                                    running.flatMap(SaslOptions::bearer).orElseGet(() -> new BearerTokens(settings)));
-                        case "GSSAPI" ->
-                            KerberosLogins.load(
-                                            listener,
-                                            settings,
-                                            running.map(now -> now.enabled.get(name))
-                                                    .map(Enabled::mechanism))
-                                    .orElseThrow(() -> new IllegalArgumentException(
-                                            "Kerberos (GSSAPI, Kafka's default mechanism) needs a keytab; name it in listener.name."
-                                                    + listener.toLowerCase(Locale.ROOT)
-                                                    + ".gssapi.sasl.jaas.config, or " + WAY_OUT));
-                        default ->
-                            throw new IllegalArgumentException(
-                                    "the SASL mechanism " + written + " is unknown; " + WAY_OUT);
-                    };
+            Mechanism mechanism = switch (name) {
+                case "PLAIN" ->
+                    new PlainMechanism(
+                            JaasUsers.load(listener, settings).orElseGet(() -> new ScramPasswords(credentials)));
+                case "SCRAM-SHA-256", "SCRAM-SHA-512" ->
+                    new ScramLogins(ScramMechanism.forMechanismName(name), credentials);
+                case "OAUTHBEARER" ->
+                    new BearerMechanism(
+                            running.flatMap(SaslOptions::bearer).orElseGet(() -> new BearerTokens(settings)));
+                case "GSSAPI" ->
+                    KerberosLogins.load(
+                                    listener,
+                                    settings,
+                                    running.map(now -> now.enabled.get(name)).map(Enabled::mechanism))
+                            .orElseThrow(() -> new IllegalArgumentException(
+                                    "Kerberos (GSSAPI, Kafka's default mechanism) needs a keytab; name it in listener.name."
+                                            + listener.toLowerCase(Locale.ROOT)
+                                            + ".gssapi.sasl.jaas.config, or " + WAY_OUT));
+                default ->
+                    throw new IllegalArgumentException("the SASL mechanism " + written + " is unknown; " + WAY_OUT);
+            };
             if (mechanism instanceof BearerMechanism oauth) {
                 bearer = Optional.of(oauth.tokens());
             }

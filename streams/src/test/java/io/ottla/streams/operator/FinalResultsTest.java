@@ -45,21 +45,20 @@ class FinalResultsTest {
         KGroupedStream<String, String> group =
                 builder.<String, String>stream("in").groupByKey();
         EmitStrategy emit = EmitStrategy.onWindowClose();
-        KTable<Windowed<String>, Long> counts =
-                switch (kind) {
-                    case "tumbling" ->
-                        group.windowedBy(TimeWindows.ofSizeWithNoGrace(MINUTE))
-                                .emitStrategy(emit)
-                                .count(Materialized.as(stores));
-                    case "sliding" ->
-                        group.windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(MINUTE))
-                                .emitStrategy(emit)
-                                .count(Materialized.as(stores));
-                    default ->
-                        group.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(MINUTE))
-                                .emitStrategy(emit)
-                                .count(Materialized.as(stores));
-                };
+        KTable<Windowed<String>, Long> counts = switch (kind) {
+            case "tumbling" ->
+                group.windowedBy(TimeWindows.ofSizeWithNoGrace(MINUTE))
+                        .emitStrategy(emit)
+                        .count(Materialized.as(stores));
+            case "sliding" ->
+                group.windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(MINUTE))
+                        .emitStrategy(emit)
+                        .count(Materialized.as(stores));
+            default ->
+                group.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(MINUTE))
+                        .emitStrategy(emit)
+                        .count(Materialized.as(stores));
+        };
         counts.toStream()
                 .map((window, count) -> KeyValue.pair(window.toString(), count.toString()))
                 .to("out");

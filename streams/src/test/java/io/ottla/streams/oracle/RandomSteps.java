@@ -60,21 +60,20 @@ record RandomSteps(RandomTopology topology, Random random) {
         var sliding = SlidingWindows.ofTimeDifferenceAndGrace(topology.span(), topology.span());
         var session = SessionWindows.ofInactivityGapAndGrace(topology.span(), topology.span());
         var both = group.cogroup(ADD).cogroup(other, ADD);
-        KTable<Windowed<String>, ?> table =
-                switch (random.nextInt(12)) {
-                    case 0 -> group.windowedBy(time).count();
-                    case 1 -> group.windowedBy(sliding).count();
-                    case 2 -> group.windowedBy(session).count();
-                    case 3 -> group.windowedBy(time).count(Materialized.with(null, null));
-                    case 4 -> group.windowedBy(sliding).count(Materialized.with(null, null));
-                    case 5 -> group.windowedBy(session).count(Materialized.with(null, null));
-                    case 6 -> group.windowedBy(time).aggregate(() -> "", ADD, topology.store());
-                    case 7 -> group.windowedBy(sliding).aggregate(() -> "", ADD, topology.store());
-                    case 8 -> group.windowedBy(session).aggregate(() -> "", ADD, MERGE, topology.store());
-                    case 9 -> both.windowedBy(time).aggregate(() -> "", topology.store());
-                    case 10 -> both.windowedBy(sliding).aggregate(() -> "", topology.store());
-                    default -> both.windowedBy(session).aggregate(() -> "", MERGE, topology.store());
-                };
+        KTable<Windowed<String>, ?> table = switch (random.nextInt(12)) {
+            case 0 -> group.windowedBy(time).count();
+            case 1 -> group.windowedBy(sliding).count();
+            case 2 -> group.windowedBy(session).count();
+            case 3 -> group.windowedBy(time).count(Materialized.with(null, null));
+            case 4 -> group.windowedBy(sliding).count(Materialized.with(null, null));
+            case 5 -> group.windowedBy(session).count(Materialized.with(null, null));
+            case 6 -> group.windowedBy(time).aggregate(() -> "", ADD, topology.store());
+            case 7 -> group.windowedBy(sliding).aggregate(() -> "", ADD, topology.store());
+            case 8 -> group.windowedBy(session).aggregate(() -> "", ADD, MERGE, topology.store());
+            case 9 -> both.windowedBy(time).aggregate(() -> "", topology.store());
+            case 10 -> both.windowedBy(sliding).aggregate(() -> "", topology.store());
+            default -> both.windowedBy(session).aggregate(() -> "", MERGE, topology.store());
+        };
         return table.toStream().map((key, value) -> KeyValue.pair(key.key(), key + "=" + value));
     }
 

@@ -143,22 +143,21 @@ final class RandomTopology {
 
     private KTable<Windowed<String>, String> windowed(KGroupedStream<String, String> group) {
         EmitStrategy emit = random.nextInt(4) == 0 ? EmitStrategy.onWindowClose() : EmitStrategy.onWindowUpdate();
-        KTable<Windowed<String>, String> table =
-                switch (random.nextInt(3)) {
-                    case 0 ->
-                        group.windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMillis(12), span())
-                                        .advanceBy(span()))
-                                .emitStrategy(emit)
-                                .reduce(RandomTopology::both, windowStore(emit));
-                    case 1 ->
-                        group.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(span(), span()))
-                                .emitStrategy(emit)
-                                .reduce(RandomTopology::both, windowStore(emit));
-                    default ->
-                        group.windowedBy(SessionWindows.ofInactivityGapAndGrace(span(), span()))
-                                .emitStrategy(emit)
-                                .reduce(RandomTopology::both, windowStore(emit));
-                };
+        KTable<Windowed<String>, String> table = switch (random.nextInt(3)) {
+            case 0 ->
+                group.windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMillis(12), span())
+                                .advanceBy(span()))
+                        .emitStrategy(emit)
+                        .reduce(RandomTopology::both, windowStore(emit));
+            case 1 ->
+                group.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(span(), span()))
+                        .emitStrategy(emit)
+                        .reduce(RandomTopology::both, windowStore(emit));
+            default ->
+                group.windowedBy(SessionWindows.ofInactivityGapAndGrace(span(), span()))
+                        .emitStrategy(emit)
+                        .reduce(RandomTopology::both, windowStore(emit));
+        };
         return random.nextInt(3) == 0
                 ? table.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
                 : table;
@@ -231,13 +230,12 @@ final class RandomTopology {
     }
 
     private KStream<String, String> counts(KGroupedStream<String, String> group) {
-        KTable<String, Long> table =
-                switch (random.nextInt(4)) {
-                    case 0 -> group.count();
-                    case 1 -> group.count(Named.as(name()));
-                    case 2 -> group.count(Materialized.with(Serdes.String(), Serdes.Long()));
-                    default -> group.count(Materialized.as("s" + stores++));
-                };
+        KTable<String, Long> table = switch (random.nextInt(4)) {
+            case 0 -> group.count();
+            case 1 -> group.count(Named.as(name()));
+            case 2 -> group.count(Materialized.with(Serdes.String(), Serdes.Long()));
+            default -> group.count(Materialized.as("s" + stores++));
+        };
         return table.toStream().mapValues(count -> "c" + count);
     }
 

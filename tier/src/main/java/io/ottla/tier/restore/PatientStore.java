@@ -29,11 +29,10 @@ public record PatientStore(ObjectStore store) implements ObjectStore {
                 request.send(delivered);
                 return;
             } catch (StoreException failure) {
-                boolean lasts =
-                        switch (failure.kind()) {
-                            case MISSING, DAMAGED, REFUSED -> true;
-                            default -> false;
-                        };
+                boolean lasts = switch (failure.kind()) {
+                    case MISSING, DAMAGED, REFUSED -> true;
+                    default -> false;
+                };
                 if (lasts || delivered.get() || attempt == ATTEMPTS) {
                     throw failure;
                 }

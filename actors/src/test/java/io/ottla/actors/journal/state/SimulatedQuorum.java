@@ -176,15 +176,12 @@ final class SimulatedQuorum {
         for (SimulatedNode node : writers()) {
             long number = ++written;
             Replication writer = Objects.requireNonNull(node.writer);
-            Payload payload =
-                    switch (random.nextInt(8)) {
-                        case 0 -> new Payload.EventsDeleted("actor", number / 2);
-                        case 1 -> new Payload.StateSaved("actor", number, time.nowMs(), new byte[16]);
-                        case 2 -> new Payload.StatesDeleted("actor", new StateRange(0, number / 2, 0, Long.MAX_VALUE));
-                        default ->
-                            new Payload.Events(
-                                    "actor", number, List.of(new byte[1 + random.nextInt(100)], new byte[8]));
-                    };
+            Payload payload = switch (random.nextInt(8)) {
+                case 0 -> new Payload.EventsDeleted("actor", number / 2);
+                case 1 -> new Payload.StateSaved("actor", number, time.nowMs(), new byte[16]);
+                case 2 -> new Payload.StatesDeleted("actor", new StateRange(0, number / 2, 0, Long.MAX_VALUE));
+                default -> new Payload.Events("actor", number, List.of(new byte[1 + random.nextInt(100)], new byte[8]));
+            };
             writer.append(payload, time.nowMs());
         }
     }

@@ -154,14 +154,13 @@ final class BalanceInvariants {
                     () -> move + " while a broker is down or healing runs");
             Map<Integer, Integer> counts = move.goal() == Goal.LEADERS ? firsts : replicas;
             int gap = counts.get(move.from()) - counts.get(move.to());
-            boolean progress =
-                    switch (move.goal()) {
-                        case REPLICAS -> gap > 1;
-                        case LEADERS -> gap > 0;
-                        case RACKS -> racks(before, move, true) > racks(before, move, false);
-                        case DISK -> move.bytes() > 0;
-                        case DRAIN -> true;
-                    };
+            boolean progress = switch (move.goal()) {
+                case REPLICAS -> gap > 1;
+                case LEADERS -> gap > 0;
+                case RACKS -> racks(before, move, true) > racks(before, move, false);
+                case DISK -> move.bytes() > 0;
+                case DRAIN -> true;
+            };
             B5_EACH_MOVE_IS_PROGRESS.require(progress || late, () -> move + " with the counts " + counts);
             B1_RACK_SPREAD_NEVER_FALLS.require(racks(before, move, true) >= racks(before, move, false), move::toString);
             counts.merge(move.from(), -1, Integer::sum);

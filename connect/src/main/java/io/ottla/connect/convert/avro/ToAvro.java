@@ -64,24 +64,23 @@ final class ToAvro {
                     .map(field -> required(field.schema()))
                     .toList());
         }
-        var avro =
-                switch (schema.type()) {
-                    case INT8, INT16, INT32 -> of(org.apache.avro.Schema.Type.INT);
-                    case INT64 -> of(org.apache.avro.Schema.Type.LONG);
-                    case FLOAT32 -> of(org.apache.avro.Schema.Type.FLOAT);
-                    case FLOAT64 -> of(org.apache.avro.Schema.Type.DOUBLE);
-                    case BOOLEAN -> of(org.apache.avro.Schema.Type.BOOLEAN);
-                    case BYTES -> bytes(schema);
-                    case STRING -> string(schema);
-                    case ARRAY -> org.apache.avro.Schema.createArray(schema(schema.valueSchema()));
-                    case MAP ->
-                        (ConnectData.hasStringKeys(schema)
-                                        || (options.optionalMapKeys()
-                                                && schema.keySchema().type() == Schema.Type.STRING))
-                                ? org.apache.avro.Schema.createMap(schema(schema.valueSchema()))
-                                : entryList(schema);
-                    case STRUCT -> struct(schema);
-                };
+        var avro = switch (schema.type()) {
+            case INT8, INT16, INT32 -> of(org.apache.avro.Schema.Type.INT);
+            case INT64 -> of(org.apache.avro.Schema.Type.LONG);
+            case FLOAT32 -> of(org.apache.avro.Schema.Type.FLOAT);
+            case FLOAT64 -> of(org.apache.avro.Schema.Type.DOUBLE);
+            case BOOLEAN -> of(org.apache.avro.Schema.Type.BOOLEAN);
+            case BYTES -> bytes(schema);
+            case STRING -> string(schema);
+            case ARRAY -> org.apache.avro.Schema.createArray(schema(schema.valueSchema()));
+            case MAP ->
+                (ConnectData.hasStringKeys(schema)
+                                || (options.optionalMapKeys()
+                                        && schema.keySchema().type() == Schema.Type.STRING))
+                        ? org.apache.avro.Schema.createMap(schema(schema.valueSchema()))
+                        : entryList(schema);
+            case STRUCT -> struct(schema);
+        };
         if (options.metadata() && !avro.hasProps()) {
             annotate(schema, avro);
         }

@@ -129,20 +129,19 @@ record JsonValues(Map<Schema, JsonNode> constants, Consumer<String> undeclared) 
                     .max()
                     .orElse(0);
         }
-        boolean fits =
-                switch (schema.type()) {
-                    case BOOLEAN -> node.isBoolean();
-                    case STRING -> node.isTextual();
-                    case BYTES -> node.isTextual() || (node.isNumber() && Decimal.LOGICAL_NAME.equals(schema.name()));
-                    case FLOAT32, FLOAT64 -> node.isNumber();
-                    case INT64 -> node.canConvertToExactIntegral() && node.canConvertToLong();
-                    case INT32 -> node.isInt();
-                    case INT16 -> node.isInt() && node.intValue() == (short) node.intValue();
-                    case INT8 -> node.isInt() && node.intValue() == (byte) node.intValue();
-                    case ARRAY -> node.isArray();
-                    case MAP -> node.isObject() || (node.isArray() && !ConnectData.hasStringKeys(schema));
-                    case STRUCT -> node.isObject();
-                };
+        boolean fits = switch (schema.type()) {
+            case BOOLEAN -> node.isBoolean();
+            case STRING -> node.isTextual();
+            case BYTES -> node.isTextual() || (node.isNumber() && Decimal.LOGICAL_NAME.equals(schema.name()));
+            case FLOAT32, FLOAT64 -> node.isNumber();
+            case INT64 -> node.canConvertToExactIntegral() && node.canConvertToLong();
+            case INT32 -> node.isInt();
+            case INT16 -> node.isInt() && node.intValue() == (short) node.intValue();
+            case INT8 -> node.isInt() && node.intValue() == (byte) node.intValue();
+            case ARRAY -> node.isArray();
+            case MAP -> node.isObject() || (node.isArray() && !ConnectData.hasStringKeys(schema));
+            case STRUCT -> node.isObject();
+        };
         if (!fits) {
             return 0;
         }

@@ -28,13 +28,12 @@ class QueuesOnClusterSimulation {
     @EnumSource(QueueRule.class)
     @Tag("system")
     void aBrokenRuleIsNoticed(QueueRule rule) {
-        String invariant =
-                switch (rule) {
-                    case ONE_HOLDER -> "Q1";
-                    case ANSWER_WHEN_STORED, FENCE_LEADERS -> "Q2";
-                    case LOCKS_END -> "Q3";
-                    case LETTER_FIRST -> "Q4";
-                };
+        String invariant = switch (rule) {
+            case ONE_HOLDER -> "Q1";
+            case ANSWER_WHEN_STORED, FENCE_LEADERS -> "Q2";
+            case LOCKS_END -> "Q3";
+            case LETTER_FIRST -> "Q4";
+        };
         assertThatThrownBy(() -> LongStream.range(0, SEEDS_TO_NOTICE).forEach(seed -> run(seed, Set.of(rule))))
                 .hasMessageContaining(invariant);
     }

@@ -91,23 +91,22 @@ final class AvroMeanings {
     }
 
     static byte[] toBytes(Schema type, JsonNode value, String path) {
-        byte[] bytes =
-                switch (value.has("base64") ? "" : name(type)) {
-                    case "decimal" -> decimal(type, Decimals.require(value, path), path);
-                    case "big-decimal" ->
-                        new Conversions.BigDecimalConversion()
-                                .toBytes(Decimals.require(value, path), type, type.getLogicalType())
-                                .array();
-                    case "uuid" ->
-                        uuid(value)
-                                .map(id -> ByteBuffer.allocate(2 * Long.BYTES)
-                                        .putLong(id.getMostSignificantBits())
-                                        .putLong(id.getLeastSignificantBits())
-                                        .array())
-                                .orElseThrow(() -> UnfitData.expected(path, "a UUID", value));
-                    case "duration" -> duration(value, path);
-                    default -> Bytes.of(value, path);
-                };
+        byte[] bytes = switch (value.has("base64") ? "" : name(type)) {
+            case "decimal" -> decimal(type, Decimals.require(value, path), path);
+            case "big-decimal" ->
+                new Conversions.BigDecimalConversion()
+                        .toBytes(Decimals.require(value, path), type, type.getLogicalType())
+                        .array();
+            case "uuid" ->
+                uuid(value)
+                        .map(id -> ByteBuffer.allocate(2 * Long.BYTES)
+                                .putLong(id.getMostSignificantBits())
+                                .putLong(id.getLeastSignificantBits())
+                                .array())
+                        .orElseThrow(() -> UnfitData.expected(path, "a UUID", value));
+            case "duration" -> duration(value, path);
+            default -> Bytes.of(value, path);
+        };
         if (type.getType() == Schema.Type.FIXED && bytes.length != type.getFixedSize()) {
             throw UnfitData.at(path, "must have " + type.getFixedSize() + " bytes, not " + bytes.length);
         }

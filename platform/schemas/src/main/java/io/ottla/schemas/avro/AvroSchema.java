@@ -112,16 +112,15 @@ public final class AvroSchema implements ParsedSchema {
 
     private static Incompatibility described(SchemaCompatibility.Incompatibility found) {
         String path = found.getLocation();
-        String what =
-                switch (found.getType()) {
-                    case NAME_MISMATCH -> "The name of the schema has changed";
-                    case FIXED_SIZE_MISMATCH -> "The size of the fixed type has changed";
-                    case MISSING_ENUM_SYMBOLS -> "The reading schema lacks enum symbols and has no default for them";
-                    case READER_FIELD_MISSING_DEFAULT_VALUE ->
-                        "A field of the reading schema has no default and is missing in the writing schema";
-                    case TYPE_MISMATCH -> "The type does not match the type that was written";
-                    case MISSING_UNION_BRANCH -> "The reading union lacks a branch that may have been written";
-                };
+        String what = switch (found.getType()) {
+            case NAME_MISMATCH -> "The name of the schema has changed";
+            case FIXED_SIZE_MISMATCH -> "The size of the fixed type has changed";
+            case MISSING_ENUM_SYMBOLS -> "The reading schema lacks enum symbols and has no default for them";
+            case READER_FIELD_MISSING_DEFAULT_VALUE ->
+                "A field of the reading schema has no default and is missing in the writing schema";
+            case TYPE_MISMATCH -> "The type does not match the type that was written";
+            case MISSING_UNION_BRANCH -> "The reading union lacks a branch that may have been written";
+        };
         return new Incompatibility(
                 found.getType().name().toUpperCase(Locale.ROOT),
                 path,

@@ -55,19 +55,18 @@ public final class CountsSample {
                                 "users", seed % 2 == 0 ? users : users.withLoggingEnabled(Map.of("segment.ms", "9"))),
                         (order, user) -> user)
                 .groupBy((key, user) -> user);
-        KTable<?, Long> counts =
-                switch (seed % 4) {
-                    case 0 -> grouped.count();
-                    case 1 ->
-                        grouped.windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
-                                .count();
-                    case 2 ->
-                        grouped.windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(Duration.ofMinutes(1)))
-                                .count();
-                    default ->
-                        grouped.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofMinutes(1)))
-                                .count();
-                };
+        KTable<?, Long> counts = switch (seed % 4) {
+            case 0 -> grouped.count();
+            case 1 ->
+                grouped.windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
+                        .count();
+            case 2 ->
+                grouped.windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(Duration.ofMinutes(1)))
+                        .count();
+            default ->
+                grouped.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofMinutes(1)))
+                        .count();
+        };
         var rekeyed = counts.toStream().selectKey((key, count) -> count);
         if (seed % 5 < 2) {
             rekeyed = rekeyed.leftJoin(
