@@ -1,9 +1,9 @@
 package io.ottla.coordinators;
 
 import io.ottla.actors.health.Warnings;
-import io.ottla.actors.node.Coordination;
-import io.ottla.actors.node.CoordinationContext;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.Coordination;
+import io.ottla.actors.node.extension.CoordinationContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.coordinators.delivery.ShareDelivery;
 import io.ottla.coordinators.group.GroupCoordinators;

@@ -10,7 +10,7 @@ import akka.remote.RemoteActorRefProvider;
 import akka.stream.KillSwitch;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.ottla.actors.node.Vitals;
+import io.ottla.actors.node.vitals.Vitals;
 import io.ottla.protocol.outbound.ClusterTls;
 import java.lang.reflect.Field;
 import java.nio.file.Path;

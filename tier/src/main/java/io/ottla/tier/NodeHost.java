@@ -6,7 +6,7 @@ import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.node.CoordinationContext;
+import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;

@@ -5,7 +5,7 @@ import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.actors.node.CoordinationContext;
+import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;

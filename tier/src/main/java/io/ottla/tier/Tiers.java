@@ -2,7 +2,7 @@ package io.ottla.tier;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.actors.node.CoordinationContext;
+import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.actors.partition.Tiering;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;

@@ -10,14 +10,15 @@ import java.util.Map;
  * @param clusterWide dynamic, for all brokers
  * @param perBroker dynamic, for this one
  */
-record BrokerLayers(Map<String, String> statics, Map<String, String> clusterWide, Map<String, String> perBroker) {
-    BrokerLayers {
+public record BrokerLayers(
+        Map<String, String> statics, Map<String, String> clusterWide, Map<String, String> perBroker) {
+    public BrokerLayers {
         statics = Map.copyOf(statics);
         clusterWide = Map.copyOf(clusterWide);
         perBroker = Map.copyOf(perBroker);
     }
 
-    BrokerLayers withDynamic(Map<String, String> nowClusterWide, Map<String, String> nowPerBroker) {
+    public BrokerLayers withDynamic(Map<String, String> nowClusterWide, Map<String, String> nowPerBroker) {
         return new BrokerLayers(statics, nowClusterWide, nowPerBroker);
     }
 
@@ -25,7 +26,7 @@ record BrokerLayers(Map<String, String> statics, Map<String, String> clusterWide
      * What holds: a dynamic value hides the static ones of all its synonyms, so that a dynamic {@code
      * log.retention.ms} beats hours in the file.
      */
-    Map<String, String> merged() {
+    public Map<String, String> merged() {
         Map<String, String> merged = new HashMap<>(statics);
         overlay(merged, clusterWide);
         overlay(merged, perBroker);

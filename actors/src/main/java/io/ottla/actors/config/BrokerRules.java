@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Validates the constraints that involve several broker settings. */
-final class BrokerRules {
+public final class BrokerRules {
     private static final long CLEANER_BYTES_PER_THREAD = 1 << 20;
     private static final long LIKE_TOTAL = -2;
     private static final List<String> AUTHORIZERS = List.of(
@@ -36,7 +36,7 @@ final class BrokerRules {
     private BrokerRules() {}
 
     /** All that is wrong, each with what to do; empty if nothing is. */
-    static List<String> findFaults(SettingValues values) {
+    public static List<String> findFaults(SettingValues values) {
         Stream<Optional<String>> single = Stream.of(
                 nodeId(values),
                 roles(values),

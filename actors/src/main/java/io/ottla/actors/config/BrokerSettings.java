@@ -1,5 +1,7 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Catalogue;
+import io.ottla.actors.config.catalogue.Effect;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -303,11 +305,11 @@ public final class BrokerSettings {
         return Math.max(-1, millis);
     }
 
-    SettingValues values() {
+    public SettingValues values() {
         return values;
     }
 
-    BrokerLayers layers() {
+    public BrokerLayers layers() {
         return layers;
     }
 }

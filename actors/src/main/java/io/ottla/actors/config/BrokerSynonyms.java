@@ -7,7 +7,7 @@ import java.util.List;
  * Synonyms of broker settings in order of precedence: milliseconds, minutes, hours; and per-listener before
  * broker-wide.
  */
-final class BrokerSynonyms {
+public final class BrokerSynonyms {
     private static final List<List<String>> GROUPS = List.of(
             List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours"),
             List.of("log.roll.ms", "log.roll.hours"),
@@ -19,7 +19,7 @@ final class BrokerSynonyms {
     private BrokerSynonyms() {}
 
     /** The name and all that stand in for it when it is not set. */
-    static List<String> of(String name) {
+    public static List<String> of(String name) {
         for (List<String> group : GROUPS) {
             if (group.contains(name)) {
                 return group;

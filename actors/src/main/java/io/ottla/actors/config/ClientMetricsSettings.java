@@ -1,5 +1,6 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Catalogue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,9 +10,9 @@ import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The settings of a subscription to client metrics (KIP-714). */
-final class ClientMetricsSettings {
+public final class ClientMetricsSettings {
     /** What is wrong, with the error Kafka answers for it. */
-    record Fault(Errors error, String message) {}
+    public record Fault(Errors error, String message) {}
 
     private static final int LEAST_INTERVAL_MS = 100;
     private static final int MOST_INTERVAL_MS = 3_600_000;
@@ -26,7 +27,7 @@ final class ClientMetricsSettings {
     private ClientMetricsSettings() {}
 
     /** What is wrong with the values a subscription is to have; empty if nothing is. */
-    static Optional<Fault> findFault(Map<String, String> overrides) {
+    public static Optional<Fault> findFault(Map<String, String> overrides) {
         return overrides.keySet().stream()
                 .filter(name -> Catalogue.CLIENT_METRICS.find(name).isEmpty())
                 .sorted()

@@ -32,7 +32,7 @@ public record Cordon(List<String> entries) {
         return Optional.ofNullable(image.config(resource(broker)).get(SETTING)).map(Cordon::parse);
     }
 
-    static Cordon parse(String list) {
+    public static Cordon parse(String list) {
         return new Cordon(List.of(list.split(",", -1)));
     }
 

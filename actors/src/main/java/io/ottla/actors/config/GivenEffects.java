@@ -1,5 +1,7 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Effect;
+import io.ottla.actors.config.catalogue.Setting;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

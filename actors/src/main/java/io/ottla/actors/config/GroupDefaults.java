@@ -6,7 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Maps group settings to the broker settings that provide their defaults. */
-final class GroupDefaults {
+public final class GroupDefaults {
     private static final Set<String> ONLY_GROUPS = Set.of(
             "errors.deadletterqueue.copy.record.enable",
             "errors.deadletterqueue.topic.name",
@@ -20,7 +20,7 @@ final class GroupDefaults {
     private GroupDefaults() {}
 
     /** The broker setting that stands in for a group setting; empty if only groups have it. */
-    static Optional<String> brokerNameOf(String groupSetting) {
+    public static Optional<String> brokerNameOf(String groupSetting) {
         if (ONLY_GROUPS.contains(groupSetting)) {
             return Optional.empty();
         }

@@ -1,5 +1,7 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Catalogue;
+import io.ottla.actors.config.catalogue.Setting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +84,7 @@ public final class GroupSettings {
         return set ? OptionalInt.of(getInt(name, overrides, broker)) : OptionalInt.empty();
     }
 
-    static SettingValues values(Map<String, String> overrides, BrokerSettings broker) {
+    public static SettingValues values(Map<String, String> overrides, BrokerSettings broker) {
         Map<String, Object> set = new HashMap<>();
         for (Setting setting : Catalogue.GROUP.all()) {
             GroupDefaults.find(setting.name(), broker.values()).ifPresent(value -> set.put(setting.name(), value));

@@ -1,5 +1,7 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Catalogue;
+import io.ottla.actors.config.catalogue.Setting;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -8,13 +10,13 @@ import java.util.regex.Pattern;
  * Settings of one listener carry its name in front: {@code listener.name.internal.max.connections}; those of one SASL
  * mechanism of it also the mechanism's: {@code listener.name.internal.plain.sasl.jaas.config}.
  */
-final class ListenerPrefix {
+public final class ListenerPrefix {
     private static final Pattern PREFIXED = Pattern.compile("listener\\.name\\.[^.]+\\.(.+)");
 
     private ListenerPrefix() {}
 
     /** The name without listener and mechanism, if it has a prefix and what is left is a known setting. */
-    static Optional<String> strip(String name) {
+    public static Optional<String> strip(String name) {
         Matcher matcher = PREFIXED.matcher(name);
         if (!matcher.matches()) {
             return Optional.empty();
@@ -33,7 +35,7 @@ final class ListenerPrefix {
     }
 
     /** The setting of a name with or without prefix. */
-    static Optional<Setting> setting(String name) {
+    public static Optional<Setting> setting(String name) {
         return Catalogue.BROKER.find(strip(name).orElse(name));
     }
 

@@ -1,12 +1,13 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Catalogue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Refuses unknown broker setting names and suggests the nearest known name. */
-final class NameCheck {
+public final class NameCheck {
     /** Matches the settings that name a plugin class. */
     private static final Pattern LOADS_PLUGIN = Pattern.compile(".*\\.(?:class|class\\.name|reporters)");
 
@@ -43,7 +44,7 @@ final class NameCheck {
      * What is wrong with an unknown name that a running broker is given: that it looks like a known one, or is a topic's. Others are taken, as
      * Kafka does, because its users keep the settings of their plugins there.
      */
-    static Optional<String> findTypingError(String name) {
+    public static Optional<String> findTypingError(String name) {
         String written = ListenerPrefix.behindListener(name);
         boolean meantOther = TopicDefaults.brokerNameOf(name).isPresent()
                 || NearestName.among(Catalogue.BROKER.names(), written)

@@ -1,12 +1,14 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Catalogue;
+import io.ottla.actors.config.catalogue.Setting;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigException;
 
 /** Reads and checks the values of a topic, group or subscription, one by one. */
-final class OverrideCheck {
+public final class OverrideCheck {
     private OverrideCheck() {}
 
     /** Kafka's sentence about the first wrong value, by name; names must be known. */
@@ -18,7 +20,7 @@ final class OverrideCheck {
     }
 
     /** The values that can be read; names that are unknown, and values of another version's making, are left out. */
-    static Map<String, Object> readable(Catalogue catalogue, Map<String, String> overrides) {
+    public static Map<String, Object> readable(Catalogue catalogue, Map<String, String> overrides) {
         Map<String, Object> values = new HashMap<>();
         overrides.forEach((name, text) -> catalogue
                 .find(name)

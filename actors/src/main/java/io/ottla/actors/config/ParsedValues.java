@@ -1,12 +1,13 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Setting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 
 /** Parses the values of broker settings by type. */
-final class ParsedValues {
+public final class ParsedValues {
     private ParsedValues() {}
 
     /**
@@ -15,7 +16,7 @@ final class ParsedValues {
      *
      * @param problems gets a sentence for each value that is not right; the value is left out
      */
-    static Map<String, Object> parse(Map<String, String> given, List<String> problems) {
+    public static Map<String, Object> parse(Map<String, String> given, List<String> problems) {
         Map<String, Object> parsed = new HashMap<>();
         given.keySet().stream()
                 .sorted()

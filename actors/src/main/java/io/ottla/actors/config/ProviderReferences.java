@@ -1,5 +1,6 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Setting;
 import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.io.Reader;

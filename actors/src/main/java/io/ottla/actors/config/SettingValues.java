@@ -1,5 +1,6 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Catalogue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,7 @@ import org.apache.kafka.common.config.types.Password;
 import org.jspecify.annotations.Nullable;
 
 /** Typed access to parsed values and catalogue defaults. An unknown name or a wrong type is a programming error. */
-final class SettingValues {
+public final class SettingValues {
     private final Catalogue catalogue;
     private final Map<String, Object> set;
 
@@ -16,12 +17,12 @@ final class SettingValues {
      * @param catalogue the settings there are
      * @param set those with a value other than their default, parsed
      */
-    SettingValues(Catalogue catalogue, Map<String, Object> set) {
+    public SettingValues(Catalogue catalogue, Map<String, Object> set) {
         this.catalogue = catalogue;
         this.set = Map.copyOf(set);
     }
 
-    Optional<Object> find(String name) {
+    public Optional<Object> find(String name) {
         @Nullable Object value = set.get(name);
         return value == null ? catalogue.get(name).defaultValue() : Optional.of(value);
     }

@@ -2,6 +2,7 @@ package io.ottla.actors.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.actors.config.catalogue.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Catalogue;
 import io.ottla.storage.config.TierConfig;
 import java.util.Map;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Maps topic settings to the broker settings that provide their defaults, and converts their units. */
-final class TopicDefaults {
+public final class TopicDefaults {
     /**
      * A broker setting that stands in for a topic setting.
      *
@@ -60,7 +60,7 @@ final class TopicDefaults {
     }
 
     /** The first broker setting that stands in for a topic setting. */
-    static Optional<String> brokerNameOf(String topicSetting) {
+    public static Optional<String> brokerNameOf(String topicSetting) {
         return of(topicSetting).stream().findFirst().map(Source::name);
     }
 

@@ -49,7 +49,7 @@ public final class TopicRules {
     }
 
     /** Whether a broker setting is one of the rules. */
-    static boolean isRule(String name) {
+    public static boolean isRule(String name) {
         return name.startsWith(PREFIX);
     }
 

@@ -1,5 +1,7 @@
 package io.ottla.actors.config;
 
+import io.ottla.actors.config.catalogue.Catalogue;
+import io.ottla.actors.config.catalogue.Setting;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
 import java.util.EnumSet;
@@ -89,7 +91,7 @@ public final class TopicSettings {
         return values(overrides, broker).getInt("ottla.compaction.versions");
     }
 
-    static SettingValues values(Map<String, String> overrides, BrokerSettings broker) {
+    public static SettingValues values(Map<String, String> overrides, BrokerSettings broker) {
         Map<String, Object> set = new HashMap<>();
         for (Setting setting : Catalogue.TOPIC.all()) {
             TopicDefaults.find(setting.name(), broker.values()).ifPresent(value -> set.put(setting.name(), value));

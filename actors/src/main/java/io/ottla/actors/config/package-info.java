@@ -1,6 +1,6 @@
 /**
- * The settings of broker, topics, groups and client metrics: Kafka's names, types, defaults and meanings. The tables
- * beside this package hold every setting and what it does here; the classes check, read, describe and change values.
+ * The settings of broker, topics, groups and client metrics: Kafka's names, types, defaults and meanings. The package
+ * {@code catalogue} holds every setting and what it does here; this one reads and checks values.
  * Everything is pure and immutable but the readers of files.
  */
 @NullMarked

@@ -1,7 +1,7 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.controller.state.UpkeepSettings;
+import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.VoterCount;

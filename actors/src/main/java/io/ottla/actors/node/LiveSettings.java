@@ -1,7 +1,7 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.controller.state.LivenessTiming;
+import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import java.util.function.Supplier;

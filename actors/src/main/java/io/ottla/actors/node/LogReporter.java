@@ -3,7 +3,7 @@ package io.ottla.actors.node;
 import io.ottla.actors.controller.BrokerLink;
 import io.ottla.actors.controller.LogHistory;
 import io.ottla.actors.controller.LogsReported;
-import io.ottla.actors.controller.state.ReportedLogs;
+import io.ottla.actors.controller.state.partition.ReportedLogs;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;

@@ -18,6 +18,7 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.MetadataUpdate;
+import io.ottla.actors.node.vitals.StallDetector;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.reply.Reply;

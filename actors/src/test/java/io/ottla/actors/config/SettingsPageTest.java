@@ -2,6 +2,7 @@ package io.ottla.actors.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.config.catalogue.SettingsPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

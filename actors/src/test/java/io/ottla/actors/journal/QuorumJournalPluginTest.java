@@ -19,7 +19,7 @@ import io.ottla.actors.controller.singleton.ListeningBroker;
 import io.ottla.actors.controller.singleton.ScriptedProbe;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
-import io.ottla.actors.controller.state.LivenessTiming;
+import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.journal.state.Payload;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;

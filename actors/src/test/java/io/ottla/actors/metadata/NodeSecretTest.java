@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.state.ConfigDecisions;
-import io.ottla.actors.controller.state.PartitionRules;
+import io.ottla.actors.controller.state.partition.PartitionRules;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.ottla.actors.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.node.vitals.VitalActor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

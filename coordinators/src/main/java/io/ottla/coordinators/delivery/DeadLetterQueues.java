@@ -6,7 +6,7 @@ import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
-import io.ottla.actors.node.CoordinationContext;
+import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;

@@ -4,7 +4,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.GroupSettings;
 import io.ottla.actors.config.SettingsOfGroup;
 import io.ottla.actors.metadata.Feature;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.share.ShareStates;
 import java.time.Clock;

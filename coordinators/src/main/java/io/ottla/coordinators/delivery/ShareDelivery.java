@@ -5,7 +5,7 @@ import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
-import io.ottla.actors.node.CoordinationContext;
+import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.ShareStates;

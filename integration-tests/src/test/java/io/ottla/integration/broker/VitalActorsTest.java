@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.ActorRef;
-import io.ottla.actors.node.VitalActor;
+import io.ottla.actors.node.vitals.VitalActor;
 import io.ottla.testkit.OttlaCluster;
 import java.time.Duration;
 import java.util.List;

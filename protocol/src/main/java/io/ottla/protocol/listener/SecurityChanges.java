@@ -1,8 +1,8 @@
 package io.ottla.protocol.listener;
 
-import io.ottla.actors.config.AlterationResult;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
+import io.ottla.actors.config.alter.AlterationResult;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.sasl.Credentials;
 import io.ottla.protocol.tls.ServerTls;

@@ -12,7 +12,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.actors.mirror.LinkSettings;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
 import java.time.Duration;

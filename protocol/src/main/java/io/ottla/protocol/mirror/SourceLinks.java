@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MirrorImage;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.SourceFeed;

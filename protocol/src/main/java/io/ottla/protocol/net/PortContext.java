@@ -1,6 +1,6 @@
 package io.ottla.protocol.net;
 
-import io.ottla.actors.node.StallDetector;
+import io.ottla.actors.node.vitals.StallDetector;
 import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.metrics.RequestMetrics;
 

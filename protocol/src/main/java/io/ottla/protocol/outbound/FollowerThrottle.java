@@ -1,6 +1,6 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.protocol.partition.ReplicationThrottle;
 import io.ottla.protocol.partition.ReplicationThrottle.Limit;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.ottla.protocol.outbound;
 
 import akka.actor.CoordinatedShutdown;
 import io.ottla.actors.metadata.BrokerImage;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.FetchTrouble;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.PartitionHandle;

@@ -8,7 +8,7 @@ import akka.util.ByteString;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.remote.NodeAddress;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Queue;

@@ -1,7 +1,7 @@
 package io.ottla.protocol.outbound;
 
 import akka.actor.typed.DispatcherSelector;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.LeaderFeeds;
 import io.ottla.actors.partition.PartitionHandle;

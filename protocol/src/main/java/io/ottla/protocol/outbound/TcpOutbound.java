@@ -1,8 +1,8 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.node.CoordinationContext;
-import io.ottla.actors.node.OutboundContext;
-import io.ottla.actors.node.OutboundStreams;
+import io.ottla.actors.node.extension.CoordinationContext;
+import io.ottla.actors.node.extension.OutboundContext;
+import io.ottla.actors.node.extension.OutboundStreams;
 import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.protocol.mirror.SourceLinks;
 

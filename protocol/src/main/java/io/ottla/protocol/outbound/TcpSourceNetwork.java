@@ -3,7 +3,7 @@ package io.ottla.protocol.outbound;
 import akka.stream.javadsl.Flow;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.mirror.LinkSecrets;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.mirror.SourceNetwork;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package io.ottla.protocol.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.actors.node.StallDetector;
+import io.ottla.actors.node.vitals.StallDetector;
 import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.fetch.SliceRecords;

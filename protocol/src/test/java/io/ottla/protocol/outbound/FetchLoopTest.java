@@ -16,7 +16,7 @@ import akka.stream.javadsl.SourceQueueWithComplete;
 import akka.util.ByteString;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataCache;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.FetchTrouble;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.MoveRates;

@@ -7,7 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataCache;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.MoveRates;
 import io.ottla.actors.partition.PartitionHandle;

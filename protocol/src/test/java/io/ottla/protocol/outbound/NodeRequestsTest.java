@@ -12,7 +12,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataReplay;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.MoveRates;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.protocol.Sizes;

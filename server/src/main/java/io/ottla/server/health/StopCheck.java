@@ -1,6 +1,6 @@
 package io.ottla.server.health;
 
-import io.ottla.actors.controller.state.PartitionRules;
+import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.health.state.VoterCount;
 import io.ottla.actors.health.state.WarningKind;

@@ -4,7 +4,7 @@ import static org.apache.kafka.common.config.ConfigDef.Importance.MEDIUM;
 import static org.apache.kafka.common.config.ConfigDef.Type.INT;
 import static org.apache.kafka.common.config.ConfigDef.Type.LIST;
 
-import io.ottla.actors.config.SettingsProvider;
+import io.ottla.actors.config.catalogue.SettingsProvider;
 import io.ottla.clients.ClientSettings;
 import io.ottla.parts.Part;
 import io.ottla.parts.SettingGroup;

@@ -1,7 +1,7 @@
 package io.ottla.server.parts;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.node.CoordinationContext;
+import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.s3.S3Store;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tier.Tiers;

@@ -7,7 +7,7 @@ import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.node.Disks;
-import io.ottla.actors.node.OutboundContext;
+import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.parts.Trouble;

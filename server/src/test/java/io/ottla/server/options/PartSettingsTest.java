@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.config.Catalogue;
-import io.ottla.actors.config.Setting;
+import io.ottla.actors.config.catalogue.Catalogue;
+import io.ottla.actors.config.catalogue.Setting;
 import io.ottla.parts.Part;
 import io.ottla.parts.SettingGroup;
 import io.ottla.server.Node;

@@ -14,7 +14,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.RequestParts;
 import io.ottla.actors.controller.state.ControllerDecisions;
-import io.ottla.actors.controller.state.LivenessTiming;
+import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.journal.JournalSession;
 import io.ottla.actors.journal.NewerJournalException;
 import io.ottla.actors.journal.NodeStopsException;

@@ -1,7 +1,7 @@
 package io.ottla.actors.controller.singleton;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.controller.state.LivenessTiming;
+import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.membership.PeerProbe;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeAddress;

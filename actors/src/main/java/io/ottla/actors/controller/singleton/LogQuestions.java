@@ -1,6 +1,6 @@
 package io.ottla.actors.controller.singleton;
 
-import io.ottla.actors.controller.state.ReportedLogs;
+import io.ottla.actors.controller.state.partition.ReportedLogs;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;

@@ -1,5 +1,8 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.controller.state.partition.BrokerStates;
+import io.ottla.actors.controller.state.placement.BrokerLoads;
+import io.ottla.actors.controller.state.placement.Placement;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import java.util.ArrayList;

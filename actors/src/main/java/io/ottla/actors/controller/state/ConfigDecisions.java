@@ -2,6 +2,9 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.ConfigResult;
+import io.ottla.actors.controller.state.partition.PartitionDraft;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.partition.PartitionSweep;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;

@@ -1,5 +1,8 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
+
 /**
  * Defaults for values that a topic creation request or the metadata leaves unset.
  *

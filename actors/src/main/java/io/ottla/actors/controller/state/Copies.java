@@ -1,5 +1,7 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.controller.state.partition.BrokerStates;
+import io.ottla.actors.controller.state.partition.Moves;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import java.util.List;

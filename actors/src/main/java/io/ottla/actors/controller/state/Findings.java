@@ -3,6 +3,7 @@ package io.ottla.actors.controller.state;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.Controller.LogsOfTopic;
 import io.ottla.actors.controller.Controller.RegisterBroker;
+import io.ottla.actors.controller.state.partition.TopicPlace;
 import io.ottla.actors.metadata.BrokerImage;
 import java.util.HashSet;
 import java.util.List;

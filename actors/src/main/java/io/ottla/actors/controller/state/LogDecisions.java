@@ -2,6 +2,11 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.LogsReported;
+import io.ottla.actors.controller.state.partition.BrokerStates;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.partition.PartitionSweep;
+import io.ottla.actors.controller.state.partition.ReportedLogs;
+import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import java.util.List;

@@ -1,6 +1,10 @@
 package io.ottla.actors.controller.state;
 
 import io.ottla.actors.config.TierSettings;
+import io.ottla.actors.controller.state.partition.BrokerStates;
+import io.ottla.actors.controller.state.partition.PartitionDraft;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.partition.PartitionSweep;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.Feature;

@@ -16,7 +16,7 @@ import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.client.ControllerClient;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
-import io.ottla.actors.controller.state.LivenessTiming;
+import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;

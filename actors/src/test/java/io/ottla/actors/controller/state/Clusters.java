@@ -11,6 +11,7 @@ import io.ottla.actors.controller.Controller.LogsOfTopic;
 import io.ottla.actors.controller.Controller.PartitionName;
 import io.ottla.actors.controller.Controller.RegisterBroker;
 import io.ottla.actors.controller.Controller.ReplicaState;
+import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;

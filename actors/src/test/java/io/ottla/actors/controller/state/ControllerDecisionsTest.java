@@ -8,6 +8,7 @@ import io.ottla.actors.controller.Controller.MorePartitions;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.Controller.RegisterBroker;
 import io.ottla.actors.controller.Controller.TopicResult;
+import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;

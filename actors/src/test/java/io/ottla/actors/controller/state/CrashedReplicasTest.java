@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.LogHistory;
 import io.ottla.actors.controller.LogsReported;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;

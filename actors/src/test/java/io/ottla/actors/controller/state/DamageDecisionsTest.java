@@ -3,6 +3,7 @@ package io.ottla.actors.controller.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.DamagedLog;
+import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;

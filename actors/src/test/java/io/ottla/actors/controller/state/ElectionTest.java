@@ -6,6 +6,8 @@ import io.ottla.actors.controller.Controller.ElectLeaders;
 import io.ottla.actors.controller.Controller.Election;
 import io.ottla.actors.controller.Controller.PartitionName;
 import io.ottla.actors.controller.Controller.PartitionResult;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.upkeep.LeaderBalance;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;

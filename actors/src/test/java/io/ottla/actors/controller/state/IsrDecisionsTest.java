@@ -7,6 +7,8 @@ import io.ottla.actors.controller.Controller.IsrProposal;
 import io.ottla.actors.controller.Controller.PartitionAltered;
 import io.ottla.actors.controller.Controller.PartitionsAltered;
 import io.ottla.actors.controller.Controller.ReplicaState;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.upkeep.LeaderBalance;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;

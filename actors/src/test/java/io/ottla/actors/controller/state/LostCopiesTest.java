@@ -7,6 +7,8 @@ import io.ottla.actors.controller.Controller.LogsOfTopic;
 import io.ottla.actors.controller.Controller.PartitionName;
 import io.ottla.actors.controller.Controller.Reassignment;
 import io.ottla.actors.controller.Controller.ReplicaFailed;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.placement.BrokerLoads;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;

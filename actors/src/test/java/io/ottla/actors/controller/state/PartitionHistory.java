@@ -13,6 +13,8 @@ import io.ottla.actors.controller.Controller.RegisterBroker;
 import io.ottla.actors.controller.Controller.ReplicaFailed;
 import io.ottla.actors.controller.Controller.ReplicaState;
 import io.ottla.actors.controller.state.PartitionInvariants.Step;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.DrainedBrokers;

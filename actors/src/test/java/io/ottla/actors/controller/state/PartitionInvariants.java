@@ -1,5 +1,7 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.controller.state.partition.BrokerStates;
+import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;

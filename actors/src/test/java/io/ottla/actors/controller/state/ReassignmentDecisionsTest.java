@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.controller.Controller.PartitionName;
 import io.ottla.actors.controller.Controller.PartitionResult;
 import io.ottla.actors.controller.Controller.Reassignment;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.placement.BrokerLoads;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;

@@ -1,6 +1,8 @@
 package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.state.PartitionInvariants.Violation;
+import io.ottla.actors.controller.state.partition.BrokerStates;
+import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;

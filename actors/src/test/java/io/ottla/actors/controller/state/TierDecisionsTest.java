@@ -6,6 +6,7 @@ import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.Controller.PartitionName;
 import io.ottla.actors.controller.Controller.Reassignment;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.placement.BrokerLoads;
+import io.ottla.actors.controller.state.upkeep.AbsenceBook;
+import io.ottla.actors.controller.state.upkeep.SelfHealing;
+import io.ottla.actors.controller.state.upkeep.Upkeep;
+import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;

@@ -1,7 +1,7 @@
 package io.ottla.actors.simulation.cluster;
 
 import io.ottla.actors.controller.LogsReported;
-import io.ottla.actors.controller.state.ReportedLogs;
+import io.ottla.actors.controller.state.partition.ReportedLogs;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;

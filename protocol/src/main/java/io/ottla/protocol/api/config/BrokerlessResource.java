@@ -2,7 +2,7 @@ package io.ottla.protocol.api.config;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.config.ConfigSource;
+import io.ottla.actors.config.describe.ConfigSource;
 import io.ottla.actors.metadata.BrokerlessListing;
 import io.ottla.protocol.api.ClusterView;
 import org.apache.kafka.common.config.ConfigResource;

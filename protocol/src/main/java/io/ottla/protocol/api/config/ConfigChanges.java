@@ -2,8 +2,8 @@ package io.ottla.protocol.api.config;
 
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
-import io.ottla.actors.config.AlterationResult;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.alter.AlterationResult;
 import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.ConfigResult;
 import io.ottla.actors.controller.Controller.ConfigsAltered;

@@ -1,11 +1,11 @@
 package io.ottla.protocol.api.config;
 
-import io.ottla.actors.config.AlterationResult;
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.config.ConfigAlteration;
-import io.ottla.actors.config.ConfigOperation;
-import io.ottla.actors.config.LoggerAlteration;
 import io.ottla.actors.config.LoggerLevels;
+import io.ottla.actors.config.alter.AlterationResult;
+import io.ottla.actors.config.alter.ConfigAlteration;
+import io.ottla.actors.config.alter.ConfigOperation;
+import io.ottla.actors.config.alter.LoggerAlteration;
 import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;

@@ -1,7 +1,7 @@
 package io.ottla.protocol.api.config;
 
-import io.ottla.actors.config.ConfigSynonym;
-import io.ottla.actors.config.DescribedConfig;
+import io.ottla.actors.config.describe.ConfigSynonym;
+import io.ottla.actors.config.describe.DescribedConfig;
 import java.util.List;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;

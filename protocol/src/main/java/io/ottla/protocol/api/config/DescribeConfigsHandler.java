@@ -1,8 +1,8 @@
 package io.ottla.protocol.api.config;
 
 import io.ottla.actors.access.Operation;
-import io.ottla.actors.config.ConfigDescriber;
-import io.ottla.actors.config.DescribedConfig;
+import io.ottla.actors.config.describe.ConfigDescriber;
+import io.ottla.actors.config.describe.DescribedConfig;
 import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;

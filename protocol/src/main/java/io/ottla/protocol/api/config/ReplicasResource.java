@@ -2,7 +2,7 @@ package io.ottla.protocol.api.config;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.config.ConfigSource;
+import io.ottla.actors.config.describe.ConfigSource;
 import io.ottla.actors.metadata.ReplicaListing;
 import io.ottla.protocol.api.ClusterView;
 import java.util.List;

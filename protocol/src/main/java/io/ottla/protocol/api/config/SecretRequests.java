@@ -2,8 +2,8 @@ package io.ottla.protocol.api.config;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.config.AlterationResult;
-import io.ottla.actors.config.ConfigSource;
+import io.ottla.actors.config.alter.AlterationResult;
+import io.ottla.actors.config.describe.ConfigSource;
 import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.SecretReplacement;
 import io.ottla.protocol.api.ClusterView;

@@ -2,7 +2,7 @@ package io.ottla.protocol.api.topic;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.config.ConfigDescriber;
+import io.ottla.actors.config.describe.ConfigDescriber;
 import io.ottla.actors.controller.Controller.TopicResult;
 import io.ottla.actors.controller.Controller.TopicSummary;
 import io.ottla.actors.metadata.ConfigResource;

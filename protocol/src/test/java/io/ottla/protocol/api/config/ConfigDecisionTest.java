@@ -2,9 +2,9 @@ package io.ottla.protocol.api.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.config.AlterationResult;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.TierSettings;
+import io.ottla.actors.config.alter.AlterationResult;
 import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;

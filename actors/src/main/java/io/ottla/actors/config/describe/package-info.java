@@ -1,0 +1,5 @@
+/** Describes settings with their sources and synonyms, for DescribeConfigs. */
+@NullMarked
+package io.ottla.actors.config.describe;
+
+import org.jspecify.annotations.NullMarked;

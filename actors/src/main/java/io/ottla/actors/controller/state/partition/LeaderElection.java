@@ -1,0 +1,100 @@
+package io.ottla.actors.controller.state.partition;
+
+import io.ottla.actors.metadata.PartitionImage;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+
+/**
+ * Elects a partition's leader. The leader has all committed records, with two exceptions: an unclean election, and the
+ * return of the last known leader when no complete replica is known (KIP-966). Both compare the replicas' logs (safety rule M13).
+ *
+ * @param replicas the assigned brokers in the order of preference
+ * @param isr who is in sync
+ * @param elr who is not, but holds everything committed
+ * @param currentLeader who leads, or {@link PartitionImage#NO_LEADER}
+ * @param lastKnownLeader who led before there was no leader
+ * @param incomplete whose copy was lost or has only been begun, as far as they are not in sync again
+ * @param logs what is known of the replicas' logs; asked only where no replica is complete
+ */
+record LeaderElection(
+        List<Integer> replicas,
+        List<Integer> isr,
+        List<Integer> elr,
+        int currentLeader,
+        int lastKnownLeader,
+        Set<Integer> incomplete,
+        Supplier<LogComparison> logs) {
+
+    /** On what ground somebody leads. */
+    enum Ground {
+        IN_SYNC,
+        ELIGIBLE,
+        LAST_KNOWN,
+        UNCLEAN
+    }
+
+    /** The outcome of an election. */
+    record Elected(int leader, Ground ground) {}
+
+    /**
+     * Holds the election.
+     *
+     * @param active who may lead
+     * @param preferred whether the first assigned replica is to lead if it is in sync; else a leader that can stay stays
+     * @param unclean whether somebody who misses records may lead when nobody else can
+     */
+    Optional<Elected> elect(IntPredicate active, boolean preferred, boolean unclean) {
+        return (preferred ? first(replicas.subList(0, 1), isr, active) : first(List.of(currentLeader), isr, active))
+                .or(() -> first(List.of(currentLeader), isr, active))
+                .or(() -> first(replicas, isr, active))
+                .map(leader -> new Elected(leader, Ground.IN_SYNC))
+                .or(() -> first(replicas, elr, active).map(leader -> new Elected(leader, Ground.ELIGIBLE)))
+                .or(() -> lastKnown(active))
+                .or(() -> unclean ? anybody(active) : Optional.empty());
+    }
+
+    /** Nobody is known to hold everything any more. The one that led last most likely does, unless it has lost its tail. */
+    private Optional<Elected> lastKnown(IntPredicate active) {
+        if (!isr.isEmpty() || !elr.isEmpty()) {
+            return Optional.empty();
+        }
+        LogComparison known = logs.get();
+        List<Integer> candidates = usable(active, known);
+        return candidates.contains(lastKnownLeader) && known.awaited().isEmpty()
+                ? Optional.of(new Elected(known.mostComplete(lastKnownLeader, candidates), Ground.LAST_KNOWN))
+                : Optional.empty();
+    }
+
+    /** Who lacks a few records comes before whoever may lack all: the others are cut to what the new leader holds. */
+    private Optional<Elected> anybody(IntPredicate active) {
+        LogComparison known = logs.get();
+        List<Integer> usable = usable(active, known);
+        if (usable.size() > 1 && usable.stream().anyMatch(known.awaited()::contains)) {
+            return Optional.empty();
+        }
+        List<Integer> candidates =
+                usable.isEmpty() ? replicas.stream().filter(active::test).toList() : usable;
+        List<Integer> whole =
+                candidates.stream().filter(id -> !incomplete.contains(id)).toList();
+        List<Integer> best = whole.isEmpty() ? candidates : whole;
+        return first(List.of(lastKnownLeader), candidates, active)
+                .or(() -> known.likeliest(best))
+                .or(() -> best.stream().findFirst())
+                .map(choice -> new Elected(known.mostComplete(choice, candidates), Ground.UNCLEAN));
+    }
+
+    private List<Integer> usable(IntPredicate active, LogComparison known) {
+        return replicas.stream()
+                .filter(id -> active.test(id) && !known.offline().contains(id))
+                .toList();
+    }
+
+    private static Optional<Integer> first(List<Integer> order, List<Integer> among, IntPredicate active) {
+        return order.stream()
+                .filter(id -> among.contains(id) && active.test(id))
+                .findFirst();
+    }
+}

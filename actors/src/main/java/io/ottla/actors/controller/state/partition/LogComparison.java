@@ -1,0 +1,62 @@
+package io.ottla.actors.controller.state.partition;
+
+import io.ottla.actors.controller.LogHistory;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Compares the logs of a partition for which no replica is known to be complete (safety rule M13).
+ *
+ * @param logs of the replicas that have reported a log
+ * @param offline the replicas that have reported that they cannot use their log
+ * @param awaited the replicas that an election waits for, because they have not reported or cannot lead yet
+ * @param departed the replicas that have left the ISR, the last to leave first
+ */
+record LogComparison(
+        Map<Integer, LogHistory> logs, Set<Integer> offline, Set<Integer> awaited, List<Integer> departed) {
+    /** Nothing is known, and nobody is awaited. */
+    static final LogComparison NONE = new LogComparison(Map.of(), Set.of(), Set.of(), List.of());
+
+    /** The same knowledge, for an election that does not wait. */
+    LogComparison atOnce() {
+        return new LogComparison(logs, offline, Set.of(), departed);
+    }
+
+    /**
+     * The most complete log of the candidates that contains the first choice's. So no record of the first choice is lost. Among several
+     * that differ, the highest epoch does not decide: a replica may end in a later epoch with records that were never committed.
+     */
+    int mostComplete(int firstChoice, List<Integer> candidates) {
+        LogHistory chosen = logs.get(firstChoice);
+        return candidates.stream()
+                .filter(id -> chosen != null && logs.containsKey(id) && log(id).continues(chosen))
+                .min(likeliestFirst())
+                .map(longer -> mostComplete(longer, candidates))
+                .orElse(firstChoice);
+    }
+
+    /** The candidate most likely to hold all committed records; empty unless all have reported. */
+    Optional<Integer> likeliest(List<Integer> candidates) {
+        return logs.keySet().containsAll(candidates) ? candidates.stream().min(likeliestFirst()) : Optional.empty();
+    }
+
+    /**
+     * A replica had all committed records when it left the ISR, so the last to leave comes first, unless a watermark disproves its log.
+     * Epochs and lengths decide only where that order is not known.
+     */
+    private Comparator<Integer> likeliestFirst() {
+        return Comparator.<Integer, Boolean>comparing(
+                        id -> logs.values().stream().anyMatch(log(id)::contradicts))
+                .thenComparingInt(id -> departed.contains(id) ? departed.indexOf(id) : departed.size())
+                .thenComparingInt(id -> -log(id).lastEpoch())
+                .thenComparingLong(id -> -log(id).endOffset());
+    }
+
+    private LogHistory log(int id) {
+        return Objects.requireNonNull(logs.get(id));
+    }
+}

@@ -1,0 +1,179 @@
+package io.ottla.actors.controller.state.partition;
+
+import io.ottla.actors.controller.LogHistory;
+import io.ottla.actors.controller.LogsReported;
+import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * What replicas have reported of their logs while their partitions have no leader (safety rule M13). It is not journaled: a new
+ * controller asks again. Owned by one {@code ControllerDecisions}.
+ */
+public final class ReportedLogs {
+    /** A process that reads this level of {@code ottla.version} reports its logs, at every level of the cluster. */
+    public static final int LEVEL = 4;
+
+    /** For rules without a controller that asks: no election waits. */
+    static final ReportedLogs NONE = new ReportedLogs(false);
+
+    private static final int NO_WAIT = -1;
+
+    private final boolean asks;
+    private final Map<TopicPlace, Reports> partitions = new HashMap<>();
+
+    /** The level that each registered process reads, where it has said so. */
+    private final Map<UUID, Integer> reads = new HashMap<>();
+
+    private record Report(UUID incarnation, Optional<LogHistory> history) {}
+
+    /** The reports on one partition in one leader epoch. */
+    private static final class Reports {
+        final int leaderEpoch;
+        final Map<Integer, Report> byBroker = new HashMap<>();
+
+        /** The state of the partition in which the wait began. Another state, such as an emptied ELR, begins it anew. */
+        int waitsInEpoch = NO_WAIT;
+
+        long waitsSinceMs;
+        boolean overdue;
+
+        Reports(int leaderEpoch) {
+            this.leaderEpoch = leaderEpoch;
+        }
+
+        void waited(PartitionImage partition, long nowMs, long waitMs) {
+            if (waitsInEpoch != partition.partitionEpoch()) {
+                waitsInEpoch = partition.partitionEpoch();
+                waitsSinceMs = nowMs;
+            }
+            overdue = nowMs - waitsSinceMs >= waitMs;
+        }
+
+        /** An eligible replica that returns from a crash has its time from then on. */
+        boolean waitsFor(int id, PartitionImage partition) {
+            return !overdue
+                    || waitsInEpoch != partition.partitionEpoch()
+                    || id == partition.lastKnownLeader()
+                    || partition.elr().contains(id);
+        }
+    }
+
+    /** No report yet. */
+    public ReportedLogs() {
+        this(true);
+    }
+
+    private ReportedLogs(boolean asks) {
+        this.asks = asks;
+    }
+
+    /** Whether the replicas of this partition are asked for their logs. */
+    public static boolean areWanted(PartitionImage partition) {
+        return !partition.hasLeader() && partition.replicas().size() > 1;
+    }
+
+    /** A process has said which level it reads. */
+    public void reads(UUID incarnation, int level) {
+        reads.put(incarnation, level);
+    }
+
+    /** Notes the reports that are current, and returns their partitions. */
+    public Set<TopicPlace> add(MetadataImage image, LogsReported reported) {
+        Set<TopicPlace> places = new HashSet<>();
+        if (!isRegistered(image, reported.brokerId(), reported.incarnation())) {
+            return places;
+        }
+        for (LogsReported.Log log : reported.logs()) {
+            TopicPlace place = new TopicPlace(log.topicId(), log.partition());
+            leaderless(image, place, log.leaderEpoch()).ifPresent(partition -> {
+                add(place, partition, reported.brokerId(), new Report(reported.incarnation(), log.history()));
+                places.add(place);
+            });
+        }
+        return places;
+    }
+
+    private void add(TopicPlace place, PartitionImage partition, int broker, Report report) {
+        int epoch = partition.leaderEpoch();
+        Reports reports = partitions.compute(
+                place, (unused, known) -> known != null && known.leaderEpoch == epoch ? known : new Reports(epoch));
+        Report before = reports.byBroker.put(broker, report);
+        boolean returned = before == null
+                || !before.incarnation().equals(report.incarnation())
+                || before.history().isPresent() != report.history().isPresent();
+        if (returned && broker == partition.lastKnownLeader()) {
+            // The others get their time from the return of the last known leader on.
+            reports.waitsInEpoch = NO_WAIT;
+        }
+    }
+
+    /** Forgets what is outdated, and ends the waits that have lasted {@code waitMs}. The next report then elects. */
+    public void tend(MetadataImage image, Map<UUID, Integer> heard, long nowMs, long waitMs) {
+        reads.putAll(heard);
+        Set<UUID> registered = new HashSet<>();
+        image.brokers().values().forEach(broker -> registered.add(broker.incarnation()));
+        reads.keySet().retainAll(registered);
+        partitions.entrySet().removeIf(each -> {
+            Reports reports = each.getValue();
+            Optional<PartitionImage> partition = leaderless(image, each.getKey(), reports.leaderEpoch);
+            partition.ifPresent(current -> reports.waited(current, nowMs, waitMs));
+            return partition.isEmpty();
+        });
+    }
+
+    /**
+     * Whether elections wait for reports. They do not beside an older process: it cannot report, and as controller it would take a last
+     * known leader that waits for one that is offline. At level 1 every controller would, so there each live process must be known.
+     */
+    public boolean areAwaited(BrokerStates brokers) {
+        return brokers.read(LEVEL)
+                || brokers.image().brokers().values().stream().allMatch(broker -> {
+                    Integer level = reads.get(broker.incarnation());
+                    return level == null ? broker.fenced() || brokers.read(PartitionDraft.SAYS_MORE) : level >= LEVEL;
+                });
+    }
+
+    /** What is known of the logs of a partition that is in this state. */
+    LogComparison of(TopicPlace place, PartitionImage partition, BrokerStates brokers) {
+        Reports known = partitions.get(place);
+        Reports reports = known != null && known.leaderEpoch == partition.leaderEpoch()
+                ? known
+                : new Reports(partition.leaderEpoch());
+        Map<Integer, LogHistory> logs = new HashMap<>();
+        Set<Integer> offline = new HashSet<>();
+        Set<Integer> awaited = new HashSet<>();
+        for (int id : partition.replicas()) {
+            Report report = reports.byBroker.get(id);
+            boolean current = report != null && isRegistered(brokers.image(), id, report.incarnation());
+            if (report != null && current) {
+                report.history().ifPresentOrElse(history -> logs.put(id, history), () -> offline.add(id));
+            }
+            if (!(current && brokers.isActive(id))
+                    && reports.waitsFor(id, partition)
+                    && brokers.image().brokers().containsKey(id)) {
+                awaited.add(id);
+            }
+        }
+        boolean waits = asks && partition.replicas().size() > 1 && areAwaited(brokers);
+        return new LogComparison(logs, offline, waits ? awaited : Set.of(), partition.departed());
+    }
+
+    private static boolean isRegistered(MetadataImage image, int id, UUID incarnation) {
+        BrokerImage broker = image.brokers().get(id);
+        return broker != null && broker.incarnation().equals(incarnation);
+    }
+
+    private static Optional<PartitionImage> leaderless(MetadataImage image, TopicPlace place, int leaderEpoch) {
+        return image.topics()
+                .topic(place.topicId())
+                .flatMap(topic -> topic.partition(place.partition()))
+                .filter(partition -> areWanted(partition) && partition.leaderEpoch() == leaderEpoch);
+    }
+}

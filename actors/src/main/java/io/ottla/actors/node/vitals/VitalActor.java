@@ -1,0 +1,62 @@
+package io.ottla.actors.node.vitals;
+
+import io.ottla.actors.controller.BrokerLink;
+import io.ottla.actors.courier.Courier;
+
+/**
+ * The actors that a node cannot run without. They depend on each other, so when one stops, the whole node restarts as a
+ * new incarnation ({@link Vitals}). See {@code docs/internals/supervision.md}.
+ */
+public enum VitalActor {
+    /** Finds the cluster, downs members that are gone, and notices when this node is a member no more. */
+    MEMBERSHIP("ottla-membership"),
+
+    /** Exchanges heartbeats and bundles of messages with the other members. */
+    COURIER(Courier.ACTOR),
+
+    /** Keeps this node's copy of the metadata journal. */
+    VOTER("ottla-voter"),
+
+    /** Takes the metadata journal over, and writes it, when the controller runs here. */
+    JOURNAL_WRITER("ottla-journal-writer"),
+
+    /**
+     * The controller, where it runs: on one node of the cluster. It is restarted when it fails; only when it stops, which Akka
+     * does not make good, its node ends, so that it runs on another.
+     */
+    CONTROLLER("singletonManagercontroller/controller"),
+
+    /** Registers the node, applies the metadata, and has the replicas. */
+    BROKER("ottla-broker"),
+
+    /** Answers the controller's heartbeats. */
+    HEARTBEATS(BrokerLink.NODE),
+
+    /** Puts together what the controller sends of the metadata. */
+    METADATA(BrokerLink.METADATA),
+
+    /** Takes the leaders' proposals for in-sync replicas to the controller. */
+    ISR_PROPOSER("isr-proposer"),
+
+    /** Has the groups that this node coordinates. */
+    GROUPS("group-coordinators"),
+
+    /** Has the transactions that this node coordinates. */
+    TRANSACTIONS("transaction-coordinators"),
+
+    /** Has the states of share partitions that this node coordinates. */
+    SHARE_STATES("share-coordinators"),
+    /** Compacts logs. */
+    LOG_CLEANER("log-cleaner");
+
+    private final String path;
+
+    VitalActor(String path) {
+        this.path = path;
+    }
+
+    /** Where it is in the node's actor system, below {@code /system/}. */
+    public String path() {
+        return path;
+    }
+}
