@@ -3,7 +3,7 @@ package io.ottla.fuzz;
 import com.sun.management.ThreadMXBean;
 import io.ottla.actors.journal.JournalTarget;
 import io.ottla.http.rest.v3.JsonStreamTarget;
-import io.ottla.protocol.net.FramesTarget;
+import io.ottla.protocol.net.frames.FramesTarget;
 import io.ottla.protocol.sasl.SaslTarget;
 import io.ottla.protocol.tls.PemTarget;
 import io.ottla.records.codec.AvroTarget;

@@ -13,11 +13,11 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  * moves the tests. A new buffer gets its entry here; a limit on a count gets a test that takes its sizes from {@link #ofLimit}.
  */
 public final class Sizes {
-    private static final int GROWTH = constant("net.FrameDecoder", "GROWTH");
-    private static final int FIRST_CAPACITY = constant("net.FrameDecoder", "MIN_CAPACITY_BYTES");
-    private static final int SMALL_REQUEST = constant("net.RequestBudgets", "SMALL_BYTES");
-    private static final int SMALLEST_REQUEST = constant("net.FrameDecoder", "MIN_FRAME_BYTES");
-    private static final int SMALLEST_BUFFER = constant("outbound.FrameBuffers", "SMALLEST_BYTES");
+    private static final int GROWTH = constant("net.frames.FrameDecoder", "GROWTH");
+    private static final int FIRST_CAPACITY = constant("net.frames.FrameDecoder", "MIN_CAPACITY_BYTES");
+    private static final int SMALL_REQUEST = constant("net.memory.RequestBudgets", "SMALL_BYTES");
+    private static final int SMALLEST_REQUEST = constant("net.frames.FrameDecoder", "MIN_FRAME_BYTES");
+    private static final int SMALLEST_BUFFER = constant("outbound.connection.FrameBuffers", "SMALLEST_BYTES");
 
     /** Bytes of a request, without its length. */
     public static final Sizes REQUESTS = around(
@@ -26,27 +26,27 @@ public final class Sizes {
                     FIRST_CAPACITY,
                     SMALL_REQUEST / GROWTH,
                     SMALL_REQUEST,
-                    constant("net.RequestBudgets", "ORDINARY_BYTES"),
-                    constant("net.RequestBudgets", "MEDIUM_BYTES"))
+                    constant("net.memory.RequestBudgets", "ORDINARY_BYTES"),
+                    constant("net.memory.RequestBudgets", "MEDIUM_BYTES"))
             .between(SMALLEST_REQUEST, Integer.MAX_VALUE);
 
     /** Bytes of a frame before the login, without its length. */
-    public static final Sizes LOGINS = around(1, constant("net.LoginFrames", "FREE_BYTES") - Integer.BYTES);
+    public static final Sizes LOGINS = around(1, constant("net.frames.LoginFrames", "FREE_BYTES") - Integer.BYTES);
 
     /** Bytes of the records of one partition in a response. */
     public static final Sizes SLICES = around(
-            constant("net.ResponseWriter", "MAX_COPIED_SLICE_BYTES"),
-            constant("net.ResponseWriter", "MAX_COPIED_BYTES"),
-            constant("net.SliceCopier", "SMALL_CHUNK_BYTES"),
-            constant("net.SliceCopier", "CHUNK_BYTES"));
+            constant("net.responses.ResponseWriter", "MAX_COPIED_SLICE_BYTES"),
+            constant("net.responses.ResponseWriter", "MAX_COPIED_BYTES"),
+            constant("net.responses.SliceCopier", "SMALL_CHUNK_BYTES"),
+            constant("net.responses.SliceCopier", "CHUNK_BYTES"));
 
     /** Bytes of another node's response, without its length. */
     public static final Sizes RESPONSES = around(
-            SMALLEST_BUFFER / constant("outbound.FrameBuffers", "MOST_WASTE"),
+            SMALLEST_BUFFER / constant("outbound.connection.FrameBuffers", "MOST_WASTE"),
             SMALLEST_BUFFER,
             2 * SMALLEST_BUFFER,
-            constant("outbound.FrameBuffers", "STEP_BYTES"),
-            2 * constant("outbound.FrameBuffers", "STEP_BYTES"),
+            constant("outbound.connection.FrameBuffers", "STEP_BYTES"),
+            2 * constant("outbound.connection.FrameBuffers", "STEP_BYTES"),
             constant("outbound.RequestLoop", "KEPT_BYTES"));
 
     private final int[] edges;

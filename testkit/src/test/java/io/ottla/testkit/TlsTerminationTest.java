@@ -11,7 +11,7 @@ import akka.stream.KillSwitch;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.ottla.actors.node.vitals.Vitals;
-import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.connection.ClusterTls;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,7 @@
 package io.ottla.protocol.net;
 
 import io.ottla.limits.HeapBudget;
+import io.ottla.protocol.net.memory.RequestHeap;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Comparator;

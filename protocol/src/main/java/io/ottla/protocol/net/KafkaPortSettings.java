@@ -1,6 +1,8 @@
 package io.ottla.protocol.net;
 
 import io.ottla.protocol.memory.DirectMemory;
+import io.ottla.protocol.net.frames.FrameDecoder;
+import io.ottla.protocol.net.memory.RequestBudgets;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;

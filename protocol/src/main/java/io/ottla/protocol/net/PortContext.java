@@ -3,6 +3,9 @@ package io.ottla.protocol.net;
 import io.ottla.actors.node.vitals.StallDetector;
 import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.metrics.RequestMetrics;
+import io.ottla.protocol.net.frames.RequestParser;
+import io.ottla.protocol.net.memory.RequestBudgets;
+import io.ottla.protocol.net.memory.RequestMemory;
 
 /**
  * What the connections of one port share.

@@ -2,6 +2,9 @@ package io.ottla.protocol.net;
 
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.RequestContext;
+import io.ottla.protocol.net.frames.ParsedRequest;
+import io.ottla.protocol.net.frames.RequestFrame;
+import io.ottla.protocol.net.responses.Exchange;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.errors.UnknownServerException;

@@ -2,6 +2,10 @@ package io.ottla.protocol.net;
 
 import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.metrics.RequestMetrics;
+import io.ottla.protocol.net.frames.ParsedRequest;
+import io.ottla.protocol.net.frames.RequestFrame;
+import io.ottla.protocol.net.responses.Exchange;
+import io.ottla.protocol.net.responses.ResponseSender;
 import org.jspecify.annotations.Nullable;
 
 /**

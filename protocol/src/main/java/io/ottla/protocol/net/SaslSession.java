@@ -1,6 +1,7 @@
 package io.ottla.protocol.net;
 
 import io.ottla.protocol.net.Authentication.State;
+import io.ottla.protocol.net.frames.RequestFrame;
 import io.ottla.protocol.sasl.Conversation;
 import io.ottla.protocol.sasl.Login;
 import io.ottla.protocol.sasl.LoginFailure;

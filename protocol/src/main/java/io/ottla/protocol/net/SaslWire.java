@@ -1,6 +1,12 @@
 package io.ottla.protocol.net;
 
 import io.netty.channel.Channel;
+import io.ottla.protocol.net.frames.FrameDecoder;
+import io.ottla.protocol.net.frames.LoginFrames;
+import io.ottla.protocol.net.frames.ParsedRequest;
+import io.ottla.protocol.net.frames.RequestFrame;
+import io.ottla.protocol.net.frames.RequestParser;
+import io.ottla.protocol.net.responses.Exchange;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,8 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.limits.HeapBudget;
 import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.listener.ListenerSecurity;
+import io.ottla.protocol.net.frames.LoginFrames;
+import io.ottla.protocol.net.memory.RequestMemory;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;

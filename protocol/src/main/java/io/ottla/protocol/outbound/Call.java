@@ -1,5 +1,6 @@
 package io.ottla.protocol.outbound;
 
+import io.ottla.protocol.outbound.connection.WireCodec;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiMessage;
 

@@ -1,5 +1,7 @@
 package io.ottla.protocol.outbound;
 
+import io.ottla.protocol.outbound.connection.MisdirectedException;
+
 /**
  * How long one connection has brought only errors. Behind it may be a replaced process of the right node, so after a while the address is
  * resolved and connected to again. Not thread-safe.

@@ -9,6 +9,7 @@ import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.GraphStage;
 import akka.stream.stage.TimerGraphStageLogic;
 import akka.util.ByteString;
+import io.ottla.protocol.outbound.connection.NodeConnections;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

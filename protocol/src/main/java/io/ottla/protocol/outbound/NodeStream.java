@@ -3,6 +3,7 @@ package io.ottla.protocol.outbound;
 import akka.NotUsed;
 import akka.stream.stage.AsyncCallback;
 import io.ottla.actors.node.extension.OutboundContext;
+import io.ottla.protocol.outbound.connection.MisdirectedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

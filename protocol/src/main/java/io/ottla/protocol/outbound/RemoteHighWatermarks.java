@@ -1,6 +1,7 @@
 package io.ottla.protocol.outbound;
 
 import io.ottla.actors.node.extension.OutboundContext;
+import io.ottla.protocol.outbound.connection.WireCodec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

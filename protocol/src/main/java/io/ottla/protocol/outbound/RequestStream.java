@@ -1,6 +1,8 @@
 package io.ottla.protocol.outbound;
 
 import io.ottla.actors.node.extension.OutboundContext;
+import io.ottla.protocol.outbound.connection.Carrier;
+import io.ottla.protocol.outbound.connection.NodeConnections;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Queue;

@@ -1,5 +1,6 @@
 package io.ottla.protocol.outbound;
 
+import io.ottla.protocol.outbound.connection.KafkaConnector;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,8 @@ import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.LeaderFeeds;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.protocol.memory.DirectMemory;
+import io.ottla.protocol.outbound.connection.FrameBuffers;
+import io.ottla.protocol.outbound.connection.Sockets;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 

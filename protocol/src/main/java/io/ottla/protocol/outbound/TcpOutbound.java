@@ -5,6 +5,7 @@ import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.node.extension.OutboundStreams;
 import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.protocol.mirror.SourceLinks;
+import io.ottla.protocol.outbound.connection.Sockets;
 
 /** A node's streams to other nodes, over TCP connections to their Kafka ports. */
 public final class TcpOutbound {

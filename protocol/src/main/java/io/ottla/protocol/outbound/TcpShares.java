@@ -9,6 +9,7 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.protocol.outbound.connection.WireCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

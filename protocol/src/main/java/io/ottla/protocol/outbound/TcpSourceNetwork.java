@@ -6,6 +6,7 @@ import io.ottla.actors.mirror.LinkSecrets;
 import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.mirror.SourceNetwork;
+import io.ottla.protocol.outbound.connection.FrameBuffers;
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 

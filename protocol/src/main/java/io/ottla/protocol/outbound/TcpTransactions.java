@@ -4,6 +4,7 @@ import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.transaction.RemoteTransactions;
 import io.ottla.coordinators.transaction.state.PartitionsAnswer;
+import io.ottla.protocol.outbound.connection.WireCodec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

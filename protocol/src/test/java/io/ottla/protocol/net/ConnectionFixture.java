@@ -10,6 +10,10 @@ import io.ottla.actors.node.vitals.StallDetector;
 import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.metrics.RequestMetrics;
+import io.ottla.protocol.net.frames.RequestParser;
+import io.ottla.protocol.net.memory.RequestBudgets;
+import io.ottla.protocol.net.memory.RequestHeap;
+import io.ottla.protocol.net.memory.RequestMemory;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -24,19 +28,19 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.AfterEach;
 
 /** A connection on an embedded channel. After each test it must hold no memory. */
-abstract class ConnectionFixture {
+public abstract class ConnectionFixture {
     static final int HEAP_BYTES = 32 << 20;
     static final int FITTING = 250;
-    static final int MAX_IN_FLIGHT = 4;
-    static final long MAX_QUEUED_BYTES = 100_000;
+    public static final int MAX_IN_FLIGHT = 4;
+    public static final long MAX_QUEUED_BYTES = 100_000;
 
-    final TestHandler metadata = TestHandler.of(ApiKeys.METADATA);
-    final TestHandler produce = new TestHandler(ApiKeys.PRODUCE, 0, 13);
-    final TestHandler fetch = TestHandler.of(ApiKeys.FETCH);
+    public final TestHandler metadata = TestHandler.of(ApiKeys.METADATA);
+    public final TestHandler produce = new TestHandler(ApiKeys.PRODUCE, 0, 13);
+    public final TestHandler fetch = TestHandler.of(ApiKeys.FETCH);
     final TestHandler versions = TestHandler.of(ApiKeys.API_VERSIONS);
     final RequestMetrics metrics = new RequestMetrics();
-    final RequestBudgets budgets = RequestBudgets.of(MAX_QUEUED_BYTES, MAX_QUEUED_BYTES);
-    final RequestMemory memory = budgets.ordinary();
+    public final RequestBudgets budgets = RequestBudgets.of(MAX_QUEUED_BYTES, MAX_QUEUED_BYTES);
+    public final RequestMemory memory = budgets.ordinary();
     final RequestMemory responseMemory = new RequestMemory(MAX_QUEUED_BYTES);
     private final KafkaPortSettings settings = new KafkaPortSettings(
             List.of(new Listener("PLAINTEXT", "", 0)),
@@ -54,7 +58,7 @@ abstract class ConnectionFixture {
     final AtomicLong nanos = new AtomicLong();
     final RequestHeap heap = new RequestHeap(HEAP_BYTES);
     private final Connections connections = new Connections(settings, FITTING, heap);
-    final SlowChannel channel = new SlowChannel();
+    public final SlowChannel channel = new SlowChannel();
     final PortContext port = new PortContext(
             settings,
             new RequestParser(ApiHandlers.of(List.of(
@@ -70,12 +74,12 @@ abstract class ConnectionFixture {
             connections,
             new RateLimitedLog(line -> {}),
             new StallDetector(nanos::get, unused -> {}));
-    final Connection connection = new Connection(
+    public final Connection connection = new Connection(
             port, channel, new Caller(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(), "PLAINTEXT"), "test");
 
     /** A channel whose client takes only so many bytes. */
-    static final class SlowChannel extends EmbeddedChannel {
-        long takes = Long.MAX_VALUE;
+    public static final class SlowChannel extends EmbeddedChannel {
+        public long takes = Long.MAX_VALUE;
 
         @Override
         protected void doWrite(ChannelOutboundBuffer in) throws Exception {
@@ -87,7 +91,7 @@ abstract class ConnectionFixture {
         }
     }
 
-    ConnectionFixture() {
+    public ConnectionFixture() {
         channel.pipeline().addLast(connection);
         channel.pipeline().fireChannelActive();
     }
@@ -102,7 +106,7 @@ abstract class ConnectionFixture {
         assertThat(connections.open()).isEmpty();
     }
 
-    void send(ApiMessage request, int version, int correlationId) {
+    public void send(ApiMessage request, int version, int correlationId) {
         channel.writeInbound(Frames.framed(request, version, correlationId));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.ottla.limits.HeapBudget;
+import io.ottla.protocol.net.frames.RequestReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -9,11 +9,11 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /** Requests as clients put them on the wire. */
-final class Frames {
+public final class Frames {
     private Frames() {}
 
     /** Header and body, without the length. */
-    static ByteBuffer request(ApiMessage body, int version, int correlationId) {
+    public static ByteBuffer request(ApiMessage body, int version, int correlationId) {
         ApiKeys api = ApiKeys.forId(body.apiKey());
         RequestHeader header = new RequestHeader(api, (short) version, "client", correlationId);
         ByteBuffer head = MessageUtil.toByteBufferAccessor(header.data(), header.headerVersion())

@@ -19,12 +19,12 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** A real log on a real disk, to take slices from. */
-final class LogSlices implements AutoCloseable {
+public final class LogSlices implements AutoCloseable {
     private final Random random = new Random(7);
     private final LogDirectory directory;
     private final PartitionLog log;
 
-    LogSlices(Path folder) {
+    public LogSlices(Path folder) {
         directory = LogDirectory.open(Disk.real(), folder, LogDirectoryOptions.DEFAULT);
         log = directory.openLog(
                 new TopicPartition("t", 0),
@@ -35,7 +35,7 @@ final class LogSlices implements AutoCloseable {
     }
 
     /** A slice of one batch with a record of so many bytes. */
-    LogSlice slice(int valueBytes) {
+    public LogSlice slice(int valueBytes) {
         byte[] value = new byte[valueBytes];
         random.nextBytes(value);
         long offset = log.view().logEndOffset();
@@ -45,7 +45,7 @@ final class LogSlices implements AutoCloseable {
     }
 
     /** A slice of exactly so many bytes. */
-    LogSlice sliceOfLength(int bytes) {
+    public LogSlice sliceOfLength(int bytes) {
         return slice(Sizes.paddingFor(bytes, padding -> batch(new byte[padding])));
     }
 
@@ -54,12 +54,12 @@ final class LogSlices implements AutoCloseable {
     }
 
     /** Cuts the whole log off. */
-    void cut() {
+    public void cut() {
         log.truncateTo(0);
     }
 
     /** The bytes of a slice, which stays as it is. */
-    static ByteBuffer bytesOf(LogSlice slice) {
+    public static ByteBuffer bytesOf(LogSlice slice) {
         ByteBuffer bytes = ByteBuffer.allocate(slice.length());
         slice.copyTo(bytes);
         return bytes.flip();

@@ -11,20 +11,20 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** A handler that keeps what it is asked until the test answers. */
-final class TestHandler implements ApiHandler<ApiMessage, ApiMessage> {
+public final class TestHandler implements ApiHandler<ApiMessage, ApiMessage> {
     private final ApiVersionRange versions;
-    final List<Asked> asked = new ArrayList<>();
-    Consumer<RequestContext> onHandle = context -> {};
+    public final List<Asked> asked = new ArrayList<>();
+    public Consumer<RequestContext> onHandle = context -> {};
     Runnable afterwards = () -> {};
 
     /** One request. */
-    record Asked(RequestContext context, ApiMessage request, Reply<ApiMessage> reply) {}
+    public record Asked(RequestContext context, ApiMessage request, Reply<ApiMessage> reply) {}
 
-    TestHandler(ApiKeys api, int min, int max) {
+    public TestHandler(ApiKeys api, int min, int max) {
         this.versions = ApiVersionRange.of(api, min, max);
     }
 
-    static TestHandler of(ApiKeys api) {
+    public static TestHandler of(ApiKeys api) {
         return new TestHandler(api, api.oldestVersion(), api.latestVersion(false));
     }
 
@@ -41,12 +41,12 @@ final class TestHandler implements ApiHandler<ApiMessage, ApiMessage> {
     }
 
     /** How many requests it was given. */
-    int count() {
+    public int count() {
         return asked.size();
     }
 
     /** The n-th request. */
-    Asked asked(int n) {
+    public Asked asked(int n) {
         return asked.get(n);
     }
 }

@@ -7,6 +7,8 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.protocol.fetch.Follower;
+import io.ottla.protocol.outbound.connection.Frame;
+import io.ottla.protocol.outbound.connection.FrameBuffers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;

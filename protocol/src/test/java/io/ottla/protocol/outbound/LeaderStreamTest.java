@@ -12,6 +12,7 @@ import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.MoveRates;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.protocol.outbound.connection.FrameBuffers;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicIdPartition;

@@ -16,6 +16,7 @@ import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.MoveRates;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.protocol.Sizes;
+import io.ottla.protocol.outbound.connection.WireCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -8,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.stream.javadsl.Flow;
 import akka.util.ByteString;
 import io.ottla.protocol.mirror.SourceNetwork;
+import io.ottla.protocol.outbound.connection.FrameBuffers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.time.Uptime;
+import io.ottla.protocol.outbound.connection.MisdirectedException;
 import io.ottla.storage.config.LogConfig;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.ottla.server.certificates;
 
-import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.protocol.tls.Pem;
 import io.ottla.text.TextFiles;
 import java.io.IOException;

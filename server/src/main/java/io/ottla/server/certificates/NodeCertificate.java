@@ -1,7 +1,7 @@
 package io.ottla.server.certificates;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.server.lifecycle.StartFailure;
 import io.ottla.server.options.LogDirNames;
 import io.ottla.text.TextFiles;

@@ -13,7 +13,7 @@ import io.ottla.parts.Trouble;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.PortSecurity;
-import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.health.LoginsCheck;
 import io.ottla.server.health.OwnNameCheck;

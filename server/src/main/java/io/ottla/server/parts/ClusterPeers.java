@@ -12,7 +12,7 @@ import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.remote.ControlMessage;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.protocol.Broker;
-import io.ottla.protocol.outbound.IncarnationKey;
+import io.ottla.protocol.outbound.connection.IncarnationKey;
 import io.ottla.web.AkkaStages;
 import io.ottla.web.peer.NodeKey;
 import io.ottla.web.peer.PeerNodes;

@@ -4,7 +4,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
 import io.ottla.keys.UsedCertificates;
 import io.ottla.protocol.net.PortSecurity;
-import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.web.access.Tls;
 import io.ottla.web.metrics.CertificateFamilies;
 import io.prometheus.metrics.model.registry.MultiCollector;

@@ -5,7 +5,7 @@ import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.net.PortSecurity;
-import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.protocol.sasl.IssuerTls;
 import io.ottla.server.lifecycle.StartFailure;
 import io.ottla.server.listeners.AdvertisedAddresses;

@@ -5,7 +5,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
 import io.ottla.keys.UsedCertificates;
 import io.ottla.protocol.net.PortSecurity;
-import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.protocol.tls.KafkaPem;
 import io.ottla.protocol.tls.ServerTls;
 import io.ottla.server.certificates.NodeCertificate;

@@ -7,7 +7,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.mirror.LinkSecrets;
 import io.ottla.keys.UsedCertificates;
 import io.ottla.protocol.Broker;
-import io.ottla.protocol.outbound.KafkaConnector;
+import io.ottla.protocol.outbound.connection.KafkaConnector;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,7 +3,7 @@ package io.ottla.server.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.server.address.HostAndPort;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.ottla.protocol.metrics.RequestMetrics;
-import io.ottla.protocol.outbound.ClusterTls;
+import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.server.certificates.CertificateAuthority;
 import java.io.IOException;
 import java.net.InetAddress;

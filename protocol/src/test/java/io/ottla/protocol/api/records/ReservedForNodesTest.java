@@ -13,7 +13,7 @@ import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.Handlers;
 import io.ottla.protocol.api.TestBroker;
 import io.ottla.protocol.metrics.RequestMetrics;
-import io.ottla.protocol.outbound.Tickets;
+import io.ottla.protocol.outbound.connection.Tickets;
 import io.ottla.protocol.quota.Quotas;
 import java.net.InetAddress;
 import java.util.ArrayList;

@@ -1,0 +1,133 @@
+package io.ottla.protocol.outbound.connection;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ottla.actors.access.Caller;
+import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.NodeSecret;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+
+/**
+ * The passwords of the internal listener. A ticket names a principal and the node that issued it. It expires when its issuer
+ * restarts or is unregistered, so it depends on no clock.
+ *
+ * <pre>
+ * issuer.epoch.incarnation.type.name.byToken[.publicKey.signature].hmac
+ * </pre>
+ *
+ * If the issuer has an {@link IncarnationKey}, only its signature counts. The HMAC under the {@link NodeSecret} counts for
+ * issuers without one, and at nodes of earlier releases, which skip the two fields before it.
+ */
+public final class Tickets {
+    /** The SASL user name that goes with every ticket. */
+    public static final String USER = "ticket";
+
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final String PURPOSE = "ottla-ticket.";
+    private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
+    private static final int CLAIMS = 6;
+    private static final int SIGNED_FIELDS = CLAIMS + 3;
+
+    private Tickets() {}
+
+    /** What a ticket is worth at one node. */
+    public sealed interface Verdict {
+        /** The ticket is genuine and current. */
+        record Valid(KafkaPrincipal principal) implements Verdict {}
+
+        /** The ticket is forged, or has expired. */
+        record Invalid() implements Verdict {}
+
+        /** The issuer's registration has not reached this node, which cannot decide yet. */
+        record TooEarly() implements Verdict {}
+    }
+
+    /** The principal of a node. */
+    public static KafkaPrincipal node(int nodeId) {
+        return new KafkaPrincipal(Caller.NODE_TYPE, Integer.toString(nodeId));
+    }
+
+    /** A ticket; empty until the metadata holds the issuer's registration and the secret. */
+    public static Optional<String> issue(
+            MetadataImage image, int issuer, Optional<IncarnationKey> key, KafkaPrincipal principal) {
+        BrokerImage broker = image.node(issuer).orElse(null);
+        if (broker == null
+                || key.filter(own -> !own.incarnation().equals(broker.incarnation()))
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        String claims = String.join(
+                ".",
+                Integer.toString(issuer),
+                Long.toString(broker.epoch()),
+                broker.incarnation().toString(),
+                BASE64.encodeToString(principal.getPrincipalType().getBytes(UTF_8)),
+                BASE64.encodeToString(principal.getName().getBytes(UTF_8)),
+                Boolean.toString(principal.tokenAuthenticated()));
+        String signed =
+                key.map(own -> claims + "." + own.prove(PURPOSE + claims)).orElse(claims);
+        return NodeSecret.of(image).map(secret -> withHmac(secret, signed));
+    }
+
+    /** Checks a ticket, which may be any text. */
+    public static Verdict verify(MetadataImage image, String ticket) {
+        List<String> fields = List.of(ticket.split("\\.", SIGNED_FIELDS + 1));
+        if (fields.size() != CLAIMS + 1 && fields.size() != SIGNED_FIELDS) {
+            return new Verdict.Invalid();
+        }
+        try {
+            BrokerImage issuer = image.node(Integer.parseInt(fields.get(0))).orElse(null);
+            UUID incarnation = UUID.fromString(fields.get(2));
+            if (issuer == null || !issuer.incarnation().equals(incarnation)) {
+                return Long.parseLong(fields.get(1)) > image.sequenceNr()
+                        ? new Verdict.TooEarly()
+                        : new Verdict.Invalid();
+            }
+            boolean genuine =
+                    IncarnationKey.belongsTo(incarnation) ? isSigned(incarnation, fields) : hasHmac(image, ticket);
+            return genuine ? new Verdict.Valid(principal(fields)) : new Verdict.Invalid();
+        } catch (IllegalArgumentException malformed) {
+            return new Verdict.Invalid();
+        }
+    }
+
+    private static boolean isSigned(UUID incarnation, List<String> fields) {
+        String claims = String.join(".", fields.subList(0, CLAIMS));
+        return fields.size() == SIGNED_FIELDS
+                && IncarnationKey.hasSigned(incarnation, PURPOSE + claims, fields.get(CLAIMS), fields.get(CLAIMS + 1));
+    }
+
+    private static boolean hasHmac(MetadataImage image, String ticket) {
+        String content = ticket.substring(0, ticket.lastIndexOf('.'));
+        return NodeSecret.accepted(image).stream()
+                .anyMatch(secret ->
+                        MessageDigest.isEqual(withHmac(secret, content).getBytes(UTF_8), ticket.getBytes(UTF_8)));
+    }
+
+    private static KafkaPrincipal principal(List<String> fields) {
+        return new KafkaPrincipal(decode(fields.get(3)), decode(fields.get(4)), Boolean.parseBoolean(fields.get(5)));
+    }
+
+    private static String decode(String field) {
+        return new String(Base64.getUrlDecoder().decode(field), UTF_8);
+    }
+
+    private static String withHmac(byte[] secret, String content) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(secret, ALGORITHM));
+            return content + "." + BASE64.encodeToString(mac.doFinal((PURPOSE + content).getBytes(UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK has no " + ALGORITHM, e);
+        }
+    }
+}
