@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test lint test-system long coverage compile peers simulate oracle streams-oracle multi-node operator starve soak twin connect-twin flow-twin fuzz scale bench format run dist
+.PHONY: help build install test lint test-system long coverage compile peers simulate oracle streams-oracle multi-node operator starve soak twin connect-twin flow-twin fuzz scale bench format run dist outdated
 .NOTPARALLEL:
 
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
@@ -86,3 +86,6 @@ run:             ## a node for development; Ctrl-C ends it
 
 dist:            ## a folder, archives and a Debian package in target/
 	mvn -B -q -Dquick -Dmaven.test.skip=true package -pl server -am && packaging/dist.sh
+
+outdated:        ## the libraries and plugins that have a newer stable version; a pom says why one of them stays
+	packaging/outdated.sh

@@ -133,7 +133,7 @@
     <asm.version>9.11.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- The extension in testkit must work in applications that are on JUnit 5. -->
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
@@ -593,6 +593,12 @@
           <!-- Newer ones need Maven 3.9, and Debian 12 has 3.8. -->
           <version>3.6.4</version>
         </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>versions-maven-plugin</artifactId>
+          <!-- Newer ones need Maven 3.9, and Debian 12 has 3.8. -->
+          <version>2.23.0</version>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -831,6 +837,59 @@
                 </goals>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `make outdated` -->
+    <profile>
+      <id>outdated</id>
+      <!-- The report does not see what the compiler and the formatter load, unless it is named here. -->
+      <dependencyManagement>
+        <dependencies>
+          <dependency>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>error_prone_core</artifactId>
+            <version>${errorprone.version}</version>
+          </dependency>
+          <dependency>
+            <groupId>com.uber.nullaway</groupId>
+            <artifactId>nullaway</artifactId>
+            <version>${nullaway.version}</version>
+          </dependency>
+          <dependency>
+            <groupId>com.palantir.javaformat</groupId>
+            <artifactId>palantir-java-format</artifactId>
+            <version>${palantir.version}</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
+      <build>
+        <defaultGoal>versions:display-dependency-updates versions:display-plugin-updates</defaultGoal>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>versions-maven-plugin</artifactId>
+            <configuration>
+              <outputLineWidth>200</outputLineWidth>
+              <!-- A BOM stands for its libraries. -->
+              <processDependencyManagementTransitive>false</processDependencyManagementTransitive>
+              <dependencyExcludes>com.fasterxml.jackson.*,io.netty,org.junit.*,com.typesafe.akka,io.ottla</dependencyExcludes>
+              <ignoredVersions>(?i).*[-.](alpha|beta|rc|cr|m|preview|ea)[-.]?[0-9]*([-.].*)?</ignoredVersions>
+              <!-- These stay on their major version, and the report shows the newest release of that one. -->
+              <ruleSet>
+                <rules>
+                  <rule>
+                    <groupId>org.junit</groupId>
+                    <ignoreVersions><ignoreVersion><type>range</type><version>[6,)</version></ignoreVersion></ignoreVersions>
+                  </rule>
+                  <rule>
+                    <groupId>org.scala-lang</groupId>
+                    <ignoreVersions><ignoreVersion><type>range</type><version>[3,)</version></ignoreVersion></ignoreVersions>
+                  </rule>
+                </rules>
+              </ruleSet>
+            </configuration>
           </plugin>
         </plugins>
       </build>
