@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,17 +53,18 @@ class TieredStoragePageIT {
     void doesTheSameWithItsSettingsForS3() throws IOException {
         try (S3Server minio = new S3Server(S3Server.Program.MINIO, Files.createDirectory(folder.resolve("minio")))) {
             Map<String, String> server = minio.settings();
-            Files.writeString(
-                    folder.resolve("s3.properties"),
-                    QueuesPageIT.blocks(page(), "properties")
-                            .get(0)
-                            .replace("s3://bucket", "s3://" + S3Server.BUCKET)
-                            .replace("eu-central-1", "us-east-1")
-                            .replace("ACCESS_KEY", server.get("ottla.tier.s3.access.key"))
-                            .replace("SECRET_KEY", server.get("ottla.tier.s3.secret.key"))
-                            .replace("https://minio.example.com:9000", server.get("ottla.tier.s3.endpoint")));
+            String options = QueuesPageIT.blocks(page(), "properties")
+                    .get(0)
+                    .replace("s3://bucket", "s3://" + S3Server.BUCKET)
+                    .replace("eu-central-1", "us-east-1")
+                    .replace("ACCESS_KEY", server.get("ottla.tier.s3.access.key"))
+                    .replace("SECRET_KEY", server.get("ottla.tier.s3.secret.key"))
+                    .replace("https://minio.example.com:9000", server.get("ottla.tier.s3.endpoint"))
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .collect(Collectors.joining(" --set ", "--set ", ""));
 
-            follow(page().replace(DIRECTORY, "--config s3.properties"));
+            follow(page().replace(DIRECTORY, options));
 
             assertThat(folder.resolve("store")).isEmptyDirectory();
         }
