@@ -3,8 +3,8 @@ package io.ottla.storage;
 import io.ottla.storage.compaction.Cleanable;
 import io.ottla.storage.compaction.CompactionFilter;
 import io.ottla.storage.compaction.CompactionOptions;
+import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.compaction.OffsetMap;
-import io.ottla.storage.compaction.Pace;
 import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.compaction.SegmentGroups;
 import io.ottla.storage.compaction.TransactionTracker;
@@ -100,7 +100,7 @@ public final class LogCompaction {
      * Does the work; to be called once. When it throws, the log is as it was, or partly compacted; files that are left over are deleted by the
      * next attempt or the next opening. Throws {@link StorageException} at a damaged batch or when the disk fails.
      */
-    public CompactionResult run(CompactionOptions options, Pace pace, CompactionOwner owner) {
+    public CompactionResult run(CompactionOptions options, CompactionThrottle pace, CompactionOwner owner) {
         if (cleanable.dirtyBytes() == 0) {
             return new CompactionResult(false, cleanable.firstDirty(), 0, 0, 0, 0, 0);
         }
@@ -136,7 +136,8 @@ public final class LogCompaction {
     }
 
     private CompactionResult compact(
-            CompactionOptions options, Pace pace, CompactionOwner owner, BufferSupplier buffers) throws IOException {
+            CompactionOptions options, CompactionThrottle pace, CompactionOwner owner, BufferSupplier buffers)
+            throws IOException {
         long from = cleanable.firstDirty();
         List<AbortedTransaction> aborted = view.abortedTransactions(firstOffset(), cleanable.endOffset())
                 .orElseThrow(() -> new SegmentGoneException(firstOffset()));

@@ -1,7 +1,7 @@
 package io.ottla.storage;
 
 import io.ottla.storage.compaction.CompactionFilter;
-import io.ottla.storage.compaction.Pace;
+import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.compaction.TransactionTracker;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.Disk;
@@ -25,7 +25,7 @@ final class SegmentRewrite {
     private final String suffix;
     private final LogConfig config;
     private final SegmentScan scan;
-    private final Pace pace;
+    private final CompactionThrottle pace;
     private final CompactionFilter filter;
     private final TransactionTracker transactions;
     private final BufferSupplier buffers;
@@ -36,7 +36,7 @@ final class SegmentRewrite {
             Path directory,
             String suffix,
             LogConfig config,
-            Pace pace,
+            CompactionThrottle pace,
             CompactionFilter filter,
             TransactionTracker transactions,
             BufferSupplier buffers,

@@ -2,7 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.batch.ClaimedSizes;
-import io.ottla.storage.compaction.Pace;
+import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.disk.OpenFile;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
@@ -13,9 +13,9 @@ import org.apache.kafka.common.record.internal.MutableRecordBatch;
 
 /** Reads the batches of a sealed segment for a compaction, each checked before it is believed. One thread. */
 final class SegmentScan {
-    private final Pace pace;
+    private final CompactionThrottle pace;
 
-    SegmentScan(Pace pace) {
+    SegmentScan(CompactionThrottle pace) {
         this.pace = pace;
     }
 

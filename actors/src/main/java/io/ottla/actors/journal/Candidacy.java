@@ -1,12 +1,12 @@
 package io.ottla.actors.journal;
 
 import io.ottla.actors.journal.state.KnownVoters;
-import io.ottla.actors.journal.state.Pace;
 import io.ottla.actors.journal.state.Replication;
 import io.ottla.actors.journal.state.Takeover;
 import io.ottla.actors.journal.state.VoterReply;
 import io.ottla.actors.journal.state.VoterRequest;
 import io.ottla.actors.journal.state.WriterId;
+import io.ottla.actors.journal.state.WriterLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -32,7 +32,7 @@ final class Candidacy {
 
     private final CompletableFuture<JournalSession> done;
     private final VoterRoutes routes;
-    private final Pace pace;
+    private final WriterLimits pace;
     private final Random random;
     private long deadlineMs;
     private KnownVoters known;
@@ -51,7 +51,7 @@ final class Candidacy {
             CompletableFuture<JournalSession> done,
             VoterRoutes routes,
             KnownVoters known,
-            Pace pace,
+            WriterLimits pace,
             Random random,
             long nowMs) {
         this.done = done;

@@ -1,7 +1,7 @@
 package io.ottla.actors.journal;
 
 import com.typesafe.config.Config;
-import io.ottla.actors.journal.state.Pace;
+import io.ottla.actors.journal.state.WriterLimits;
 import io.ottla.actors.remote.NodeAddress;
 
 /**
@@ -13,13 +13,14 @@ import io.ottla.actors.remote.NodeAddress;
  * @param appendPatienceMs after this long an append that is not committed ends the session
  * @param voters how the voters are kept as long as the node does not say otherwise
  */
-record WriterSettings(NodeAddress here, boolean standalone, Pace pace, long appendPatienceMs, VoterRules voters) {
+record WriterSettings(
+        NodeAddress here, boolean standalone, WriterLimits pace, long appendPatienceMs, VoterRules voters) {
 
     static WriterSettings of(Config journal, NodeAddress here) {
         return new WriterSettings(
                 here,
                 journal.getBoolean("standalone"),
-                new Pace(
+                new WriterLimits(
                         journal.getDuration("idle-append-interval").toMillis(),
                         journal.getDuration("retry-interval").toMillis(),
                         journal.getBytes("append-bytes"),

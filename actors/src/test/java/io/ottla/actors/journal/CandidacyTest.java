@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ottla.actors.journal.state.KnownVoters;
-import io.ottla.actors.journal.state.Pace;
 import io.ottla.actors.journal.state.Snapshot;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.journal.state.VoterReply;
 import io.ottla.actors.journal.state.VoterRequest;
 import io.ottla.actors.journal.state.WriterId;
+import io.ottla.actors.journal.state.WriterLimits;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.List;
 import java.util.Random;
@@ -77,7 +77,8 @@ class CandidacyTest {
                 HERE,
                 requests.getRef(),
                 TestInbox.<WriterActor.Command>create().getRef());
-        return new Candidacy(done, routes, voters(voters), new Pace(500, 1_000, 1_000, 1_000), new Random(1), 0);
+        return new Candidacy(
+                done, routes, voters(voters), new WriterLimits(500, 1_000, 1_000, 1_000), new Random(1), 0);
     }
 
     private WriterId collectPromises(Candidacy candidacy) {

@@ -1,6 +1,6 @@
 package io.ottla.coordinators.delivery;
 
-import io.ottla.coordinators.delivery.state.Verdict;
+import io.ottla.coordinators.delivery.state.AcknowledgementType;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -37,7 +37,7 @@ public final class ShareCounters {
         of(event).add(count);
     }
 
-    void add(Verdict verdict, long records) {
+    void add(AcknowledgementType verdict, long records) {
         of(verdict).add(records);
     }
 
@@ -47,7 +47,7 @@ public final class ShareCounters {
     }
 
     /** How many records got this verdict. */
-    public long count(Verdict verdict) {
+    public long count(AcknowledgementType verdict) {
         return of(verdict).sum();
     }
 

@@ -26,8 +26,8 @@ record CopyPlan(
         return requireNonNull(topicIds.get(partition));
     }
 
-    Progress progress(TopicPartition partition, long offset, int epoch, CopyEnd copy) {
-        return new Progress(
+    PartitionProgress progress(TopicPartition partition, long offset, int epoch, CopyEnd copy) {
+        return new PartitionProgress(
                 offset,
                 epoch,
                 ids(partition),

@@ -38,7 +38,7 @@ final class CopyTails implements AutoCloseable {
             Cluster source,
             Cluster target,
             boolean transactional,
-            Map<TopicPartition, Progress> stored) {
+            Map<TopicPartition, PartitionProgress> stored) {
         this.plan = plan;
         this.source = source;
         this.target = target;
@@ -49,7 +49,7 @@ final class CopyTails implements AutoCloseable {
         uncommitted = transactional ? uncommitted(stored) : Set.of();
     }
 
-    private Set<TopicPartition> uncommitted(Map<TopicPartition, Progress> stored) {
+    private Set<TopicPartition> uncommitted(Map<TopicPartition, PartitionProgress> stored) {
         var stableEnds = target.offsets(ends.keySet(), OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
         HangingTransactions hanging = new HangingTransactions(target, new Takeover(flow.settings(), target));
         Map<TopicPartition, Long> lastRecords = new HashMap<>();
@@ -81,7 +81,7 @@ final class CopyTails implements AutoCloseable {
     }
 
     /** The progress that the copy still has. A loss is reported. */
-    Progress kept(TopicPartition partition, Progress progress, long sourceStart) {
+    PartitionProgress kept(TopicPartition partition, PartitionProgress progress, long sourceStart) {
         TopicPartition copy = flow.rules().remote(partition);
         long last = progress.copyOffset();
         LostTail seen = flow.lostTails().get(partition);
@@ -100,7 +100,8 @@ final class CopyTails implements AutoCloseable {
                 .report(
                         "copy of " + partition,
                         "the target lost " + loss + " of " + copy + "; copying again from source offset " + next);
-        return new Progress(next - 1, -1, progress.ids(), progress.clusterId(), CopyEnd.UNKNOWN, progress.ownAliases());
+        return new PartitionProgress(
+                next - 1, -1, progress.ids(), progress.clusterId(), CopyEnd.UNKNOWN, progress.ownAliases());
     }
 
     /** Aborted records may have filled the lost offsets, so the copy's end does not tell how much is lost. */

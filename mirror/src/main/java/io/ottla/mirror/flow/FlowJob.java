@@ -48,7 +48,7 @@ abstract class FlowJob extends Job {
     /** The id of one of the flow's own topics. Throws if it is gone or has changed, because what was read from it is void. */
     final String sameTopic(Map<String, TopicDescription> topics, String name, String knownId) {
         TopicDescription topic = topics.get(name);
-        if (topic == null || Progress.differ(knownId, Cluster.topicId(topic))) {
+        if (topic == null || PartitionProgress.differ(knownId, Cluster.topicId(topic))) {
             throw new KafkaException("topic " + name + " in " + settings.target + " is missing or was recreated");
         }
         return Cluster.topicId(topic);

@@ -33,7 +33,7 @@ final class Naming implements AutoCloseable {
         FlowSettings settings = byNames.settings;
         if (!target.topics(settings.progressTopic()::equals).isEmpty()) {
             try (ProgressLog log = new ProgressLog(settings, target)) {
-                if (log.read().values().stream().anyMatch(Progress::isOfFlowWithoutAliases)) {
+                if (log.read().values().stream().anyMatch(PartitionProgress::isOfFlowWithoutAliases)) {
                     rules = byNames;
                     problems.report(
                             "aliases",

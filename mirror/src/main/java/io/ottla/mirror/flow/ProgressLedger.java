@@ -15,14 +15,14 @@ final class ProgressLedger {
     private final TopicRules rules;
     private final boolean usesNotes;
     private final Map<TopicPartition, Stored> records = new HashMap<>();
-    private final Map<TopicPartition, Progress> noted = new HashMap<>();
+    private final Map<TopicPartition, PartitionProgress> noted = new HashMap<>();
     private final Map<Long, ProgressNote.Step> steps = new HashMap<>();
     private long dueMs = Long.MIN_VALUE;
 
-    private record Stored(long id, Progress progress) {}
+    private record Stored(long id, PartitionProgress progress) {}
 
     /** What one transaction writes. */
-    record Entry(Map<TopicPartition, Progress> records, ProgressNote note) {}
+    record Entry(Map<TopicPartition, PartitionProgress> records, ProgressNote note) {}
 
     /** {@code inherited} are the steps of other partitions in the note that this stream overwrites. Their owners may need them. */
     ProgressLedger(TopicRules rules, boolean usesNotes, Map<Long, ProgressNote.Step> inherited) {
@@ -41,8 +41,8 @@ final class ProgressLedger {
     }
 
     /** With {@code asRecords}, or once in each interval, all progress becomes records. */
-    Entry add(Map<TopicPartition, Progress> reached, boolean asRecords, long nowMs) {
-        Map<TopicPartition, Progress> full = new HashMap<>();
+    Entry add(Map<TopicPartition, PartitionProgress> reached, boolean asRecords, long nowMs) {
+        Map<TopicPartition, PartitionProgress> full = new HashMap<>();
         if (asRecords || !usesNotes || isDue(nowMs)) {
             full.putAll(noted);
             full.putAll(reached);
@@ -60,7 +60,7 @@ final class ProgressLedger {
         return new Entry(full, new ProgressNote(Map.copyOf(steps)));
     }
 
-    private boolean note(TopicPartition partition, Progress progress) {
+    private boolean note(TopicPartition partition, PartitionProgress progress) {
         Stored stored = records.get(partition);
         if (stored == null || (steps.size() >= ProgressNote.MAX_STEPS && !noted.containsKey(partition))) {
             return false;
@@ -73,7 +73,7 @@ final class ProgressLedger {
         return step.isPresent();
     }
 
-    private void store(TopicPartition partition, Progress progress) {
+    private void store(TopicPartition partition, PartitionProgress progress) {
         long id = ProgressNote.id(rules.progressKey(partition), progress.value());
         Stored replaced = records.put(partition, new Stored(id, progress));
         if (replaced != null) {

@@ -27,7 +27,7 @@ record ProgressNote(Map<Long, Step> steps) {
     /** What the offsets in the source and in the copy have gained. Neither is negative. */
     record Step(int source, int copy) {
         /** Empty if the two differ in more than growing offsets. */
-        static Optional<Step> between(Progress from, Progress to) {
+        static Optional<Step> between(PartitionProgress from, PartitionProgress to) {
             long source = to.offset() - from.offset();
             long copy = to.copyOffset() - from.copyOffset();
             boolean fits = Math.min(source, copy) >= 0 && Math.max(source, copy) <= Integer.MAX_VALUE;
@@ -36,7 +36,7 @@ record ProgressNote(Map<Long, Step> steps) {
                     : Optional.empty();
         }
 
-        Progress after(Progress from) {
+        PartitionProgress after(PartitionProgress from) {
             return from.at(from.offset() + source, from.copyOffset() + copy);
         }
     }

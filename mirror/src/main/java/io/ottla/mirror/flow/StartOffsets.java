@@ -20,7 +20,7 @@ final class StartOffsets {
     /** The end of each copy that has one. */
     final Map<TopicPartition, CopyEnd> written = new HashMap<>();
     /** Progress that must become records before the stream starts. */
-    final Map<TopicPartition, Progress> unstored = new HashMap<>();
+    final Map<TopicPartition, PartitionProgress> unstored = new HashMap<>();
     /** The steps in the share's note that belong to other partitions. */
     final Map<Long, ProgressNote.Step> inherited = new HashMap<>();
 
@@ -34,7 +34,7 @@ final class StartOffsets {
         this.plan = plan;
         this.transactional = transactional;
         flow = plan.flow();
-        Map<TopicPartition, Progress> stored = stored();
+        Map<TopicPartition, PartitionProgress> stored = stored();
         Set<TopicPartition> partitions = plan.topicIds().keySet();
         var starts = source.offsets(partitions, OffsetSpec.earliest());
         var ends = source.offsets(partitions, OffsetSpec.latest());
@@ -43,7 +43,7 @@ final class StartOffsets {
                 try {
                     long start = result(requireNonNull(starts.get(partition)));
                     long end = result(requireNonNull(ends.get(partition)));
-                    Progress progress = stored.get(partition);
+                    PartitionProgress progress = stored.get(partition);
                     if (progress != null) {
                         resume(partition, progress, tails, start, end);
                     } else if (!plan.stopped().contains(partition)) {
@@ -57,7 +57,7 @@ final class StartOffsets {
     }
 
     /** The progress records of the plan's partitions, with the steps of the notes. */
-    private Map<TopicPartition, Progress> stored() {
+    private Map<TopicPartition, PartitionProgress> stored() {
         Map<Integer, ProgressNote> notes = transactional ? plan.log().notes() : Map.of();
         groupIsNew = transactional && notes.isEmpty();
         Map<String, byte[]> values = plan.log().read();
@@ -76,14 +76,14 @@ final class StartOffsets {
             inherited.putAll(own.steps());
             inherited.keySet().retainAll(current);
         }
-        Map<TopicPartition, Progress> stored = new HashMap<>();
+        Map<TopicPartition, PartitionProgress> stored = new HashMap<>();
         for (TopicPartition partition : plan.topicIds().keySet()) {
             String key = flow.rules().progressKey(partition);
             byte[] value = values.get(key);
             try {
                 if (value != null) {
                     long id = ProgressNote.id(key, value);
-                    Progress progress = Progress.parse(value);
+                    PartitionProgress progress = PartitionProgress.parse(value);
                     ProgressNote.Step step = steps.get(id);
                     if (step != null) {
                         progress = step.after(progress);
@@ -110,14 +110,14 @@ final class StartOffsets {
         offsets.put(partition, new OffsetAndMetadata(latest ? end : start));
     }
 
-    private void resume(TopicPartition partition, Progress stored, CopyTails tails, long start, long end) {
+    private void resume(TopicPartition partition, PartitionProgress stored, CopyTails tails, long start, long end) {
         long copyEnd = tails.end(partition);
         reportLostNote(partition, stored, copyEnd);
-        Progress progress = tails.kept(partition, stored, start);
+        PartitionProgress progress = tails.kept(partition, stored, start);
         if (!progress.equals(stored)) {
             unstored.put(partition, progress);
         }
-        Progress.Resume resume = progress.resume(plan.ids(partition), start, end);
+        PartitionProgress.Resume resume = progress.resume(plan.ids(partition), start, end);
         resume.warning().ifPresent(warning -> flow.problems().report("offsets of " + partition, warning));
         offsets.put(partition, new OffsetAndMetadata(resume.offset(), resume.epoch(), ""));
         if (progress.isOfCopy(plan.ids(partition))) {
@@ -129,7 +129,7 @@ final class StartOffsets {
     }
 
     /** The copy has more than the progress record and one commit marker explain, and no note says what. */
-    private void reportLostNote(TopicPartition partition, Progress progress, long copyEnd) {
+    private void reportLostNote(TopicPartition partition, PartitionProgress progress, long copyEnd) {
         if (groupIsNew && progress.isOfCopy(plan.ids(partition)) && copyEnd > progress.copyOffset() + 2) {
             flow.problems()
                     .report(
@@ -144,11 +144,11 @@ final class StartOffsets {
     private void checkCluster(byte[] value) {
         String copiedFrom;
         try {
-            copiedFrom = Progress.parse(value).clusterId();
+            copiedFrom = PartitionProgress.parse(value).clusterId();
         } catch (KafkaException e) {
             return; // A damaged record stops only its own partition.
         }
-        if (Progress.differ(copiedFrom, plan.sourceId())) {
+        if (PartitionProgress.differ(copiedFrom, plan.sourceId())) {
             throw new KafkaException(
                     "cluster " + plan.sourceId() + " answers at the source's address, but the copies came from "
                             + copiedFrom + ": correct bootstrap.servers, or give the new cluster another alias");

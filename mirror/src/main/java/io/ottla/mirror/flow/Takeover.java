@@ -36,7 +36,7 @@ final class Takeover {
 
     /** Connect's transactional ids are this prefix and the number of the task. */
     String idPrefix() {
-        return settings.connectGroup() + "-" + Progress.CONNECTOR + "-";
+        return settings.connectGroup() + "-" + PartitionProgress.CONNECTOR + "-";
     }
 
     /** Whether a MirrorMaker runs that can be fenced. Throws if one runs that cannot. */

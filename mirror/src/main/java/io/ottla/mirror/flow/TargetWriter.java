@@ -218,7 +218,7 @@ final class TargetWriter {
             Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> transaction,
             Map<TopicPartition, OffsetHistory> runs,
             List<RecordSender.Refusal> skipped) {
-        Map<TopicPartition, Progress> reached = new HashMap<>();
+        Map<TopicPartition, PartitionProgress> reached = new HashMap<>();
         transaction.forEach((partition, records) -> {
             var last = records.get(records.size() - 1);
             OffsetHistory history = runs.get(partition);

@@ -69,8 +69,8 @@ record TopicIdCheck(
     private boolean matchesByName() {
         try {
             return result(byName.get()).values().stream()
-                    .noneMatch(
-                            topic -> Progress.differ(expected.getOrDefault(topic.name(), ""), Cluster.topicId(topic)));
+                    .noneMatch(topic ->
+                            PartitionProgress.differ(expected.getOrDefault(topic.name(), ""), Cluster.topicId(topic)));
         } catch (UnknownTopicOrPartitionException e) {
             return false;
         }

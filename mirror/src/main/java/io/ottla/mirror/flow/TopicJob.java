@@ -43,7 +43,7 @@ final class TopicJob extends FlowJob {
         boolean configs = isDue("sync.topic.configs", 600);
         if (refresh || configs) {
             String id = checkedSourceId();
-            if (Progress.differ(sourceId, id)) {
+            if (PartitionProgress.differ(sourceId, id)) {
                 throw new KafkaException("another cluster answers at the source's address");
             }
             sourceId = id;

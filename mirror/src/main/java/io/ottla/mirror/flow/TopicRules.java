@@ -112,7 +112,7 @@ final class TopicRules implements AutoCloseable {
     }
 
     String progressKey(TopicPartition partition) {
-        return Progress.key(settings.sourceAlias, partition);
+        return PartitionProgress.key(settings.sourceAlias, partition);
     }
 
     /** The settings that the copy of a topic gets. */

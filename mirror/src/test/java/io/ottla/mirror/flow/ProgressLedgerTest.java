@@ -18,18 +18,19 @@ class ProgressLedgerTest {
         Random random = new Random(1);
         var foreign = Map.of(42L, new ProgressNote.Step(1, 2));
         ProgressLedger ledger = new ProgressLedger(rules, true, foreign);
-        Map<TopicPartition, Progress> truth = new HashMap<>();
+        Map<TopicPartition, PartitionProgress> truth = new HashMap<>();
         Map<TopicPartition, byte[]> stored = new HashMap<>();
         for (int transaction = 0; transaction < 300; transaction++) {
-            Map<TopicPartition, Progress> reached = new HashMap<>();
+            Map<TopicPartition, PartitionProgress> reached = new HashMap<>();
             for (int i = 0; i < 30; i++) {
                 TopicPartition partition = new TopicPartition("t", random.nextInt(300));
-                Progress last = truth.getOrDefault(partition, new Progress(0, 0, new TopicIds("a", "b"), "c"));
+                PartitionProgress last =
+                        truth.getOrDefault(partition, new PartitionProgress(0, 0, new TopicIds("a", "b"), "c"));
                 long offset = last.offset() + (random.nextInt(50) == 0 ? -3 : 1 + (1L << random.nextInt(32)));
                 int epoch = last.epoch() + (random.nextInt(50) == 0 ? 1 : 0);
                 reached.put(
                         partition,
-                        new Progress(
+                        new PartitionProgress(
                                 offset,
                                 epoch,
                                 last.ids(),
@@ -44,12 +45,12 @@ class ProgressLedgerTest {
             assertThat(entry.note().text().length()).isLessThanOrEqualTo(4096);
             var steps = ProgressNote.parse(entry.note().text()).steps();
             assertThat(steps).containsAllEntriesOf(foreign);
-            Map<TopicPartition, Progress> found = new HashMap<>();
+            Map<TopicPartition, PartitionProgress> found = new HashMap<>();
             stored.forEach((partition, value) -> found.put(
                     partition,
                     steps.getOrDefault(
                                     ProgressNote.id(rules.progressKey(partition), value), new ProgressNote.Step(0, 0))
-                            .after(Progress.parse(value))));
+                            .after(PartitionProgress.parse(value))));
             assertThat(found).isEqualTo(truth);
         }
         ledger.add(Map.of(), true, 0)

@@ -5,7 +5,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
-import io.ottla.actors.controller.state.Verdict;
+import io.ottla.actors.controller.state.EventsAndReply;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataReplay;
 import java.util.Random;
@@ -17,7 +17,7 @@ final class DecidingController {
     static Behavior<Controller.Command> create(MetadataCache metadata) {
         ControllerDecisions decisions = new ControllerDecisions(new ControllerDefaults(1, 1, 1000), new Random(1));
         return Behaviors.receiveMessage(command -> {
-            Verdict verdict = decisions.decide(metadata.image(), command);
+            EventsAndReply verdict = decisions.decide(metadata.image(), command);
             metadata.publish(MetadataReplay.replay(metadata.image(), verdict.events()));
             verdict.answer(metadata.image().sequenceNr());
             return Behaviors.same();

@@ -8,7 +8,7 @@ import io.ottla.protocol.net.LoginChecks;
 import io.ottla.protocol.sasl.LoginFailure;
 import io.ottla.protocol.sasl.SecretHashes;
 import io.ottla.web.access.LoginLimit;
-import io.ottla.web.access.Verdict;
+import io.ottla.web.access.LoginResult;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -151,7 +151,7 @@ public final class HttpLogins implements LoginLimit {
     /** The delay starts before the check, so a refusal takes equally long with and without a key derivation. */
     private boolean run(Attempt attempt, String hash, CompletableFuture<Optional<String>> result) {
         CompletionStage<?> delayed = delay.get();
-        Verdict verdict = verdict(attempt);
+        LoginResult verdict = verdict(attempt);
         Runnable answer = () -> {
             freePlace(attempt.address(), hash);
             result.complete(verdict.user());
@@ -170,12 +170,12 @@ public final class HttpLogins implements LoginLimit {
         return false;
     }
 
-    private static Verdict verdict(Attempt attempt) {
+    private static LoginResult verdict(Attempt attempt) {
         try {
             return attempt.check().get();
         } catch (RuntimeException | StackOverflowError e) {
             // An exception's message may quote a secret.
-            return Verdict.refused("the credentials caused " + e.getClass().getName());
+            return LoginResult.refused("the credentials caused " + e.getClass().getName());
         }
     }
 }

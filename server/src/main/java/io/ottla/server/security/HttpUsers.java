@@ -13,7 +13,7 @@ import io.ottla.protocol.sasl.LoginFailure;
 import io.ottla.protocol.sasl.PasswordLogin;
 import io.ottla.protocol.sasl.ScramPasswords;
 import io.ottla.web.access.ClusterUsers;
-import io.ottla.web.access.Verdict;
+import io.ottla.web.access.LoginResult;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Rights;
 import java.io.IOException;
@@ -94,17 +94,17 @@ public final class HttpUsers implements ClusterUsers {
 
     /** The cluster's users come first, so every wrong password costs the same derivations. */
     @Override
-    public Verdict checkPassword(String user, String password) {
-        Verdict verdict = check(scram, user, password);
+    public LoginResult checkPassword(String user, String password) {
+        LoginResult verdict = check(scram, user, password);
         return verdict.user().isPresent()
                 ? verdict
                 : jaas(user).map(users -> check(users, user, password)).orElse(verdict);
     }
 
     @Override
-    public Verdict checkToken(String token) {
+    public LoginResult checkToken(String token) {
         try {
-            return Verdict.of(
+            return LoginResult.of(
                     security.bearer().orElseThrow().verify(token).principal().getName());
         } catch (LoginFailure failure) {
             return refused(failure);
@@ -145,16 +145,16 @@ public final class HttpUsers implements ClusterUsers {
                 .findFirst();
     }
 
-    private static Verdict check(PasswordLogin users, String user, String password) {
+    private static LoginResult check(PasswordLogin users, String user, String password) {
         try {
             users.check(user, password, Optional.empty());
-            return Verdict.of(user);
+            return LoginResult.of(user);
         } catch (LoginFailure failure) {
             return refused(failure);
         }
     }
 
-    private static Verdict refused(LoginFailure failure) {
-        return Verdict.refused(String.valueOf(failure.getMessage()));
+    private static LoginResult refused(LoginFailure failure) {
+        return LoginResult.refused(String.valueOf(failure.getMessage()));
     }
 }

@@ -5,9 +5,9 @@ import io.ottla.coordinators.delivery.ShareCounters;
 import io.ottla.coordinators.delivery.ShareCounters.Event;
 import io.ottla.coordinators.delivery.ShareDelivery;
 import io.ottla.coordinators.delivery.SharePartitionStats;
+import io.ottla.coordinators.delivery.state.AcknowledgementType;
 import io.ottla.coordinators.delivery.state.DeliveryTally;
 import io.ottla.coordinators.delivery.state.Stall;
-import io.ottla.coordinators.delivery.state.Verdict;
 import io.ottla.coordinators.share.StateWrites;
 import io.ottla.web.metrics.ShareStats;
 import java.util.Map;
@@ -29,13 +29,13 @@ final class DeliveryStats {
                         shares.sessionCount(), shares.sessionPartitionCount(), counters.count(Event.SESSION_EVICTION)),
                 Map.of(
                         "Accept",
-                        counters.count(Verdict.ACCEPT),
+                        counters.count(AcknowledgementType.ACCEPT),
                         "Release",
-                        counters.count(Verdict.RELEASE),
+                        counters.count(AcknowledgementType.RELEASE),
                         "Reject",
-                        counters.count(Verdict.REJECT),
+                        counters.count(AcknowledgementType.REJECT),
                         "Renew",
-                        counters.count(Verdict.RENEW)),
+                        counters.count(AcknowledgementType.RENEW)),
                 counters.count(Event.LOCK_TIMEOUT),
                 counters.count(Event.LOAD),
                 counters.count(Event.LOAD_TIME_MS),

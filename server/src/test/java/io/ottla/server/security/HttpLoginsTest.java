@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ottla.protocol.metrics.AuthenticationMetrics;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.web.access.LoginLimit;
-import io.ottla.web.access.Verdict;
+import io.ottla.web.access.LoginResult;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +73,7 @@ class HttpLoginsTest {
 
     private CompletableFuture<Optional<String>> validToken(String header) {
         return logins.check(new LoginLimit.Attempt(
-                        "proxy", header, 0, () -> Optional.of("alice"), () -> Verdict.of("alice")))
+                        "proxy", header, 0, () -> Optional.of("alice"), () -> LoginResult.of("alice")))
                 .toCompletableFuture();
     }
 
@@ -135,8 +135,8 @@ class HttpLoginsTest {
                 .toCompletableFuture();
     }
 
-    private Verdict verdict(String password, AtomicInteger count) {
+    private LoginResult verdict(String password, AtomicInteger count) {
         count.incrementAndGet();
-        return password.equals(stored) ? Verdict.of("alice") : Verdict.refused("wrong password");
+        return password.equals(stored) ? LoginResult.of("alice") : LoginResult.refused("wrong password");
     }
 }

@@ -42,13 +42,13 @@ final class EntryUpload {
     /** Copies from the batch that holds this offset on. Empty if compaction has left no batch there. */
     Optional<Entry> run(LocalSegment segment, long from, String stem) throws IOException {
         Optional<SegmentExport> opened = view.tiered().orElseThrow().export(Math.max(from, segment.baseOffset()));
-        try (SegmentExport export = opened.orElseThrow(Progress.Voided::new)) {
+        try (SegmentExport export = opened.orElseThrow(ProgressListener.Voided::new)) {
             try {
                 List<BatchRange> ranges = export.scan(sizes.chunkBytes());
                 return ranges.isEmpty() ? Optional.empty() : Optional.of(copy(export, ranges, segment, from, stem));
             } catch (IOException | StorageException failure) {
                 if (export.isOutdated()) {
-                    throw new Progress.Voided();
+                    throw new ProgressListener.Voided();
                 }
                 throw failure;
             }
@@ -59,15 +59,16 @@ final class EntryUpload {
             throws IOException {
         long first = Math.min(from, ranges.get(0).firstOffset());
         long next = ranges.get(ranges.size() - 1).nextOffset();
-        List<AbortedTransaction> aborted = view.abortedTransactions(first, next).orElseThrow(Progress.Voided::new);
-        ByteBuffer snapshot = export.producers().orElseThrow(Progress.Voided::new);
+        List<AbortedTransaction> aborted =
+                view.abortedTransactions(first, next).orElseThrow(ProgressListener.Voided::new);
+        ByteBuffer snapshot = export.producers().orElseThrow(ProgressListener.Voided::new);
         byte[] producers = new byte[snapshot.remaining()];
         snapshot.get(producers);
         List<Summary.Chunk> chunks = new ArrayList<>();
         List<Content> pieces = cut(export, ranges, chunks);
         putAll(stem, pieces);
         if (export.isOutdated()) {
-            throw new Progress.Voided();
+            throw new ProgressListener.Voided();
         }
         byte[] summary = uploads.put(Keys.summary(stem), new Summary(chunks, aborted, producers));
         long maxTimestampMs =

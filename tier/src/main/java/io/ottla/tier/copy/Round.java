@@ -77,7 +77,7 @@ public final class Round {
             TierPointer pointer, List<String> dropped, long droppedEntries, long droppedBytes, boolean droppedMore) {}
 
     /** A round that adds to {@code written} each key that it may have put. */
-    public Round(Task task, Indexes indexes, Tools tools, Progress progress, Queue<String> written) {
+    public Round(Task task, Indexes indexes, Tools tools, ProgressListener progress, Queue<String> written) {
         this.task = task;
         this.indexes = indexes;
         this.tools = tools;

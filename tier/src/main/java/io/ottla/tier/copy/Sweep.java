@@ -95,7 +95,7 @@ public final class Sweep {
      * @param adopted the partition's folders in other clusters that it has taken over
      * @param localStart as for {@link StoreHistory#objection}
      */
-    public Result run(List<String> adopted, long localStart, Progress progress) throws IOException {
+    public Result run(List<String> adopted, long localStart, ProgressListener progress) throws IOException {
         StoreHistory history = history();
         TierPointer pointer = committed.get();
         Optional<String> objection = history.objection(pointer, localStart);

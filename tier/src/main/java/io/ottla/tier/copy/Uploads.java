@@ -12,11 +12,11 @@ final class Uploads {
     private static final int ATTEMPTS = 3;
 
     private final ObjectStore store;
-    private final Progress progress;
+    private final ProgressListener progress;
     private final Queue<String> keys;
 
     /** Adds each key to {@code keys} before its object may exist. */
-    Uploads(ObjectStore store, Progress progress, Queue<String> keys) {
+    Uploads(ObjectStore store, ProgressListener progress, Queue<String> keys) {
         this.store = store;
         this.progress = progress;
         this.keys = keys;

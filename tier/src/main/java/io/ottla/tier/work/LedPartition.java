@@ -5,7 +5,7 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.storage.LocalSegment;
 import io.ottla.storage.LogView;
-import io.ottla.tier.copy.Progress;
+import io.ottla.tier.copy.ProgressListener;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
 import io.ottla.tier.state.Blockage;
@@ -258,10 +258,10 @@ final class LedPartition {
         shared.jobs().run(Lane.COPY, job, done, this::failed);
     }
 
-    private void step() throws Progress.Voided {
+    private void step() throws ProgressListener.Voided {
         progressAtMs = host.uptimeMs();
         if (ended) {
-            throw new Progress.Voided();
+            throw new ProgressListener.Voided();
         }
     }
 
@@ -271,7 +271,7 @@ final class LedPartition {
         ofLastRound.clear();
         pauseMs = shared.keeper().nextPauseMs(pauseMs);
         retryAtMs = host.uptimeMs() + pauseMs;
-        if (!(cause instanceof Progress.Voided)) {
+        if (!(cause instanceof ProgressListener.Voided)) {
             roundSegments = 1;
             shared.keeper().failed(cause);
             boolean ofStore = StoreKeeper.isOfWholeStore(cause);

@@ -2,7 +2,7 @@ package io.ottla.tier.work;
 
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.tier.copy.Progress;
+import io.ottla.tier.copy.ProgressListener;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
 import io.ottla.tier.format.Keys;
@@ -82,9 +82,9 @@ final class PartitionSweeps {
                 .filter(name -> !name.key().startsWith(folder + "/"))
                 .isPresent();
         List<String> adopted = restoring ? List.of() : adopted(now);
-        Progress progress = () -> {
+        ProgressListener progress = () -> {
             if (ended.getAsBoolean()) {
-                throw new Progress.Voided();
+                throw new ProgressListener.Voided();
             }
         };
         Jobs.Job<Sweep.Result> job = () -> {
@@ -143,7 +143,7 @@ final class PartitionSweeps {
     private void failed(Throwable failure) {
         running = false;
         planIn(0);
-        if (!(failure instanceof Progress.Voided)) {
+        if (!(failure instanceof ProgressListener.Voided)) {
             janitor.failed(failure);
         }
     }

@@ -9,7 +9,7 @@ import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
-import io.ottla.actors.controller.state.Verdict;
+import io.ottla.actors.controller.state.EventsAndReply;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
@@ -113,7 +113,7 @@ final class Journal {
     /** Decides a command, commits its events, and returns the answer. */
     <A> A decide(Function<ActorRef<A>, Controller.Command> command) {
         TestInbox<A> inbox = TestInbox.create();
-        Verdict verdict = decisions.decide(image(), command.apply(inbox.getRef()));
+        EventsAndReply verdict = decisions.decide(image(), command.apply(inbox.getRef()));
         append(verdict.events());
         verdict.answer(image().sequenceNr());
         return inbox.receiveMessage();

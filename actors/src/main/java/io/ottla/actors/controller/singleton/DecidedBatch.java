@@ -1,7 +1,7 @@
 package io.ottla.actors.controller.singleton;
 
 import io.ottla.actors.controller.Controller;
-import io.ottla.actors.controller.state.Verdict;
+import io.ottla.actors.controller.state.EventsAndReply;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
  * @param events what all of them change, in order
  * @param verdicts what becomes of each command, in their order
  */
-record DecidedBatch(List<MetadataEvent> events, List<Verdict> verdicts) {
+record DecidedBatch(List<MetadataEvent> events, List<EventsAndReply> verdicts) {
     private static final String MISTAKE = "The controller failed to decide this request and has changed nothing;"
             + " the log of the controller's node says why.";
 
@@ -32,20 +32,20 @@ record DecidedBatch(List<MetadataEvent> events, List<Verdict> verdicts) {
     static DecidedBatch of(
             MetadataImage image,
             List<Controller.Command> commands,
-            BiFunction<MetadataImage, Controller.Command, Verdict> rules,
+            BiFunction<MetadataImage, Controller.Command, EventsAndReply> rules,
             BiConsumer<Controller.Command, RuntimeException> mistakes) {
         List<MetadataEvent> events = new ArrayList<>();
-        List<Verdict> verdicts = new ArrayList<>(commands.size());
+        List<EventsAndReply> verdicts = new ArrayList<>(commands.size());
         MetadataImage draft = image;
         for (Controller.Command command : commands) {
             try {
-                Verdict verdict = rules.apply(draft, command);
+                EventsAndReply verdict = rules.apply(draft, command);
                 draft = MetadataReplay.replay(draft, verdict.events());
                 events.addAll(verdict.events());
                 verdicts.add(verdict);
             } catch (RuntimeException mistake) {
                 mistakes.accept(command, mistake);
-                verdicts.add(new Verdict(List.of(), unused -> refuse(command)));
+                verdicts.add(new EventsAndReply(List.of(), unused -> refuse(command)));
             }
         }
         return new DecidedBatch(List.copyOf(events), List.copyOf(verdicts));

@@ -17,8 +17,8 @@ import akka.persistence.typed.javadsl.SignalHandler;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.AfterRecovery;
 import io.ottla.actors.controller.state.ControllerDecisions;
+import io.ottla.actors.controller.state.EventsAndReply;
 import io.ottla.actors.controller.state.ProducerIdRange;
-import io.ottla.actors.controller.state.Verdict;
 import io.ottla.actors.controller.state.feed.RecentEvents;
 import io.ottla.actors.journal.NewerJournalException;
 import io.ottla.actors.metadata.MetadataEvent;
@@ -98,7 +98,7 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
     private record Confirmed(Answers answers, @Nullable Throwable failure) implements Command {}
 
     /** Commands with what became of each. */
-    private record Answers(List<Controller.Command> commands, List<Verdict> verdicts) {}
+    private record Answers(List<Controller.Command> commands, List<EventsAndReply> verdicts) {}
 
     @Override
     public MetadataImage emptyState() {
@@ -249,7 +249,7 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
     }
 
     /** Whoever cannot be answered must not keep the others from their answers. */
-    private void answer(Verdict verdict, long sequenceNr) {
+    private void answer(EventsAndReply verdict, long sequenceNr) {
         try {
             verdict.answer(sequenceNr);
         } catch (RuntimeException unanswerable) {

@@ -46,13 +46,13 @@ public final class BalanceDecisions {
         this.defaults = defaults;
     }
 
-    Verdict rebalance(MetadataImage image, Rebalance command) {
+    EventsAndReply rebalance(MetadataImage image, Rebalance command) {
         BalanceOrders orders = command.orders();
         MetadataImage basis = orders.basis();
         if (basis.controllerEpoch() != image.controllerEpoch()
                 || basis.sequenceNr() <= lastStartAt
                 || Feature.OTTLA_VERSION.level(image) < Mover.LEVEL) {
-            return new Verdict(List.of(), unused -> {});
+            return new EventsAndReply(List.of(), unused -> {});
         }
         List<PartitionChange> changes = new ArrayList<>();
         orders.cancel().forEach(key -> cancel(image, key).ifPresent(changes::add));
@@ -76,7 +76,7 @@ public final class BalanceDecisions {
             // Healing may have changed preferred leaders that would wait for the next leader balance.
             events.addAll(new LeaderBalance(defaults).round(MetadataReplay.replay(image, events)));
         }
-        return new Verdict(events, unused -> command.begun().accept(begun));
+        return new EventsAndReply(events, unused -> command.begun().accept(begun));
     }
 
     /** Whether no broker, no setting of a broker, no order and no level has changed since the basis (safety rule B2). */

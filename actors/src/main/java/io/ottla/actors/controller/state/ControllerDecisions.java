@@ -93,7 +93,7 @@ public final class ControllerDecisions {
     }
 
     /** Decides one command against this image. */
-    public Verdict decide(MetadataImage image, Controller.Command command) {
+    public EventsAndReply decide(MetadataImage image, Controller.Command command) {
         if (command instanceof Controller.CreateTopics create) {
             return each(
                     image,
@@ -151,7 +151,8 @@ public final class ControllerDecisions {
             return silent(MirrorReportDecisions.decide(image, mirrors.reports()));
         } else if (command instanceof Controller.AlterPartitions alter) {
             Decision<Controller.PartitionsAltered> decision = isrs.alter(image, alter);
-            return new Verdict(decision.events(), sequenceNr -> alter.replyTo().tell(decision.answer()));
+            return new EventsAndReply(
+                    decision.events(), sequenceNr -> alter.replyTo().tell(decision.answer()));
         } else if (command instanceof AlterTiers alter) {
             return each(
                     image,
@@ -161,7 +162,7 @@ public final class ControllerDecisions {
                     (results, sequenceNr) -> alter.replyTo().tell(new AlterTiers.Altered(results, sequenceNr)));
         } else if (command instanceof Controller.ElectLeaders elect) {
             Decision<List<Controller.PartitionResult>> decision = elections.elect(image, elect);
-            return new Verdict(
+            return new EventsAndReply(
                     decision.events(),
                     sequenceNr -> elect.replyTo().tell(new Controller.LeadersElected(decision.answer(), sequenceNr)));
         } else if (command instanceof Controller.ReassignPartitions reassign) {
@@ -190,13 +191,13 @@ public final class ControllerDecisions {
         throw new IllegalStateException("command without a rule: " + command);
     }
 
-    private Verdict register(MetadataImage image, Controller.RegisterBroker broker) {
+    private EventsAndReply register(MetadataImage image, Controller.RegisterBroker broker) {
         reportedLogs.reads(broker.incarnation(), broker.level());
         List<MetadataEvent> events = new ArrayList<>(firstLevel.asked(image, broker));
         MetadataImage settled = MetadataReplay.replay(image, events);
-        Verdict verdict = security.register(settled, broker, registrations.register(settled, broker));
+        EventsAndReply verdict = security.register(settled, broker, registrations.register(settled, broker));
         events.addAll(verdict.events());
-        return new Verdict(events, verdict.reply());
+        return new EventsAndReply(events, verdict.reply());
     }
 
     private List<MetadataEvent> tend(MetadataImage image, Controller.Tend tend) {
@@ -225,23 +226,23 @@ public final class ControllerDecisions {
                 : configs.alter(image, change);
     }
 
-    private static Verdict allocate(MetadataImage image, Controller.AllocateProducerIds allocate) {
+    private static EventsAndReply allocate(MetadataImage image, Controller.AllocateProducerIds allocate) {
         long first = image.nextProducerId();
-        return new Verdict(
+        return new EventsAndReply(
                 List.of(new MetadataEvent.ProducerIdsAllocated(first + PRODUCER_ID_BLOCK)),
                 sequenceNr -> allocate.replyTo()
                         .tell(new Controller.ProducerIdsAllocated(Errors.NONE, first, PRODUCER_ID_BLOCK)));
     }
 
-    private static Verdict changed(Decision<Controller.Changed> decision, Consumer<Controller.Changed> reply) {
+    private static EventsAndReply changed(Decision<Controller.Changed> decision, Consumer<Controller.Changed> reply) {
         Controller.Changed answer = decision.answer();
-        return new Verdict(
+        return new EventsAndReply(
                 decision.events(),
                 sequenceNr -> reply.accept(new Controller.Changed(answer.error(), answer.message(), sequenceNr)));
     }
 
-    private static Verdict silent(List<MetadataEvent> events) {
-        return new Verdict(events, sequenceNr -> {});
+    private static EventsAndReply silent(List<MetadataEvent> events) {
+        return new EventsAndReply(events, sequenceNr -> {});
     }
 
     private interface Answer<R> {
@@ -249,7 +250,7 @@ public final class ControllerDecisions {
     }
 
     /** Decides the parts of a command one after the other, each against what the ones before it have made. */
-    private static <Q, R> Verdict each(
+    private static <Q, R> EventsAndReply each(
             MetadataImage image,
             List<Q> parts,
             BiFunction<MetadataImage, Q, Decision<R>> rule,
@@ -264,6 +265,6 @@ public final class ControllerDecisions {
             events.addAll(decision.events());
             results.add(decision.answer());
         }
-        return new Verdict(validateOnly ? List.of() : events, sequenceNr -> answer.give(results, sequenceNr));
+        return new EventsAndReply(validateOnly ? List.of() : events, sequenceNr -> answer.give(results, sequenceNr));
     }
 }

@@ -36,17 +36,17 @@ final class RegistrationDecisions {
      * for other nodes, or its folder (which one process can lock) and its address for clients, or what that left behind at
      * its clean shutdown. A copy of the folder elsewhere, alone, proves nothing.
      */
-    Verdict register(MetadataImage image, RegisterBroker wanted) {
+    EventsAndReply register(MetadataImage image, RegisterBroker wanted) {
         Optional<String> unfit =
                 ClusterLevel.whyNotRegister(image, wanted.level()).or(() -> whyNotWithoutBroker(image, wanted));
         if (unfit.isPresent()) {
             // The one refusal that the first release passes on to its operator.
-            return new Verdict(
+            return new EventsAndReply(
                     List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, unfit.get()));
         }
         BrokerImage before = image.node(wanted.id()).orElse(null);
         if (before != null && before.incarnation().equals(wanted.incarnation())) {
-            return new Verdict(
+            return new EventsAndReply(
                     List.of(),
                     sequenceNr -> wanted.replyTo()
                             .tell(new BrokerRegistration(
@@ -56,16 +56,18 @@ final class RegistrationDecisions {
             String why = "node " + wanted.id() + " was replaced by the node at " + before.control()
                     + ", which has other folders: use that one. To go back to these folders, stop it, delete the folder 'quorum' in"
                     + " --data and start with --join";
-            return new Verdict(List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
+            return new EventsAndReply(
+                    List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
         }
         if (before != null && !hasEnded(before, wanted)) {
             String why = "node " + wanted.id() + " is already running: it serves at " + before.host() + ":"
                     + before.port() + " and is reached by other nodes at " + before.control()
                     + "; stop that process, or give this one another --node-id";
-            return new Verdict(List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
+            return new EventsAndReply(
+                    List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
         }
         long epoch = image.sequenceNr() + 1;
-        return new Verdict(
+        return new EventsAndReply(
                 brokers.register(image, wanted),
                 sequenceNr -> wanted.replyTo().tell(new BrokerRegistration(Errors.NONE, "", epoch, true, sequenceNr)));
     }
@@ -126,16 +128,16 @@ final class RegistrationDecisions {
     }
 
     /** Moves leaderships away from a process that wants to leave, as far as that is possible now. */
-    Verdict shutDown(MetadataImage image, ShutDownBroker wanted) {
+    EventsAndReply shutDown(MetadataImage image, ShutDownBroker wanted) {
         if (registered(image, wanted.brokerId(), wanted.incarnation()).isEmpty()) {
-            return new Verdict(
+            return new EventsAndReply(
                     List.of(),
                     sequenceNr ->
                             wanted.replyTo().tell(new ShutDownProgress(Errors.STALE_BROKER_EPOCH, 0, sequenceNr)));
         }
         List<MetadataEvent> events = brokers.shutDown(image, wanted.brokerId());
         int left = movable(MetadataReplay.replay(image, events), wanted.brokerId());
-        return new Verdict(
+        return new EventsAndReply(
                 events, sequenceNr -> wanted.replyTo().tell(new ShutDownProgress(Errors.NONE, left, sequenceNr)));
     }
 

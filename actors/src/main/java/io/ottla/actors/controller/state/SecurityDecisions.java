@@ -33,7 +33,7 @@ final class SecurityDecisions {
     }
 
     /** Adds a node's first user to the events of its registration, or refuses the registration. */
-    Verdict register(MetadataImage image, Controller.RegisterBroker broker, Verdict registration) {
+    EventsAndReply register(MetadataImage image, Controller.RegisterBroker broker, EventsAndReply registration) {
 
         if (broker.firstUser().isEmpty() || registration.events().isEmpty()) {
             return registration;
@@ -43,13 +43,13 @@ final class SecurityDecisions {
             MetadataImage registered = MetadataReplay.replay(image, events);
             events.addAll(events(
                     registered, firstUser(image.security(), broker.firstUser().get())));
-            return new Verdict(events, registration.reply());
+            return new EventsAndReply(events, registration.reply());
         } catch (CommandRejectedException rejected) {
             // A node retries every error except DUPLICATE_BROKER_REGISTRATION, which it shows to its operator.
             Errors error = rejected.error() == Errors.NOT_CONTROLLER
                     ? Errors.NOT_CONTROLLER
                     : Errors.DUPLICATE_BROKER_REGISTRATION;
-            return new Verdict(List.of(), sequenceNr -> broker.refuse(error, rejected.words()));
+            return new EventsAndReply(List.of(), sequenceNr -> broker.refuse(error, rejected.words()));
         }
     }
 

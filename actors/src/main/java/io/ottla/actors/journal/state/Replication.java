@@ -23,7 +23,7 @@ public final class Replication {
     private static final long LONGEST_TRAVEL_MS = 10_000;
 
     private final WriterId writer;
-    private final Pace pace;
+    private final WriterLimits pace;
     private final EntryLog log;
     private final JournalContents contents;
     private final Map<UUID, Follower> followers = new LinkedHashMap<>();
@@ -41,7 +41,7 @@ public final class Replication {
      *
      * @param adopted the log that the takeover found
      */
-    public Replication(WriterId writer, VoterReply.LogRead adopted, Pace pace, long nowMs) {
+    public Replication(WriterId writer, VoterReply.LogRead adopted, WriterLimits pace, long nowMs) {
         this.writer = writer;
         this.pace = pace;
         this.log = new EntryLog(adopted.base(), adopted.entries());

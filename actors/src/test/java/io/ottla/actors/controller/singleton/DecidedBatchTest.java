@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ottla.actors.controller.Controller;
-import io.ottla.actors.controller.state.Verdict;
+import io.ottla.actors.controller.state.EventsAndReply;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import java.util.ArrayList;
@@ -38,10 +38,10 @@ class DecidedBatchTest {
     }
 
     /** Writes down after how many events it was asked, and knows no broker 13. */
-    private static Verdict decide(MetadataImage image, Controller.Command command) {
+    private static EventsAndReply decide(MetadataImage image, Controller.Command command) {
         if (command instanceof Controller.AllocateProducerIds allocate && allocate.brokerId() == 13) {
             throw new IllegalStateException("a rule with a mistake");
         }
-        return new Verdict(List.of(new MetadataEvent.ProducerIdsAllocated(image.sequenceNr())), unused -> {});
+        return new EventsAndReply(List.of(new MetadataEvent.ProducerIdsAllocated(image.sequenceNr())), unused -> {});
     }
 }

@@ -145,7 +145,7 @@ class BrokerlessNodesTest {
     }
 
     private void decide(Controller.Command command) {
-        Verdict verdict = decisions.decide(image, command);
+        EventsAndReply verdict = decisions.decide(image, command);
         image = MetadataReplay.replay(image, verdict.events());
         verdict.reply().accept(image.sequenceNr());
     }

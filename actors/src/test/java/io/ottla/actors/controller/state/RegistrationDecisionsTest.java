@@ -194,7 +194,7 @@ class RegistrationDecisionsTest {
     }
 
     private void decide(Command command) {
-        Verdict verdict = decisions.decide(image, command);
+        EventsAndReply verdict = decisions.decide(image, command);
         image = MetadataReplay.replay(image, verdict.events());
         verdict.answer(image.sequenceNr());
     }

@@ -131,7 +131,7 @@ class SecurityDecisionsTest {
     }
 
     private void decide(Controller.Command command) {
-        Verdict verdict = decisions.decide(image, command);
+        EventsAndReply verdict = decisions.decide(image, command);
         image = MetadataReplay.replay(image, verdict.events());
         verdict.answer(image.sequenceNr());
     }

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ReplicationTest {
-    private static final Pace PACE = new Pace(500, 1_000, 1L << 20, 4L << 20);
+    private static final WriterLimits PACE = new WriterLimits(500, 1_000, 1L << 20, 4L << 20);
     private static final WriterId WRITER = new WriterId(1, new UUID(1, 1));
     private static final VoterAt VOTER = new VoterAt(2, new UUID(0, 2), new NodeAddress("10.0.0.2", 2551));
 

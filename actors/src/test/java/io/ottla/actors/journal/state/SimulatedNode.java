@@ -16,7 +16,7 @@ final class SimulatedNode {
     /** Small, so that snapshots are made and needed. */
     private static final long COMPACT_AFTER_BYTES = 700;
 
-    private static final Pace PACE = new Pace(50, 60, 300, 800);
+    private static final WriterLimits PACE = new WriterLimits(50, 60, 300, 800);
 
     private static final NodeAddress ADDRESS = new NodeAddress("node", 1);
 

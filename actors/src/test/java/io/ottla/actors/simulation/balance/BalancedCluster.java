@@ -12,7 +12,7 @@ import io.ottla.actors.controller.LoadReport;
 import io.ottla.actors.controller.state.BalanceDecisions;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
-import io.ottla.actors.controller.state.Verdict;
+import io.ottla.actors.controller.state.EventsAndReply;
 import io.ottla.actors.controller.state.balance.BalanceOrders;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.balance.BalanceSettings;
@@ -201,8 +201,8 @@ final class BalancedCluster {
         return inbox.receiveMessage().results().get(0);
     }
 
-    private Verdict decide(Controller.Command command) {
-        Verdict verdict = decisions.decide(image, command);
+    private EventsAndReply decide(Controller.Command command) {
+        EventsAndReply verdict = decisions.decide(image, command);
         commit(verdict.events());
         return verdict;
     }

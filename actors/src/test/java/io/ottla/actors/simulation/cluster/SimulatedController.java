@@ -5,7 +5,7 @@ import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
-import io.ottla.actors.controller.state.Verdict;
+import io.ottla.actors.controller.state.EventsAndReply;
 import io.ottla.actors.controller.state.liveness.LivenessBook;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.controller.state.partition.PartitionRules;
@@ -214,7 +214,7 @@ final class SimulatedController {
     }
 
     private void decide(MetadataImage on, Controller.Command command, long nowMs) {
-        Verdict verdict = decisions.decide(on, command);
+        EventsAndReply verdict = decisions.decide(on, command);
         commit(verdict.events(), nowMs);
         verdict.answer(committed.sequenceNr());
     }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
 /** A member's verdict on the offsets from {@code first} to {@code last}, both included. */
-public record Acknowledgement(long first, long last, Verdict verdict) {
+public record Acknowledgement(long first, long last, AcknowledgementType verdict) {
     /** Why the member may not say this. Offsets below the start offset are done with, and pass. */
     Optional<Receipt> refusal(String member, InFlight records, DeliveryRules rules) {
         if (last < records.start()) {
@@ -22,7 +22,7 @@ public record Acknowledgement(long first, long last, Verdict verdict) {
                     "The member does not hold all offsets from " + first + " to " + last
                             + ". Their lock may have expired."));
         }
-        return verdict == Verdict.RENEW && !rules.mayRenew()
+        return verdict == AcknowledgementType.RENEW && !rules.mayRenew()
                 ? Optional.of(
                         new Receipt(Errors.INVALID_RECORD_STATE, "The group has share.renew.acknowledge.enable=false."))
                 : Optional.empty();

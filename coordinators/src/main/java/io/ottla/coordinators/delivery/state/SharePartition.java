@@ -244,7 +244,7 @@ public final class SharePartition {
         }
         for (Acknowledgement one : verdicts) {
             inFlight.change(one.first(), one.last(), standing -> one.verdict().applyTo(standing, rules, nowMs));
-            if (one.verdict() == Verdict.RENEW) {
+            if (one.verdict() == AcknowledgementType.RENEW) {
                 nextExpiryMs = Math.min(nextExpiryMs, nowMs + rules.lockMs());
             } else {
                 sync.changed(nowMs);

@@ -2,10 +2,10 @@ package io.ottla.coordinators.group.state;
 
 import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.runtime.state.CommandOrdering;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
-import io.ottla.coordinators.runtime.state.Pace;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -182,8 +182,8 @@ public sealed interface GroupCommand extends CoordinatorCommand
         }
 
         @Override
-        public Pace pace() {
-            return Pace.OVERLAPPING;
+        public CommandOrdering pace() {
+            return CommandOrdering.OVERLAPPING;
         }
     }
 
@@ -225,8 +225,8 @@ public sealed interface GroupCommand extends CoordinatorCommand
         }
 
         @Override
-        public Pace pace() {
-            return stable ? Pace.AFTER_ALL_WRITES : Pace.ALONE_IF_IT_WRITES;
+        public CommandOrdering pace() {
+            return stable ? CommandOrdering.AFTER_ALL_WRITES : CommandOrdering.ALONE_IF_IT_WRITES;
         }
     }
 
@@ -244,8 +244,8 @@ public sealed interface GroupCommand extends CoordinatorCommand
         }
 
         @Override
-        public Pace pace() {
-            return Pace.AFTER_ALL_WRITES;
+        public CommandOrdering pace() {
+            return CommandOrdering.AFTER_ALL_WRITES;
         }
     }
 
@@ -275,8 +275,8 @@ public sealed interface GroupCommand extends CoordinatorCommand
         }
 
         @Override
-        public Pace pace() {
-            return Pace.AFTER_ALL_WRITES;
+        public CommandOrdering pace() {
+            return CommandOrdering.AFTER_ALL_WRITES;
         }
     }
 
@@ -298,8 +298,8 @@ public sealed interface GroupCommand extends CoordinatorCommand
         }
 
         @Override
-        public Pace pace() {
-            return Pace.AFTER_ALL_WRITES;
+        public CommandOrdering pace() {
+            return CommandOrdering.AFTER_ALL_WRITES;
         }
     }
 
@@ -322,8 +322,8 @@ public sealed interface GroupCommand extends CoordinatorCommand
         }
 
         @Override
-        public Pace pace() {
-            return Pace.AFTER_ALL_WRITES;
+        public CommandOrdering pace() {
+            return CommandOrdering.AFTER_ALL_WRITES;
         }
     }
 }

@@ -6,9 +6,9 @@ import io.ottla.coordinators.group.state.consumer.HeartbeatAnswer;
 import io.ottla.coordinators.group.state.share.ShareGroupDescription;
 import io.ottla.coordinators.group.state.share.ShareHeartbeat;
 import io.ottla.coordinators.group.state.share.StateJob;
+import io.ottla.coordinators.runtime.state.CommandOrdering;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
-import io.ottla.coordinators.runtime.state.Pace;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +40,8 @@ public sealed interface ShareGroupCommand extends GroupCommand {
 
         /** A join must see the offsets that are being committed, which make the group a classic one. */
         @Override
-        public Pace pace() {
-            return Pace.AFTER_ALL_WRITES;
+        public CommandOrdering pace() {
+            return CommandOrdering.AFTER_ALL_WRITES;
         }
     }
 
@@ -78,8 +78,8 @@ public sealed interface ShareGroupCommand extends GroupCommand {
         }
 
         @Override
-        public Pace pace() {
-            return Pace.AFTER_ALL_WRITES;
+        public CommandOrdering pace() {
+            return CommandOrdering.AFTER_ALL_WRITES;
         }
     }
 

@@ -19,7 +19,7 @@ public interface CoordinatorCommand {
      * How the command gets along with writes that are on their way to the log. One after another is always correct; what
      * may overlap is faster.
      */
-    default Pace pace() {
-        return Pace.ALONE_IF_IT_WRITES;
+    default CommandOrdering pace() {
+        return CommandOrdering.ALONE_IF_IT_WRITES;
     }
 }

@@ -100,7 +100,7 @@ public final class Turns {
             refuse(pending.takeAnswers(), pending.error());
             Outcome outcome = ask(() -> entity.onRefused(pending.outcome(), now));
             if (outcome != null) {
-                carryOut(outcome, Pace.ALONE_IF_IT_WRITES, now);
+                carryOut(outcome, CommandOrdering.ALONE_IF_IT_WRITES, now);
             }
         }
         proceed(now);
@@ -143,7 +143,7 @@ public final class Turns {
     }
 
     private boolean mayDecide(CoordinatorCommand command) {
-        return alone == null && (command.pace() != Pace.AFTER_ALL_WRITES || writes.isEmpty());
+        return alone == null && (command.pace() != CommandOrdering.AFTER_ALL_WRITES || writes.isEmpty());
     }
 
     /** Takes up what had to wait for a write. */
@@ -169,7 +169,7 @@ public final class Turns {
             return;
         }
         pauseMs = 0;
-        carryOut(outcome, Pace.ALONE_IF_IT_WRITES, now);
+        carryOut(outcome, CommandOrdering.ALONE_IF_IT_WRITES, now);
     }
 
     private void decide(CoordinatorCommand command, Moment now) {
@@ -191,13 +191,13 @@ public final class Turns {
         }
     }
 
-    private void carryOut(Outcome outcome, Pace pace, Moment now) {
+    private void carryOut(Outcome outcome, CommandOrdering pace, Moment now) {
         if (!outcome.writes()) {
             give(outcome.answers());
             return;
         }
         PendingOutcome pending = writes.add(outcome, now.steadyMs() + patienceMs);
-        if (pace != Pace.OVERLAPPING) {
+        if (pace != CommandOrdering.OVERLAPPING) {
             alone = pending;
         }
         pending.writes().forEach(host::append);

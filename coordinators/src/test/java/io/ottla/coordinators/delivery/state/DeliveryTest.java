@@ -24,13 +24,13 @@ class DeliveryTest {
         queue.fetch("a", 10, false);
         queue.say(
                 "a",
-                new Acknowledgement(0, 1, Verdict.ACCEPT),
-                new Acknowledgement(2, 2, Verdict.RELEASE),
-                new Acknowledgement(3, 5, Verdict.REJECT));
+                new Acknowledgement(0, 1, AcknowledgementType.ACCEPT),
+                new Acknowledgement(2, 2, AcknowledgementType.RELEASE),
+                new Acknowledgement(3, 5, AcknowledgementType.REJECT));
         assertThat(queue.tally()).isEqualTo(new DeliveryTally(2, 10, 3, 4, 0, 3));
         assertThat(queue.fetch("b", 2, true)).containsExactly("2-2/2", "10-10/1");
 
-        queue.say("b", 2, 2, Verdict.GAP);
+        queue.say("b", 2, 2, AcknowledgementType.GAP);
 
         assertThat(queue.coordinator.stored().startOffset()).isEqualTo(6);
     }
@@ -38,7 +38,10 @@ class DeliveryTest {
     @Test
     void anUnusedDeliveryDoesNotCount() {
         queue.fetch("a", 3, true);
-        queue.say("a", new Acknowledgement(0, 0, Verdict.RELEASE), new Acknowledgement(1, 2, Verdict.UNUSED));
+        queue.say(
+                "a",
+                new Acknowledgement(0, 0, AcknowledgementType.RELEASE),
+                new Acknowledgement(1, 2, AcknowledgementType.UNUSED));
 
         assertThat(queue.fetch("b", 3, true)).containsExactly("0-0/2", "1-2/1");
     }
@@ -49,9 +52,11 @@ class DeliveryTest {
         queue.fetch("b", 10, false);
 
         assertThat(queue.say(
-                        "a", new Acknowledgement(0, 4, Verdict.ACCEPT), new Acknowledgement(9, 10, Verdict.ACCEPT)))
+                        "a",
+                        new Acknowledgement(0, 4, AcknowledgementType.ACCEPT),
+                        new Acknowledgement(9, 10, AcknowledgementType.ACCEPT)))
                 .isEqualTo(Errors.INVALID_RECORD_STATE);
-        assertThat(queue.say("b", 10, 20, Verdict.ACCEPT)).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(queue.say("b", 10, 20, AcknowledgementType.ACCEPT)).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(queue.tally().held()).isEqualTo(20);
     }
 
@@ -59,12 +64,12 @@ class DeliveryTest {
     void aLockEndsUnlessItIsRenewed() {
         queue.fetch("a", 10, false);
         queue.pass(TestQueue.LOCK_MS - 1);
-        assertThat(queue.say("a", 0, 3, Verdict.RENEW)).isEqualTo(Errors.NONE);
+        assertThat(queue.say("a", 0, 3, AcknowledgementType.RENEW)).isEqualTo(Errors.NONE);
         queue.pass(1);
 
-        assertThat(queue.say("a", 4, 9, Verdict.ACCEPT)).isEqualTo(Errors.INVALID_RECORD_STATE);
+        assertThat(queue.say("a", 4, 9, AcknowledgementType.ACCEPT)).isEqualTo(Errors.INVALID_RECORD_STATE);
         assertThat(queue.fetch("b", 6, true)).containsExactly("4-9/2");
-        assertThat(queue.say("a", 0, 3, Verdict.ACCEPT)).isEqualTo(Errors.NONE);
+        assertThat(queue.say("a", 0, 3, AcknowledgementType.ACCEPT)).isEqualTo(Errors.NONE);
     }
 
     @Test
@@ -94,10 +99,10 @@ class DeliveryTest {
     void nothingNewIsDeliveredBeyondTheLimitInFlight() {
         queue.maxInFlight = 25;
         assertThat(queue.fetch("a", 500, true)).containsExactly("0-24/1");
-        queue.say("a", 1, 24, Verdict.ACCEPT);
+        queue.say("a", 1, 24, AcknowledgementType.ACCEPT);
         assertThat(queue.fetch("b", 500, false)).isEmpty();
 
-        queue.say("a", 0, 0, Verdict.ACCEPT);
+        queue.say("a", 0, 0, AcknowledgementType.ACCEPT);
 
         assertThat(queue.fetch("b", 500, false)).containsExactly("25-49/1");
     }
@@ -123,7 +128,7 @@ class DeliveryTest {
         queue.fetch("a", 10, false);
         queue.partition.logStartsAt(55, queue.nowMs);
 
-        assertThat(queue.say("a", 0, 9, Verdict.ACCEPT)).isEqualTo(Errors.NONE);
+        assertThat(queue.say("a", 0, 9, AcknowledgementType.ACCEPT)).isEqualTo(Errors.NONE);
         assertThat(queue.fetch("a", 1, false)).containsExactly("55-59/1");
     }
 
@@ -131,7 +136,7 @@ class DeliveryTest {
     void aFailedRecordWaitsForItsDeadLetterThroughRetentionAndFailover() {
         queue.deadLetterTopic = "dlq.jobs";
         queue.fetch("a", 10, false);
-        queue.say("a", 3, 4, Verdict.REJECT);
+        queue.say("a", 3, 4, AcknowledgementType.REJECT);
         queue.partition.logStartsAt(50, queue.nowMs);
         queue.sync().failOver();
 

@@ -42,10 +42,13 @@ class DurabilityTest {
     @Test
     void theNextLeaderKeepsVerdictsAndCountsButNoLocks() {
         queue.fetch("a", 10, false);
-        queue.say("a", new Acknowledgement(2, 3, Verdict.ACCEPT), new Acknowledgement(4, 4, Verdict.RELEASE));
+        queue.say(
+                "a",
+                new Acknowledgement(2, 3, AcknowledgementType.ACCEPT),
+                new Acknowledgement(4, 4, AcknowledgementType.RELEASE));
         queue.failOver();
 
-        assertThat(queue.say("a", 0, 1, Verdict.ACCEPT)).isEqualTo(Errors.INVALID_RECORD_STATE);
+        assertThat(queue.say("a", 0, 1, AcknowledgementType.ACCEPT)).isEqualTo(Errors.INVALID_RECORD_STATE);
         assertThat(queue.fetch("b", 1, false)).containsExactly("0-1/1", "4-4/2", "5-9/1");
     }
 
@@ -101,7 +104,7 @@ class DurabilityTest {
     @Test
     void aResetThrowsOutWhatIsInMemory() {
         queue.fetch("a", 10, false);
-        queue.say("a", 0, 9, Verdict.ACCEPT);
+        queue.say("a", 0, 9, AcknowledgementType.ACCEPT);
         queue.coordinator.call(new StateRequest.Initialize(TestState.ID, 2, 5));
         queue.partition.confirm(queue.receipts::add, 0);
 
@@ -113,12 +116,15 @@ class DurabilityTest {
         queue.fetch("a", 10, false);
         queue.coordinator.call(new StateRequest.Read(TestState.ID, 1));
 
-        assertThat(queue.say("a", 0, 9, Verdict.ACCEPT)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(queue.say("a", 0, 9, AcknowledgementType.ACCEPT)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(queue.fetch("a", 10, false)).isEmpty();
     }
 
     private void accept(long offset) {
         queue.partition.acknowledge(
-                "a", List.of(new Acknowledgement(offset, offset, Verdict.ACCEPT)), queue.receipts::add, queue.nowMs);
+                "a",
+                List.of(new Acknowledgement(offset, offset, AcknowledgementType.ACCEPT)),
+                queue.receipts::add,
+                queue.nowMs);
     }
 }

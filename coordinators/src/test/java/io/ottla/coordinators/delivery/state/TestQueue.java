@@ -91,7 +91,7 @@ final class TestQueue implements SharePartition.Host {
         return receipts.remove(0).error();
     }
 
-    Errors say(String member, long first, long last, Verdict verdict) {
+    Errors say(String member, long first, long last, AcknowledgementType verdict) {
         return say(member, new Acknowledgement(first, last, verdict));
     }
 

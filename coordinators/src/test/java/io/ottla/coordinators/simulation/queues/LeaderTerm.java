@@ -3,6 +3,7 @@ package io.ottla.coordinators.simulation.queues;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.simulation.cluster.SimulatedLeadership;
 import io.ottla.coordinators.delivery.state.Acknowledgement;
+import io.ottla.coordinators.delivery.state.AcknowledgementType;
 import io.ottla.coordinators.delivery.state.Acquired;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.Demand;
@@ -10,7 +11,6 @@ import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.Selection;
 import io.ottla.coordinators.delivery.state.SharePartition;
 import io.ottla.coordinators.delivery.state.StateCall;
-import io.ottla.coordinators.delivery.state.Verdict;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
 import java.util.HashMap;
@@ -158,16 +158,19 @@ final class LeaderTerm implements SharePartition.Host {
                     refused.set(receipt.error() != Errors.NONE);
                     held.stream()
                             .filter(one -> !refused.get()
-                                    && (one.verdict() == Verdict.ACCEPT || one.verdict() == Verdict.REJECT))
+                                    && (one.verdict() == AcknowledgementType.ACCEPT
+                                            || one.verdict() == AcknowledgementType.REJECT))
                             .forEach(one -> world.promises.answered(one.first(), leadership.epoch()));
                 },
                 world.nowMs());
         if (!refused.get()) {
             held.forEach(one -> locks.put(
                     one.first(),
-                    new Lock(member, one.verdict() == Verdict.RENEW ? world.nowMs() + rules().lockMs() : 0)));
+                    new Lock(
+                            member,
+                            one.verdict() == AcknowledgementType.RENEW ? world.nowMs() + rules().lockMs() : 0)));
             held.stream()
-                    .filter(one -> one.verdict() == Verdict.ACCEPT)
+                    .filter(one -> one.verdict() == AcknowledgementType.ACCEPT)
                     .forEach(one -> world.promises.accepted(one.first()));
         }
         tick();

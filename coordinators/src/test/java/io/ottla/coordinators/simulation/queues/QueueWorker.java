@@ -1,9 +1,9 @@
 package io.ottla.coordinators.simulation.queues;
 
 import io.ottla.coordinators.delivery.state.Acknowledgement;
+import io.ottla.coordinators.delivery.state.AcknowledgementType;
 import io.ottla.coordinators.delivery.state.Acquired;
 import io.ottla.coordinators.delivery.state.Demand;
-import io.ottla.coordinators.delivery.state.Verdict;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -11,8 +11,11 @@ import java.util.stream.LongStream;
 
 /** A member that accepts, releases, rejects and renews, that is sometimes late, and that sometimes loses its records. */
 final class QueueWorker {
-    private static final List<Verdict> VERDICTS =
-            List.of(Verdict.RELEASE, Verdict.RELEASE, Verdict.REJECT, Verdict.RENEW);
+    private static final List<AcknowledgementType> VERDICTS = List.of(
+            AcknowledgementType.RELEASE,
+            AcknowledgementType.RELEASE,
+            AcknowledgementType.REJECT,
+            AcknowledgementType.RENEW);
 
     private final QueueWorld world;
     private final String member;
@@ -49,9 +52,9 @@ final class QueueWorker {
         }
     }
 
-    private Verdict verdict() {
+    private AcknowledgementType verdict() {
         int dice = random.nextInt(world.isPeace() ? 100 : 15);
-        return dice < VERDICTS.size() ? VERDICTS.get(dice) : Verdict.ACCEPT;
+        return dice < VERDICTS.size() ? VERDICTS.get(dice) : AcknowledgementType.ACCEPT;
     }
 
     private void toLeader(Consumer<LeaderTerm> request) {

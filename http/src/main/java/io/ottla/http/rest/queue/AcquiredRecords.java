@@ -31,23 +31,26 @@ final class AcquiredRecords implements AutoCloseable {
 
     private final String topic;
     private final List<ShareFetchResponseData.AcquiredRecords> ranges;
-    private final Consumer<Verdict> verdicts;
+    private final Consumer<AcknowledgementBatch> acknowledgements;
     private Iterator<? extends RecordBatch> batches;
     private @Nullable RecordBatch batch;
     private CloseableIterator<Record> inBatch = CloseableIterator.wrap(Collections.emptyIterator());
     private int range;
     private long nextOffset;
 
-    /** Whether a batch has failed since the last record. Its offsets are not gaps, so they get no verdict. */
+    /** Whether a batch has failed since the last record. Its offsets are not gaps, so they get no acknowledgement. */
     private boolean afterFailure;
 
-    /** The verdicts are on acquired offsets that hold no record, as after compaction, and on released ones. */
-    AcquiredRecords(String topic, ShareFetchResponseData.PartitionData answer, Consumer<Verdict> verdicts) {
+    /** The acknowledgements are on acquired offsets that hold no record, as after compaction, and on released ones. */
+    AcquiredRecords(
+            String topic,
+            ShareFetchResponseData.PartitionData answer,
+            Consumer<AcknowledgementBatch> acknowledgements) {
         this.topic = topic;
         this.partition = answer.partitionIndex();
         this.ranges = answer.acquiredRecords();
         this.batches = ShareFetchResponse.recordsOrFail(answer).batches().iterator();
-        this.verdicts = verdicts;
+        this.acknowledgements = acknowledgements;
     }
 
     /**
@@ -95,7 +98,11 @@ final class AcquiredRecords implements AutoCloseable {
     }
 
     private void passGaps(long offset) {
-        settle(offset, afterFailure ? (first, last) -> {} : (first, last) -> verdicts.accept(Verdict.gap(first, last)));
+        settle(
+                offset,
+                afterFailure
+                        ? (first, last) -> {}
+                        : (first, last) -> acknowledgements.accept(AcknowledgementBatch.gap(first, last)));
         afterFailure = false;
     }
 
@@ -110,7 +117,7 @@ final class AcquiredRecords implements AutoCloseable {
 
     /** Gives back the records that were not read. */
     void releaseRest() {
-        settle(Long.MAX_VALUE, (first, last) -> verdicts.accept(Verdict.release(first, last)));
+        settle(Long.MAX_VALUE, (first, last) -> acknowledgements.accept(AcknowledgementBatch.release(first, last)));
         close();
     }
 

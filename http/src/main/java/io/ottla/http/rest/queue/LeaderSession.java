@@ -1,7 +1,7 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.clients.BrokerConnection;
-import io.ottla.http.rest.queue.state.Pace;
+import io.ottla.http.rest.queue.state.FetchBackoff;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,13 +31,13 @@ final class LeaderSession {
     private static final byte RECORD_LIMIT = 1;
 
     final Node leader;
-    final Pace pace;
-    final Verdicts verdicts;
+    final FetchBackoff pace;
+    final AcknowledgementSender acknowledgements;
 
     private final MemberContext member;
     private final Uuid topicId;
     private final BrokerConnection connection;
-    private Fetched fetched;
+    private FetchedRecords fetched;
     private Set<Integer> told = Set.of();
     private int epoch;
     private Fetching fetching = Fetching.NO;
@@ -50,13 +50,13 @@ final class LeaderSession {
         WAITING
     }
 
-    LeaderSession(MemberContext member, Uuid topicId, Node leader, Pace pace) {
+    LeaderSession(MemberContext member, Uuid topicId, Node leader, FetchBackoff pace) {
         this.member = member;
         this.topicId = topicId;
         this.leader = leader;
         this.pace = pace;
-        this.verdicts = new Verdicts(member);
-        this.fetched = new Fetched(member, verdicts, new ShareFetchResponseData());
+        this.acknowledgements = new AcknowledgementSender(member);
+        this.fetched = new FetchedRecords(member, acknowledgements, new ShareFetchResponseData());
         this.connection = member.connections().open(leader.host(), leader.port());
     }
 
@@ -73,7 +73,7 @@ final class LeaderSession {
     }
 
     /** What is left of the last fetch. */
-    Fetched fetched() {
+    FetchedRecords fetched() {
         return fetched;
     }
 
@@ -84,7 +84,8 @@ final class LeaderSession {
             fetched.release();
         }
         if (!ended && fetching != Fetching.BRIEFLY) {
-            verdicts.next(topicId, nowMs)
+            acknowledgements
+                    .next(topicId, nowMs)
                     .ifPresent(request -> connection.send(
                             new ShareAcknowledgeRequest.Builder(request.setShareSessionEpoch(nextEpoch())),
                             TIMEOUT_MS,
@@ -93,7 +94,7 @@ final class LeaderSession {
                                 if (goesOn(
                                         response.data().errorCode(),
                                         response.data().errorMessage())) {
-                                    verdicts.answered(response.data(), MemberContext.nowMs());
+                                    acknowledgements.answered(response.data(), MemberContext.nowMs());
                                 }
                             },
                             this::broke));
@@ -123,7 +124,7 @@ final class LeaderSession {
                     fetching = Fetching.NO;
                     ShareFetchResponseData data = response.data();
                     if (goesOn(data.errorCode(), data.errorMessage())) {
-                        fetched = new Fetched(member, verdicts, data);
+                        fetched = new FetchedRecords(member, acknowledgements, data);
                         setPace(waitMs, epoch == nextAfterThis);
                     }
                     done.run();
@@ -208,6 +209,6 @@ final class LeaderSession {
         fetched.close();
         pace.failed(reason, MemberContext.nowMs());
         member.leases().endAll(holder -> holder.session() == this);
-        verdicts.end(refusal);
+        acknowledgements.end(refusal);
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * What the parts of one {@link QueueMember} share. Only its thread uses them.
  *
  * @param memberId the id in the share group
- * @param refuse ends all waiting takes with an error that trying again does not mend
+ * @param refuse ends all waiting lease requests with an error that trying again does not mend
  */
 record MemberContext(
         QueueId queue,
@@ -33,7 +33,7 @@ record MemberContext(
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /** Refuses the waiting takes if the error lasts, and returns its words. */
+    /** Refuses the waiting lease requests if the error lasts, and returns its words. */
     String failed(Errors error, @Nullable String message) {
         QueueErrors.lasting(queue, error, message).ifPresent(refuse);
         return QueueErrors.words(error, message);

@@ -32,10 +32,10 @@ final class QueueMember implements Runnable {
     private final RestSettings settings;
     private final ReadMemory memory;
     private final Consumer<QueueMember> whenEnded;
-    private final Takes takes = new Takes();
+    private final WaitingRequests leaseRequests = new WaitingRequests();
     private final Leases<MemberContext.Holder> leases = new Leases<>(
-            holder -> takes.leaseExpired(holder.worker()),
-            holder -> takes.leaseEnded(holder.worker(), MemberContext.nowMs()));
+            holder -> leaseRequests.leaseExpired(holder.worker()),
+            holder -> leaseRequests.leaseEnded(holder.worker(), MemberContext.nowMs()));
 
     /** Guarded by this, as are the next two. */
     private final List<Runnable> inbox = new ArrayList<>();
@@ -46,7 +46,7 @@ final class QueueMember implements Runnable {
     private long wantedUntilMs;
     private long nextTickMs = Long.MIN_VALUE;
 
-    /** Set by an error that lasts, until the next take comes. */
+    /** Set by an error that lasts, until the next lease request comes. */
     private @Nullable HttpError refusal;
 
     QueueMember(QueueId queue, long id, RestSettings settings, ReadMemory memory, Consumer<QueueMember> whenEnded) {
@@ -58,22 +58,22 @@ final class QueueMember implements Runnable {
     }
 
     /** False if the member has ended. Thread-safe. */
-    boolean take(Take take) {
+    boolean lease(LeaseRequest leaseRequest) {
         return offer(() -> {
             if (refusal != null) {
-                takes.refuseAll(refusal);
+                leaseRequests.refuseAll(refusal);
                 refusal = null;
             }
-            takes.add(take, MemberContext.nowMs());
+            leaseRequests.add(leaseRequest, MemberContext.nowMs());
         });
     }
 
     /** False if the member has ended. Thread-safe. */
-    boolean acknowledge(Lease lease, Verdict verdict) {
+    boolean acknowledge(Lease lease, AcknowledgementBatch acknowledgement) {
         return offer(() -> leases.holder(lease, MemberContext.nowMs())
                 .ifPresentOrElse(
-                        holder -> holder.session().verdicts.add(verdict),
-                        () -> verdict.refuse(
+                        holder -> holder.session().acknowledgements.add(acknowledgement),
+                        () -> acknowledgement.refuse(
                                 leases.isSuperseded(lease)
                                         ? QueueErrors.leaseOver(
                                                 "the record has been delivered again, with another receipt")
@@ -113,7 +113,7 @@ final class QueueMember implements Runnable {
         } finally {
             end();
             runInbox();
-            takes.refuseAll(last);
+            leaseRequests.refuseAll(last);
             whenEnded.accept(this);
         }
     }
@@ -124,9 +124,9 @@ final class QueueMember implements Runnable {
     }
 
     private void serve(MemberContext member) {
-        Fetches fetches = new Fetches(
+        ShareFetcher fetches = new ShareFetcher(
                 member,
-                takes,
+                leaseRequests,
                 lease -> new LeaseReceipt(settings.peers().ownId(), id, lease)
                         .text(settings.peers().key(), queue));
         TopicLeaders topic = new TopicLeaders(member, fetches::follow);
@@ -160,13 +160,13 @@ final class QueueMember implements Runnable {
         }
     }
 
-    private void step(TopicLeaders topic, Membership membership, Fetches fetches, long nowMs) {
+    private void step(TopicLeaders topic, Membership membership, ShareFetcher fetches, long nowMs) {
         leases.expire(nowMs);
         fetches.drive(nowMs);
         if (refusal != null) {
-            takes.refuseAll(refusal);
+            leaseRequests.refuseAll(refusal);
             wantedUntilMs = nowMs;
-        } else if (takes.size() > 0 || fetches.isServing()) {
+        } else if (leaseRequests.size() > 0 || fetches.isServing()) {
             wantedUntilMs = nowMs + IDLE_MS;
         }
         if (nowMs >= wantedUntilMs) {
@@ -182,15 +182,15 @@ final class QueueMember implements Runnable {
             membership.stay(nowMs);
         }
         Optional<String> unready = topic.trouble().or(membership::trouble);
-        if (nowMs >= nextTickMs || takes.size() == 1) {
+        if (nowMs >= nextTickMs || leaseRequests.size() == 1) {
             nextTickMs = nowMs + TICK_MS;
-            takes.expire(
+            leaseRequests.expire(
                     timeMs -> unready.isEmpty() && fetches.wasEmptyAfter(timeMs),
                     unready.or(fetches::trouble).or(this::lackOfMemory),
                     nowMs);
         }
         if (topic.exists() && membership.isAssigned()) {
-            takes.joined();
+            leaseRequests.joined();
             if (!memory.isExhausted()) {
                 fetches.fetch(nowMs);
             }

@@ -40,29 +40,29 @@ public final class Queues implements AutoCloseable {
         return new Worker(queue, maxLeases, hasLeft, memory.account());
     }
 
-    /** Completes when the node has joined the worker's group, and fails as {@link #take} does. */
+    /** Completes when the node has joined the worker's group, and fails as {@link #lease} does. */
     public CompletionStage<?> join(Worker worker) {
-        return take(worker, 0, 0);
+        return lease(worker, 0, 0);
     }
 
     /**
-     * Leases records to a worker, which has one take at a time. The result comes on the member's thread, which must not be held.
+     * Leases records to a worker, which has one lease request at a time. The result comes on the member's thread, which must not be held.
      *
      * @return {@link LeasedRecord}s, or none after the wait; fails with an {@link HttpError}
      */
-    public CompletionStage<List<ConsumerRecord<byte[], byte[]>>> take(Worker worker, int maxRecords, long waitMs) {
-        Take take = new Take(worker, maxRecords, waitMs);
+    public CompletionStage<List<ConsumerRecord<byte[], byte[]>>> lease(Worker worker, int maxRecords, long waitMs) {
+        LeaseRequest leaseRequest = new LeaseRequest(worker, maxRecords, waitMs);
         worker.holds(0);
         synchronized (this) {
             QueueMember known = byQueue.get(worker.queue);
-            if (known == null || !known.take(take)) {
-                start(take);
+            if (known == null || !known.lease(leaseRequest)) {
+                start(leaseRequest);
             }
         }
-        return take.result;
+        return leaseRequest.result;
     }
 
-    private void start(Take first) {
+    private void start(LeaseRequest first) {
         if (closed) {
             first.result.completeExceptionally(QueueErrors.stopping());
         } else if (byId.size() >= settings.maxInstances()) {
@@ -74,7 +74,7 @@ public final class Queues implements AutoCloseable {
         } else {
             QueueMember member =
                     new QueueMember(first.worker.queue, random.nextLong() >>> 1, settings, memory, this::forget);
-            member.take(first);
+            member.lease(first);
             Thread thread = new Thread(member, "ottla-rest-queue");
             thread.setDaemon(true);
             thread.start();
@@ -89,14 +89,14 @@ public final class Queues implements AutoCloseable {
         notifyAll();
     }
 
-    /** Acknowledges a lease of this node; see {@link Verdict#result}. */
+    /** Acknowledges a lease of this node; see {@link AcknowledgementBatch#result}. */
     synchronized CompletionStage<Integer> acknowledge(LeaseReceipt receipt, AcknowledgeType type) {
-        Verdict verdict = Verdict.of(receipt.lease(), type);
+        AcknowledgementBatch acknowledgement = AcknowledgementBatch.of(receipt.lease(), type);
         QueueMember member = byId.get(receipt.member());
-        if (member == null || !member.acknowledge(receipt.lease(), verdict)) {
-            verdict.refuse(QueueErrors.noLease());
+        if (member == null || !member.acknowledge(receipt.lease(), acknowledgement)) {
+            acknowledgement.refuse(QueueErrors.noLease());
         }
-        return verdict.result();
+        return acknowledgement.result();
     }
 
     /** Gives all leased records back, and leaves the groups. */

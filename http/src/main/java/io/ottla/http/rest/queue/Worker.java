@@ -20,7 +20,7 @@ public final class Worker implements AutoCloseable {
     boolean silent;
 
     @Nullable
-    Take parked;
+    LeaseRequest parked;
 
     Worker(QueueId queue, int maxLeases, BooleanSupplier hasLeft, ReadMemory.Account unsent) {
         this.queue = queue;

@@ -109,7 +109,7 @@ final class QueueEndpoints {
                     .thenApplyAsync(joined -> StreamAnswer.explained(call, format, records(worker, limit)), rendering);
         }
         String self = links.url("share-groups", queue.group(), "topics", queue.topic(), "records");
-        return queues.take(worker, (int) Math.min(maxRecords, limit), waitMs)
+        return queues.lease(worker, (int) Math.min(maxRecords, limit), waitMs)
                 .thenApplyAsync(
                         records -> RecordPage.response("KafkaLeasedRecord", self, format, records)
                                 .addHeader(CacheControl.create(CacheDirectives.NO_STORE)),
@@ -133,7 +133,7 @@ final class QueueEndpoints {
                         limit,
                         left -> left == 0 || worker.isClosed()
                                 ? CompletableFuture.completedFuture(Optional.empty())
-                                : queues.take(worker, (int) Math.min(left, MAX_RECORDS), DEFAULT_WAIT_MS)
+                                : queues.lease(worker, (int) Math.min(left, MAX_RECORDS), DEFAULT_WAIT_MS)
                                         .thenApply(records -> Optional.of(Pair.create(left - records.size(), records))))
                 .filter(records -> !records.isEmpty());
     }

@@ -21,7 +21,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 class AcquiredRecordsTest {
-    private final List<Verdict> verdicts = new ArrayList<>();
+    private final List<AcknowledgementBatch> acknowledgements = new ArrayList<>();
 
     @Test
     void keepsOnlyAcquiredRecordsAndFindsTheOffsetsThatCompactionRemoved() {
@@ -33,7 +33,7 @@ class AcquiredRecordsTest {
                 .setRecords(batch.build())
                 .setAcquiredRecords(List.of(range(1, 5, 1), range(8, 9, 2), range(11, 12, 1), range(21, 22, 1)));
 
-        AcquiredRecords acquired = new AcquiredRecords("t", answer, verdicts::add);
+        AcquiredRecords acquired = new AcquiredRecords("t", answer, acknowledgements::add);
 
         assertThat(Stream.generate(acquired::next)
                         .takeWhile(Objects::nonNull)
@@ -51,7 +51,7 @@ class AcquiredRecordsTest {
         acquired.releaseRest();
 
         assertThat(judged()).containsExactly("1-2");
-        assertThat(verdicts.get(0).type()).isEqualTo(Verdict.UNUSED);
+        assertThat(acknowledgements.get(0).type()).isEqualTo(AcknowledgementBatch.UNUSED);
     }
 
     @Test
@@ -63,7 +63,7 @@ class AcquiredRecordsTest {
                 .setRecords(MemoryRecords.readableRecords(batches.flip()))
                 .setAcquiredRecords(List.of(range(0, 4, 1)));
 
-        try (AcquiredRecords acquired = new AcquiredRecords("t", answer, verdicts::add)) {
+        try (AcquiredRecords acquired = new AcquiredRecords("t", answer, acknowledgements::add)) {
             assertThatThrownBy(acquired::next).isInstanceOf(KafkaException.class);
 
             assertThat(Stream.generate(acquired::next)
@@ -82,7 +82,7 @@ class AcquiredRecordsTest {
                 .setRecords(damaged)
                 .setAcquiredRecords(List.of(range(0, 0, 1)));
 
-        try (AcquiredRecords acquired = new AcquiredRecords("t", answer, verdicts::add)) {
+        try (AcquiredRecords acquired = new AcquiredRecords("t", answer, acknowledgements::add)) {
             assertThatThrownBy(acquired::next).isInstanceOf(KafkaException.class);
 
             assertThat(acquired.next()).isNull();
@@ -94,7 +94,7 @@ class AcquiredRecordsTest {
         var answer = new ShareFetchResponseData.PartitionData()
                 .setRecords(batch(valueBytes, offsets))
                 .setAcquiredRecords(List.of(range));
-        return new AcquiredRecords("t", answer, verdicts::add);
+        return new AcquiredRecords("t", answer, acknowledgements::add);
     }
 
     private static MemoryRecords batch(int valueBytes, long... offsets) {
@@ -106,7 +106,8 @@ class AcquiredRecordsTest {
     }
 
     private Stream<String> judged() {
-        return verdicts.stream().map(verdict -> verdict.first().offset() + "-" + verdict.lastOffset());
+        return acknowledgements.stream()
+                .map(acknowledgement -> acknowledgement.first().offset() + "-" + acknowledgement.lastOffset());
     }
 
     private static ShareFetchResponseData.AcquiredRecords range(long first, long last, int deliveries) {

@@ -12,17 +12,17 @@ import java.util.List;
  * <p>One comparison on one thread. Its cost is bounded: nested choices multiply, and schemas come from outside.
  */
 final class Comparison {
-    private final Progress progress;
+    private final VisitedPairs progress;
     private final boolean lenient;
     private final List<Incompatibility> problems = new ArrayList<>();
 
-    private Comparison(Progress progress, boolean lenient) {
+    private Comparison(VisitedPairs progress, boolean lenient) {
         this.lenient = lenient;
         this.progress = progress;
     }
 
     static List<Incompatibility> whyItCannotRead(SchemaView reader, SchemaView writer, boolean lenient) {
-        Comparison comparison = new Comparison(new Progress(), lenient);
+        Comparison comparison = new Comparison(new VisitedPairs(), lenient);
         comparison.compare(reader, writer, "#");
         if (comparison.progress.isExhausted()) {
             comparison.report("SCHEMA_TOO_COMPLEX", "#", "nests more choices than can be compared");

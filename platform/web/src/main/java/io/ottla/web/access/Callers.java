@@ -85,24 +85,24 @@ record Callers(Optional<Secrets> users, Optional<Secrets> tokens, Optional<Signe
     }
 
     /** Checks the request's password or token against the port's own. Call it only through the limit. */
-    Verdict verify(HttpRequest request) {
+    LoginResult verify(HttpRequest request) {
         return Presented.password(request)
                 .map(this::verify)
                 .or(() -> Presented.token(request).map(this::verify))
                 .orElseThrow();
     }
 
-    private Verdict verify(Presented.Password given) {
+    private LoginResult verify(Presented.Password given) {
         return users.isPresent() && users.get().holds(given.user(), given.secret())
-                ? Verdict.of(given.user())
-                : Verdict.refused("unknown user or wrong password: " + given.user());
+                ? LoginResult.of(given.user())
+                : LoginResult.refused("unknown user or wrong password: " + given.user());
     }
 
-    private Verdict verify(String token) {
+    private LoginResult verify(String token) {
         return tokens.flatMap(known -> known.holder(token))
-                .map(Verdict::of)
+                .map(LoginResult::of)
                 .or(() -> signed.map(known -> known.verify(token)))
-                .orElseGet(() -> Verdict.refused("the token is unknown"));
+                .orElseGet(() -> LoginResult.refused("the token is unknown"));
     }
 
     private static Optional<String> certified(HttpRequest request) {

@@ -59,7 +59,7 @@ record ClusterCallers(Callers own, ClusterUsers cluster) {
                                 .filter(user ->
                                         cluster.acceptsPasswords() && cluster.knowsPassword(user, given.secret()))),
                 () -> {
-                    Verdict verdict = own.verify(request);
+                    LoginResult verdict = own.verify(request);
                     return verdict.user().isEmpty() && cluster.acceptsPasswords()
                             ? cluster.checkPassword(given.user(), given.secret())
                             : verdict;
@@ -69,8 +69,8 @@ record ClusterCallers(Callers own, ClusterUsers cluster) {
 
     private Gate.Passage checkToken(HttpRequest request, String token) {
         boolean lacksKeys = cluster.acceptsTokens() && !cluster.hasTokenKeys();
-        Supplier<Verdict> check = () -> {
-            Verdict verdict = own.verify(request);
+        Supplier<LoginResult> check = () -> {
+            LoginResult verdict = own.verify(request);
             return verdict.user().isEmpty() && cluster.acceptsTokens() ? cluster.checkToken(token) : verdict;
         };
         return Logins.check(

@@ -25,10 +25,10 @@ public interface ClusterUsers extends Rights.Authority {
     boolean knowsPassword(String user, String password);
 
     /** Checks a password. Takes milliseconds. */
-    Verdict checkPassword(String user, String password);
+    LoginResult checkPassword(String user, String password);
 
     /** Checks a signed token. */
-    Verdict checkToken(String token);
+    LoginResult checkToken(String token);
 
     /** The user of a verified client certificate, if a certificate alone is a login. */
     Optional<String> certificateUser(X509Certificate certificate);

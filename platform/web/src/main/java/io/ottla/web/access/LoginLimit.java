@@ -26,7 +26,7 @@ public interface LoginLimit {
             String credentials,
             long heapBytes,
             Supplier<Optional<String>> quickCheck,
-            Supplier<Verdict> check) {
+            Supplier<LoginResult> check) {
         @Override
         public String toString() {
             return "a login from " + address;

@@ -23,7 +23,7 @@ final class Logins {
             LoginLimit limit,
             HttpRequest request,
             Supplier<Optional<String>> quickCheck,
-            Supplier<Verdict> check,
+            Supplier<LoginResult> check,
             Function<Optional<String>, Gate.Passage> decide) {
         String credentials = request.getHeader("Authorization").orElseThrow().value();
         CompletableFuture<Gate.Passage> decision = limit.check(new LoginLimit.Attempt(

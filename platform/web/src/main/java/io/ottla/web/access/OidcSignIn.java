@@ -69,7 +69,7 @@ public final class OidcSignIn {
                 verifier,
                 "redirect_uri",
                 redirectUri));
-        Verdict identity = withFreshKeys(
+        LoginResult identity = withFreshKeys(
                 () -> tokens.verifyIdentity(response.path("id_token").asText(), client.clientId(), nonce));
         if (identity.user().isEmpty()) {
             throw HttpError.of(400, "The issuer's ID token is refused: " + identity.reason());
@@ -87,7 +87,7 @@ public final class OidcSignIn {
         List<String> reasons = new ArrayList<>();
         for (String kind : List.of("access_token", "id_token")) {
             String token = response.path(kind).asText();
-            Verdict verdict = withFreshKeys(() -> tokens.verify(token));
+            LoginResult verdict = withFreshKeys(() -> tokens.verify(token));
             if (verdict.user().isPresent()) {
                 JsonNode refresh = response.path("refresh_token");
                 return new Login(
@@ -101,8 +101,8 @@ public final class OidcSignIn {
     }
 
     /** A token that was just issued may be the first with a new key. */
-    private Verdict withFreshKeys(Supplier<Verdict> check) {
-        Verdict first = check.get();
+    private LoginResult withFreshKeys(Supplier<LoginResult> check) {
+        LoginResult first = check.get();
         if (first.user().isPresent()) {
             return first;
         }

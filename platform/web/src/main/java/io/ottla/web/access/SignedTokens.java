@@ -102,12 +102,12 @@ final class SignedTokens implements HealthCheck {
     }
 
     /** The subject of a token, or why it does not count. */
-    Verdict verify(String token) {
+    LoginResult verify(String token) {
         return verify(verifier, token, claims -> Optional.empty());
     }
 
     /** The same for the ID token of a sign-in (OpenID Connect Core, 3.1.3.7). */
-    Verdict verifyIdentity(String token, String clientId, String nonce) {
+    LoginResult verifyIdentity(String token, String clientId, String nonce) {
         return verify(verifier(settings, Optional.of(clientId), keys), token, claims -> {
             if (!nonce.equals(claims.getClaimValue("nonce"))) {
                 return Optional.of("its nonce is not that of this sign-in");
@@ -118,15 +118,15 @@ final class SignedTokens implements HealthCheck {
         });
     }
 
-    private Verdict verify(JwtConsumer consumer, String token, Function<JwtClaims, Optional<String>> objection) {
+    private LoginResult verify(JwtConsumer consumer, String token, Function<JwtClaims, Optional<String>> objection) {
         try {
             JwtClaims claims = consumer.processToClaims(token);
-            Verdict accepted = Verdict.of(claims.getSubject());
-            return objection.apply(claims).map(Verdict::refused).orElse(accepted);
+            LoginResult accepted = LoginResult.of(claims.getSubject());
+            return objection.apply(claims).map(LoginResult::refused).orElse(accepted);
         } catch (InvalidJwtException e) {
-            return Verdict.refused(keys.refusal(e));
+            return LoginResult.refused(keys.refusal(e));
         } catch (MalformedClaimException e) {
-            return Verdict.refused("a claim of the token has the wrong type");
+            return LoginResult.refused("a claim of the token has the wrong type");
         }
     }
 

@@ -209,7 +209,7 @@ class SignedTokensTest {
 
         assertThat(tokens(Optional.empty(), Optional.empty())
                         .verify(signed(rsa, AlgorithmIdentifiers.RSA_USING_SHA256, over)))
-                .isEqualTo(Verdict.refused("the token has expired"));
+                .isEqualTo(LoginResult.refused("the token has expired"));
     }
 
     @Test

@@ -93,12 +93,12 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
             ShareSession session,
             ShareAcknowledgeRequestData request,
             Reply<ShareAcknowledgeResponseData> reply) {
-        Map<SharePartitionId, ShareVerdicts> named = new LinkedHashMap<>();
+        Map<SharePartitionId, ShareAcknowledgements> named = new LinkedHashMap<>();
         request.topics()
                 .forEach(topic -> topic.partitions().forEach(partition -> {
-                    ShareVerdicts verdicts = named.computeIfAbsent(
+                    ShareAcknowledgements verdicts = named.computeIfAbsent(
                             new SharePartitionId(request.groupId(), topic.topicId(), partition.partitionIndex()),
-                            unused -> new ShareVerdicts(request.isRenewAck()));
+                            unused -> new ShareAcknowledgements(request.isRenewAck()));
                     partition
                             .acknowledgementBatches()
                             .forEach(batch ->
@@ -117,7 +117,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                         .setErrorMessage(receipt.message().isEmpty() ? null : receipt.message());
                 countdown.came();
             };
-            ShareVerdicts verdicts = Objects.requireNonNull(named.get(target.id()));
+            ShareAcknowledgements verdicts = Objects.requireNonNull(named.get(target.id()));
             if (verdicts.isEmpty()) {
                 note.complete(Receipt.of(target.error()));
             } else {

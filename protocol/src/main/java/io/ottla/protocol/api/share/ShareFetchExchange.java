@@ -51,7 +51,7 @@ final class ShareFetchExchange {
     private final ShareSession session;
     private final ShareFetchRequestData request;
     private final Reply<ShareFetchResponseData> reply;
-    private final Map<SharePartitionId, ShareVerdicts> named = new LinkedHashMap<>();
+    private final Map<SharePartitionId, ShareAcknowledgements> named = new LinkedHashMap<>();
     private final Map<SharePartitionId, Part> parts = new LinkedHashMap<>();
     private final List<ClientConnection.Cancellable> timers = new ArrayList<>(2);
 
@@ -80,9 +80,9 @@ final class ShareFetchExchange {
                 .forEach(topic -> topic.partitions().forEach(number -> forgotten.add(id(topic.topicId(), number))));
         request.topics()
                 .forEach(topic -> topic.partitions().forEach(partition -> {
-                    ShareVerdicts verdicts = named.computeIfAbsent(
+                    ShareAcknowledgements verdicts = named.computeIfAbsent(
                             id(topic.topicId(), partition.partitionIndex()),
-                            unused -> new ShareVerdicts(request.isRenewAck()));
+                            unused -> new ShareAcknowledgements(request.isRenewAck()));
                     partition
                             .acknowledgementBatches()
                             .forEach(batch ->
@@ -210,7 +210,7 @@ final class ShareFetchExchange {
             PartitionData answer = part.answer();
             bytes += answer.records().sizeInBytes();
             fetched.note(part.target(), answer.errorCode());
-            ShareVerdicts verdicts = named.get(part.target().id());
+            ShareAcknowledgements verdicts = named.get(part.target().id());
             if (verdicts != null && !verdicts.isEmpty()) {
                 acknowledged.note(part.target(), answer.acknowledgeErrorCode());
             }

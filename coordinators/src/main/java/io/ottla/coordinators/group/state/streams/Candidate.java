@@ -18,13 +18,14 @@ final class Candidate {
     final Tasks previous;
 
     /** Absent for a member that does not report it. */
-    final Optional<Progress> progress;
+    final Optional<ChangelogOffsets> progress;
 
     final Set<Task> active = new HashSet<>();
     final Set<Task> standby = new HashSet<>();
     final Set<Task> warmup = new HashSet<>();
 
-    Candidate(String id, String process, Map<String, String> tags, Tasks previous, Optional<Progress> progress) {
+    Candidate(
+            String id, String process, Map<String, String> tags, Tasks previous, Optional<ChangelogOffsets> progress) {
         this.id = id;
         this.process = process;
         this.tags = tags;

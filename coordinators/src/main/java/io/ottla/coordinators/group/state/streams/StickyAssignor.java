@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  *   <li>Active tasks are spread over the processes by their number of threads, and then over the threads. As far as the balance
  *       allows, a task goes to who warms it up, ran it, had a standby of it, or has its state on disk, in this order.
  *   <li>A stateful task stays with its old owner until the new process has caught up. The new owner gets a warm-up meanwhile.
- *       This needs a new owner that reports its {@link Progress}; to any other, the task moves at once.
+ *       This needs a new owner that reports its {@link ChangelogOffsets}; to any other, the task moves at once.
  *   <li>{@link Standbys} places the standbys.
  * </ol>
  */
@@ -41,7 +41,8 @@ final class StickyAssignor {
                 running,
                 Candidate.index(members, member -> member.previous.standby().stream()),
                 Candidate.index(
-                        members, member -> member.progress.orElse(Progress.UNKNOWN).offsets().keySet().stream()));
+                        members,
+                        member -> member.progress.orElse(ChangelogOffsets.UNKNOWN).offsets().keySet().stream()));
     }
 
     /** The target of each member. There is at least one member. */

@@ -22,7 +22,8 @@ public record StreamsDescription(
     public static final String ASSIGNOR = "sticky";
 
     /** One member. */
-    public record Member(String id, StreamsMember traits, TaskAssignment current, Tasks target, Progress progress) {}
+    public record Member(
+            String id, StreamsMember traits, TaskAssignment current, Tasks target, ChangelogOffsets progress) {}
 
     /** No description, for this reason. */
     public static StreamsDescription refused(GroupError refusal) {

@@ -105,10 +105,10 @@ final class StreamsDraft {
             group.progress.remove(id);
         }
         if (ask.offsets().isPresent() || ask.endOffsets().isPresent()) {
-            Progress known = group.progress.getOrDefault(id, Progress.UNKNOWN);
+            ChangelogOffsets known = group.progress.getOrDefault(id, ChangelogOffsets.UNKNOWN);
             group.progress.put(
                     id,
-                    new Progress(
+                    new ChangelogOffsets(
                             ask.offsets().map(this::plausible).orElse(known.offsets()),
                             ask.endOffsets().map(this::plausible).orElse(known.endOffsets())));
         }
@@ -131,7 +131,7 @@ final class StreamsDraft {
         int ready = layout.isReady() ? layout.topology().epoch() : -1;
         StreamsRecord.Epoch due = new StreamsRecord.Epoch(
                 group.epoch(), layout.hash(), ready, settings.copies().stored());
-        Progress progress = group.progress.getOrDefault(id, Progress.UNKNOWN);
+        ChangelogOffsets progress = group.progress.getOrDefault(id, ChangelogOffsets.UNKNOWN);
         boolean warm = group.epoch() == targetEpoch
                 && target.warmup().stream()
                         .anyMatch(task ->

@@ -32,7 +32,7 @@ public final class StreamsGroup {
     final Deadlines deadlines = new Deadlines();
     final Endpoints endpoints = new Endpoints();
     final Reminders reminders = new Reminders();
-    final Map<String, Progress> progress = new HashMap<>();
+    final Map<String, ChangelogOffsets> progress = new HashMap<>();
 
     /** The member that asked the application to stop. The request lasts until the group is empty. */
     Optional<String> stoppedBy = Optional.empty();
@@ -209,7 +209,7 @@ public final class StreamsGroup {
                 traits,
                 roster.assignment(member),
                 roster.target(member),
-                progress.getOrDefault(member, Progress.UNKNOWN))));
+                progress.getOrDefault(member, ChangelogOffsets.UNKNOWN))));
         return new StreamsDescription(
                 Optional.empty(), state(), epoch(), computed.epoch(), layout().topology(), members);
     }

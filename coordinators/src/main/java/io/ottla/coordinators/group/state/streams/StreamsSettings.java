@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param heartbeatIntervalMs present if an operator set it; otherwise the coordinator's load decides
  * @param initialDelayMs how long an empty group waits for more members
  * @param assignmentIntervalMs the least time between two assignments
- * @param taskOffsetIntervalMs how often members report their {@link Progress}
+ * @param taskOffsetIntervalMs how often members report their {@link ChangelogOffsets}
  */
 public record StreamsSettings(
         int maxSize,

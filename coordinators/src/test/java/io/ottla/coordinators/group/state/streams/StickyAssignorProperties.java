@@ -21,7 +21,7 @@ class StickyAssignorProperties {
     private final SortedMap<String, Integer> processOf = new TreeMap<>();
     private Map<String, Tasks> targets = Map.of();
     private StreamsSettings.Copies copies = new StreamsSettings.Copies(0, 2, 0, List.of());
-    private Optional<Progress> progress = Optional.empty();
+    private Optional<ChangelogOffsets> progress = Optional.empty();
 
     static LongStream seeds() {
         return LongStream.range(0, 100);
@@ -71,7 +71,7 @@ class StickyAssignorProperties {
     @MethodSource("seeds")
     void aProcessWithoutStateWarmsUpAFewTasksAndRunsNoStatefulOne(long seed) {
         begin(seed);
-        progress = Optional.of(Progress.UNKNOWN);
+        progress = Optional.of(ChangelogOffsets.UNKNOWN);
         addProcess(20, 2);
 
         assign();

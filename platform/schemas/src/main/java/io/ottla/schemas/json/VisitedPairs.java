@@ -11,7 +11,7 @@ import java.util.Set;
  * The schema pairs that one comparison is currently visiting. Recursive schemas return to the same nodes, so nodes are
  * tracked by identity. A pair that is already being compared is assumed to be compatible.
  */
-final class Progress {
+final class VisitedPairs {
     private static final int STEPS_LIMIT = 50_000;
     private static final int DEPTH_LIMIT = 400;
 

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** What a member says of a record that it holds. */
-public enum Verdict {
+public enum AcknowledgementType {
     /** The offset has no record. */
     GAP(0),
     ACCEPT(1),
@@ -18,12 +18,12 @@ public enum Verdict {
 
     private final int number;
 
-    Verdict(int number) {
+    AcknowledgementType(int number) {
         this.number = number;
     }
 
     /** The verdict with this number in the protocol. */
-    public static Optional<Verdict> of(int number) {
+    public static Optional<AcknowledgementType> of(int number) {
         return Arrays.stream(values()).filter(one -> one.number == number).findAny();
     }
 

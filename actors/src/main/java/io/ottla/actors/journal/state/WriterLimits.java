@@ -8,4 +8,4 @@ package io.ottla.actors.journal.state;
  * @param batchBytes about how many bytes of entries travel at once
  * @param keepBytes about how many bytes of committed entries the writer keeps for voters that are behind
  */
-public record Pace(long idleMs, long retryMs, long batchBytes, long keepBytes) {}
+public record WriterLimits(long idleMs, long retryMs, long batchBytes, long keepBytes) {}

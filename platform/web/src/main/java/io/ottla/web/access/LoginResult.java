@@ -8,14 +8,14 @@ import java.util.Optional;
  * @param user who has logged in; empty if the credentials were refused
  * @param reason why they were refused. It is for the log, has no secret and is never sent to the caller
  */
-public record Verdict(Optional<String> user, String reason) {
+public record LoginResult(Optional<String> user, String reason) {
     /** The credentials are this user's. */
-    public static Verdict of(String user) {
-        return new Verdict(Optional.of(user), "");
+    public static LoginResult of(String user) {
+        return new LoginResult(Optional.of(user), "");
     }
 
     /** The credentials are nobody's. */
-    public static Verdict refused(String reason) {
-        return new Verdict(Optional.empty(), reason);
+    public static LoginResult refused(String reason) {
+        return new LoginResult(Optional.empty(), reason);
     }
 }

@@ -3,22 +3,22 @@ package io.ottla.protocol.api.share;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.delivery.SharePartitionHandle;
 import io.ottla.coordinators.delivery.state.Acknowledgement;
+import io.ottla.coordinators.delivery.state.AcknowledgementType;
 import io.ottla.coordinators.delivery.state.Receipt;
-import io.ottla.coordinators.delivery.state.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects one partition's acknowledgement batches, and checks their form. */
-final class ShareVerdicts {
+final class ShareAcknowledgements {
     private final boolean renews;
     private final List<Acknowledgement> verdicts = new ArrayList<>();
     private long previousLast = -1;
     private @Nullable String fault;
 
     /** With {@code renews}, the request has said that it renews locks. */
-    ShareVerdicts(boolean renews) {
+    ShareAcknowledgements(boolean renews) {
         this.renews = renews;
     }
 
@@ -31,8 +31,8 @@ final class ShareVerdicts {
         } else if (!types.stream().distinct().allMatch(this::isAllowed)) {
             fault = "An acknowledge type is unknown, or renews in a request without IsRenewAck.";
         } else if (types.size() == 1) {
-            verdicts.add(
-                    new Acknowledgement(first, last, Verdict.of(types.get(0)).orElseThrow()));
+            verdicts.add(new Acknowledgement(
+                    first, last, AcknowledgementType.of(types.get(0)).orElseThrow()));
         } else {
             addEach(first, types);
         }
@@ -40,8 +40,8 @@ final class ShareVerdicts {
     }
 
     private boolean isAllowed(byte type) {
-        return Verdict.of(type)
-                .filter(verdict -> renews || verdict != Verdict.RENEW)
+        return AcknowledgementType.of(type)
+                .filter(verdict -> renews || verdict != AcknowledgementType.RENEW)
                 .isPresent();
     }
 
@@ -50,7 +50,9 @@ final class ShareVerdicts {
         for (int i = 1; i <= types.size(); i++) {
             if (i == types.size() || !types.get(i).equals(types.get(from))) {
                 verdicts.add(new Acknowledgement(
-                        first + from, first + i - 1, Verdict.of(types.get(from)).orElseThrow()));
+                        first + from,
+                        first + i - 1,
+                        AcknowledgementType.of(types.get(from)).orElseThrow()));
                 from = i;
             }
         }

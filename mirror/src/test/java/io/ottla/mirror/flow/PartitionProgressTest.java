@@ -7,22 +7,24 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-class ProgressTest {
+class PartitionProgressTest {
     @Test
     void expectsACommitMarkerOnlyBehindATransaction() {
         for (boolean transactional : new boolean[] {true, false}) {
-            Progress stored = new Progress(9, 0, new TopicIds("a", "b"), "c", new CopyEnd(20, transactional), false);
+            PartitionProgress stored =
+                    new PartitionProgress(9, 0, new TopicIds("a", "b"), "c", new CopyEnd(20, transactional), false);
 
-            assertThat(Progress.parse(stored.value()).at(12, 24).copy().next()).isEqualTo(transactional ? 26 : 25);
+            assertThat(PartitionProgress.parse(stored.value()).at(12, 24).copy().next())
+                    .isEqualTo(transactional ? 26 : 25);
         }
     }
 
     @Test
     void keepsTheEpochUnlessATopicWasRecreated() {
         TopicIds ids = new TopicIds("original", "copy");
-        Progress progress = Progress.parse(new Progress(999, 4, ids, "c").value());
+        PartitionProgress progress = PartitionProgress.parse(new PartitionProgress(999, 4, ids, "c").value());
         assertThat(progress.resume(ids, 0, 2000))
-                .isEqualTo(new Progress.Resume(1000, Optional.of(4), Optional.empty()));
+                .isEqualTo(new PartitionProgress.Resume(1000, Optional.of(4), Optional.empty()));
         assertThat(progress.resume(ids, 0, 990).offset()).isEqualTo(990);
         assertThat(progress.resume(new TopicIds("new", "copy"), 0, 2000).epoch())
                 .isEmpty();
@@ -32,15 +34,16 @@ class ProgressTest {
 
     @Test
     void usesMirrorMakersRecords() {
-        assertThat(Progress.key("S", new TopicPartition("t", 0)))
+        assertThat(PartitionProgress.key("S", new TopicPartition("t", 0)))
                 .isEqualTo("[\"MirrorSourceConnector\",{\"cluster\":\"S\",\"partition\":0,\"topic\":\"t\"}]");
-        assertThat(Progress.parse("{\"offset\":464}".getBytes(UTF_8)).resume(new TopicIds("id", ""), 0, 465))
-                .isEqualTo(new Progress.Resume(465, Optional.empty()));
+        assertThat(PartitionProgress.parse("{\"offset\":464}".getBytes(UTF_8)).resume(new TopicIds("id", ""), 0, 465))
+                .isEqualTo(new PartitionProgress.Resume(465, Optional.empty()));
     }
 
     @Test
     void reportsRecreatedTopicsAndGaps() {
-        Progress progress = Progress.parse(new Progress(9, -1, new TopicIds("old", ""), "c").value());
+        PartitionProgress progress =
+                PartitionProgress.parse(new PartitionProgress(9, -1, new TopicIds("old", ""), "c").value());
         assertThat(progress.resume(new TopicIds("new", ""), 0, 50).offset()).isZero();
         assertThat(progress.resume(new TopicIds("", ""), 0, 5).offset()).isZero();
         assertThat(progress.resume(new TopicIds("", ""), 0, 50).offset()).isEqualTo(10);

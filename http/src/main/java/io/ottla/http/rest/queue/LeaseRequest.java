@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** A worker's wish for records. With {@code maxRecords} 0, it waits only until the member has joined its group. */
-final class Take {
-    /** A take that has not had an answer from every leader waits at least this long. */
+final class LeaseRequest {
+    /** A lease request that has not had an answer from every leader waits at least this long. */
     private static final long PATIENCE_MS = 10_000;
 
     final Worker worker;
@@ -16,7 +16,7 @@ final class Take {
     private final long waitMs;
     private long sinceMs;
 
-    Take(Worker worker, int maxRecords, long waitMs) {
+    LeaseRequest(Worker worker, int maxRecords, long waitMs) {
         this.worker = worker;
         this.maxRecords = maxRecords;
         this.waitMs = waitMs;

@@ -12,15 +12,15 @@ import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-class VerdictsTest {
+class AcknowledgementSenderTest {
     private final Leases<MemberContext.Holder> leases = new Leases<>(holder -> {}, holder -> {});
-    private final Verdicts verdicts =
-            new Verdicts(new MemberContext(new QueueId("User:a", "g", "t"), "m", null, leases, refusal -> {}));
+    private final AcknowledgementSender acknowledgements = new AcknowledgementSender(
+            new MemberContext(new QueueId("User:a", "g", "t"), "m", null, leases, refusal -> {}));
 
     @Test
     void aLateWorkerDoesNotFailThoseThatShareItsRequest() {
-        Verdict punctual = say(lease(8), AcknowledgeType.ACCEPT);
-        Verdict late = say(lease(7), AcknowledgeType.ACCEPT);
+        AcknowledgementBatch punctual = say(lease(8), AcknowledgeType.ACCEPT);
+        AcknowledgementBatch late = say(lease(7), AcknowledgeType.ACCEPT);
 
         assertThat(exchange(Errors.INVALID_RECORD_STATE)).containsExactly(7L, 8L);
         assertThat(exchange(Errors.INVALID_RECORD_STATE)).containsExactly(7L);
@@ -28,18 +28,18 @@ class VerdictsTest {
 
         assertThat(late.result()).isCompletedExceptionally();
         assertThat(punctual.result()).isCompletedWithValue(0);
-        assertThat(leases.isEmpty() && verdicts.isEmpty()).isTrue();
+        assertThat(leases.isEmpty() && acknowledgements.isEmpty()).isTrue();
     }
 
     @Test
     void aReceiptThatIsSentTwiceAtOnceCountsOnce() {
         Lease lease = lease(7);
-        Verdict first = say(lease, AcknowledgeType.RELEASE);
-        Verdict second = say(lease, AcknowledgeType.ACCEPT);
+        AcknowledgementBatch first = say(lease, AcknowledgeType.RELEASE);
+        AcknowledgementBatch second = say(lease, AcknowledgeType.ACCEPT);
 
         assertThat(exchange(Errors.NONE)).containsExactly(7L);
 
-        assertThat(verdicts.next(Uuid.ONE_UUID, 0)).isEmpty();
+        assertThat(acknowledgements.next(Uuid.ONE_UUID, 0)).isEmpty();
         assertThat(first.result()).isCompletedWithValue(0);
         assertThat(second.result()).isCompletedExceptionally();
     }
@@ -52,7 +52,7 @@ class VerdictsTest {
         assertThat(leases.holder(lease, 99)).isPresent();
         assertThat(leases.holder(lease, 100)).isEmpty();
 
-        Verdict renewal = say(lease, AcknowledgeType.RENEW);
+        AcknowledgementBatch renewal = say(lease, AcknowledgeType.RENEW);
         exchange(Errors.NONE);
 
         assertThat(renewal.result()).isCompletedWithValue(1_000);
@@ -66,15 +66,16 @@ class VerdictsTest {
         return leases.grant(new Place(0, offset), new MemberContext.Holder(null, null), 100);
     }
 
-    private Verdict say(Lease lease, AcknowledgeType type) {
-        Verdict verdict = Verdict.of(lease, type);
-        verdicts.add(verdict);
-        return verdict;
+    private AcknowledgementBatch say(Lease lease, AcknowledgeType type) {
+        AcknowledgementBatch acknowledgement = AcknowledgementBatch.of(lease, type);
+        acknowledgements.add(acknowledgement);
+        return acknowledgement;
     }
 
     /** Answers the next request, and returns its offsets. */
     private List<Long> exchange(Errors error) {
-        var sent = verdicts.next(Uuid.ONE_UUID, 0)
+        var sent = acknowledgements
+                .next(Uuid.ONE_UUID, 0)
                 .orElseThrow()
                 .topics()
                 .iterator()
@@ -87,7 +88,7 @@ class VerdictsTest {
                 .add(new ShareAcknowledgeResponseData.ShareAcknowledgeTopicResponse()
                         .setPartitions(
                                 List.of(new ShareAcknowledgeResponseData.PartitionData().setErrorCode(error.code()))));
-        verdicts.answered(response, 0);
+        acknowledgements.answered(response, 0);
         return sent.acknowledgementBatches().stream()
                 .map(batch -> batch.firstOffset())
                 .toList();

@@ -17,10 +17,10 @@ import org.apache.kafka.common.TopicPartition;
  * @param copy where the copy ended then
  * @param ownAliases whether the flow followed aliases of the file that differ from the clusters' names
  */
-record Progress(long offset, int epoch, TopicIds ids, String clusterId, CopyEnd copy, boolean ownAliases) {
+record PartitionProgress(long offset, int epoch, TopicIds ids, String clusterId, CopyEnd copy, boolean ownAliases) {
     static final String CONNECTOR = "MirrorSourceConnector";
 
-    Progress(long offset, int epoch, TopicIds ids, String clusterId) {
+    PartitionProgress(long offset, int epoch, TopicIds ids, String clusterId) {
         this(offset, epoch, ids, clusterId, CopyEnd.UNKNOWN, false);
     }
 
@@ -30,8 +30,8 @@ record Progress(long offset, int epoch, TopicIds ids, String clusterId, CopyEnd 
     }
 
     /** The same partition and epoch at other offsets. */
-    Progress at(long otherOffset, long otherCopyOffset) {
-        return new Progress(
+    PartitionProgress at(long otherOffset, long otherCopyOffset) {
+        return new PartitionProgress(
                 otherOffset, epoch, ids, clusterId, new CopyEnd(otherCopyOffset, copy.hasMarker()), ownAliases);
     }
 
@@ -121,14 +121,14 @@ record Progress(long offset, int epoch, TopicIds ids, String clusterId, CopyEnd 
         }
     }
 
-    static Progress parse(byte[] value) {
+    static PartitionProgress parse(byte[] value) {
         String advice = "the progress record has no offset: overwrite it in the offsets topic";
         try {
             JsonNode json = Json.mapper().readTree(value);
             if (!json.path("offset").isIntegralNumber()) {
                 throw new KafkaException(advice);
             }
-            return new Progress(
+            return new PartitionProgress(
                     json.path("offset").asLong(),
                     json.path("leaderEpoch").asInt(-1),
                     new TopicIds(

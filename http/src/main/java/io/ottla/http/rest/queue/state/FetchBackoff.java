@@ -3,7 +3,7 @@ package io.ottla.http.rest.queue.state;
 import java.util.Optional;
 
 /** When a member asks one leader for records: at once while it has some, and after growing pauses while it has none or fails. */
-public final class Pace {
+public final class FetchBackoff {
     static final long FIRST_PAUSE_MS = 2;
     static final long FIRST_PAUSE_AFTER_FAILURE_MS = 50;
     static final long MAX_PAUSE_MS = 200;

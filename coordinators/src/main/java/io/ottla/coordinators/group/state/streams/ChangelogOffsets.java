@@ -6,8 +6,8 @@ import java.util.Map;
  * How far a member's copies of state are, as sums over each task's changelogs. It is not stored: members report it again to a new
  * coordinator.
  */
-public record Progress(Map<Task, Long> offsets, Map<Task, Long> endOffsets) {
-    static final Progress UNKNOWN = new Progress(Map.of(), Map.of());
+public record ChangelogOffsets(Map<Task, Long> offsets, Map<Task, Long> endOffsets) {
+    static final ChangelogOffsets UNKNOWN = new ChangelogOffsets(Map.of(), Map.of());
 
     boolean hasCaughtUp(Task task, long acceptableLag) {
         Long offset = offsets.get(task);

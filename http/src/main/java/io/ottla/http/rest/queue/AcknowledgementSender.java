@@ -23,20 +23,20 @@ import org.jspecify.annotations.Nullable;
  * The acknowledgements of one session. One request is in flight at a time, and those that come meanwhile share the next. A broker takes all
  * of a partition's or none. So after a refusal each is sent alone, and one late worker does not fail the others.
  */
-final class Verdicts {
+final class AcknowledgementSender {
     private final MemberContext member;
-    private final Deque<Verdict> unsent = new ArrayDeque<>();
-    private final Set<Verdict> alone = new HashSet<>();
+    private final Deque<AcknowledgementBatch> unsent = new ArrayDeque<>();
+    private final Set<AcknowledgementBatch> alone = new HashSet<>();
 
     /** By partition and first offset. */
-    private final Map<Integer, NavigableMap<Long, Verdict>> sent = new HashMap<>();
+    private final Map<Integer, NavigableMap<Long, AcknowledgementBatch>> sent = new HashMap<>();
 
-    Verdicts(MemberContext member) {
+    AcknowledgementSender(MemberContext member) {
         this.member = member;
     }
 
-    void add(Verdict verdict) {
-        unsent.add(verdict);
+    void add(AcknowledgementBatch acknowledgement) {
+        unsent.add(acknowledgement);
     }
 
     boolean isEmpty() {
@@ -54,96 +54,102 @@ final class Verdicts {
         if (!sent.isEmpty() || unsent.isEmpty()) {
             return Optional.empty();
         }
-        unsent.removeIf(verdict -> isRefused(verdict, nowMs) || joinsRequest(verdict));
+        unsent.removeIf(acknowledgement -> isRefused(acknowledgement, nowMs) || joinsRequest(acknowledgement));
         var topic = new ShareAcknowledgeRequestData.AcknowledgeTopic().setTopicId(topicId);
-        sent.forEach((partition, verdicts) -> topic.partitions()
+        sent.forEach((partition, acknowledgements) -> topic.partitions()
                 .add(new ShareAcknowledgeRequestData.AcknowledgePartition()
                         .setPartitionIndex(partition)
-                        .setAcknowledgementBatches(
-                                verdicts.values().stream().map(Verdicts::batch).toList())));
+                        .setAcknowledgementBatches(acknowledgements.values().stream()
+                                .map(AcknowledgementSender::batch)
+                                .toList())));
         var request = new ShareAcknowledgeRequestData()
                 .setGroupId(member.queue().group())
                 .setMemberId(member.memberId())
-                .setIsRenewAck(inFlight().anyMatch(Verdict::renews));
+                .setIsRenewAck(inFlight().anyMatch(AcknowledgementBatch::renews));
         request.topics().add(topic);
         return sent.isEmpty() ? Optional.empty() : Optional.of(request);
     }
 
-    private static ShareAcknowledgeRequestData.AcknowledgementBatch batch(Verdict verdict) {
+    private static ShareAcknowledgeRequestData.AcknowledgementBatch batch(AcknowledgementBatch acknowledgement) {
         return new ShareAcknowledgeRequestData.AcknowledgementBatch()
-                .setFirstOffset(verdict.first().offset())
-                .setLastOffset(verdict.lastOffset())
-                .setAcknowledgeTypes(List.of(verdict.type()));
+                .setFirstOffset(acknowledgement.first().offset())
+                .setLastOffset(acknowledgement.lastOffset())
+                .setAcknowledgeTypes(List.of(acknowledgement.type()));
     }
 
-    /** The lease may have ended while the verdict waited. */
-    private boolean isRefused(Verdict verdict, long nowMs) {
-        boolean over = verdict.lease()
+    /** The lease may have ended while the acknowledgement waited. */
+    private boolean isRefused(AcknowledgementBatch acknowledgement, long nowMs) {
+        boolean over = acknowledgement
+                .lease()
                 .filter(lease -> member.leases().holder(lease, nowMs).isEmpty())
                 .isPresent();
         if (over) {
-            alone.remove(verdict);
-            verdict.refuse(QueueErrors.noLease());
+            alone.remove(acknowledgement);
+            acknowledgement.refuse(QueueErrors.noLease());
         }
         return over;
     }
 
-    private boolean joinsRequest(Verdict verdict) {
-        NavigableMap<Long, Verdict> others =
-                sent.computeIfAbsent(verdict.first().partition(), unused -> new TreeMap<>());
+    private boolean joinsRequest(AcknowledgementBatch acknowledgement) {
+        NavigableMap<Long, AcknowledgementBatch> others =
+                sent.computeIfAbsent(acknowledgement.first().partition(), unused -> new TreeMap<>());
         boolean fits = others.isEmpty()
-                || !(alone.contains(verdict)
+                || !(alone.contains(acknowledgement)
                         || alone.contains(others.firstEntry().getValue()));
-        return fits && others.putIfAbsent(verdict.first().offset(), verdict) == null;
+        return fits && others.putIfAbsent(acknowledgement.first().offset(), acknowledgement) == null;
     }
 
     void answered(ShareAcknowledgeResponseData response, long nowMs) {
         response.responses()
                 .forEach(topic -> topic.partitions().forEach(answer -> {
-                    NavigableMap<Long, Verdict> verdicts = sent.remove(answer.partitionIndex());
+                    NavigableMap<Long, AcknowledgementBatch> acknowledgements = sent.remove(answer.partitionIndex());
                     Errors error = Errors.forCode(answer.errorCode());
-                    if (verdicts == null) {
+                    if (acknowledgements == null) {
                         return;
                     }
-                    if (verdicts.size() > 1
+                    if (acknowledgements.size() > 1
                             && (error == Errors.INVALID_RECORD_STATE || error == Errors.INVALID_REQUEST)) {
-                        alone.addAll(verdicts.values());
-                        verdicts.descendingMap().values().forEach(unsent::addFirst);
+                        alone.addAll(acknowledgements.values());
+                        acknowledgements.descendingMap().values().forEach(unsent::addFirst);
                     } else if (error == Errors.NONE) {
-                        verdicts.values()
-                                .forEach(verdict -> taken(verdict, response.acquisitionLockTimeoutMs(), nowMs));
+                        acknowledgements
+                                .values()
+                                .forEach(acknowledgement ->
+                                        taken(acknowledgement, response.acquisitionLockTimeoutMs(), nowMs));
                     } else {
-                        verdicts.values().forEach(verdict -> refused(verdict, error, answer.errorMessage()));
+                        acknowledgements
+                                .values()
+                                .forEach(acknowledgement -> refused(acknowledgement, error, answer.errorMessage()));
                     }
                 }));
         inFlight()
-                .forEach(verdict ->
-                        refused(verdict, Errors.UNKNOWN_SERVER_ERROR, "the broker's answer lacks the partition"));
+                .forEach(acknowledgement -> refused(
+                        acknowledgement, Errors.UNKNOWN_SERVER_ERROR, "the broker's answer lacks the partition"));
         sent.clear();
     }
 
-    private void taken(Verdict verdict, int lockMs, long nowMs) {
-        alone.remove(verdict);
-        if (!verdict.renews()) {
-            verdict.lease().ifPresent(member.leases()::end);
-            verdict.result().complete(0);
-        } else if (member.leases().renew(verdict.lease().orElseThrow(), nowMs + lockMs)) {
-            verdict.result().complete(lockMs);
+    private void taken(AcknowledgementBatch acknowledgement, int lockMs, long nowMs) {
+        alone.remove(acknowledgement);
+        if (!acknowledgement.renews()) {
+            acknowledgement.lease().ifPresent(member.leases()::end);
+            acknowledgement.result().complete(0);
+        } else if (member.leases().renew(acknowledgement.lease().orElseThrow(), nowMs + lockMs)) {
+            acknowledgement.result().complete(lockMs);
         } else {
-            verdict.refuse(QueueErrors.noLease());
+            acknowledgement.refuse(QueueErrors.noLease());
         }
     }
 
-    private void refused(Verdict verdict, Errors error, @Nullable String message) {
-        alone.remove(verdict);
+    private void refused(AcknowledgementBatch acknowledgement, Errors error, @Nullable String message) {
+        alone.remove(acknowledgement);
         String words = QueueErrors.words(error, message);
-        if (verdict.renews() && error == Errors.INVALID_RECORD_STATE) {
+        if (acknowledgement.renews() && error == Errors.INVALID_RECORD_STATE) {
             // A group may forbid renewals, and then the lease goes on.
-            verdict.refuse(QueueErrors.notRenewed(words));
+            acknowledgement.refuse(QueueErrors.notRenewed(words));
             return;
         }
-        verdict.lease().ifPresent(member.leases()::end);
-        verdict.refuse(
+        acknowledgement.lease().ifPresent(member.leases()::end);
+        acknowledgement.refuse(
                 switch (error) {
                     case INVALID_RECORD_STATE, INVALID_REQUEST -> QueueErrors.leaseOver(words);
                     case UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION ->
@@ -158,13 +164,13 @@ final class Verdicts {
 
     /** The session has ended, with this refusal for the request in flight. */
     void end(HttpError refusal) {
-        inFlight().forEach(verdict -> verdict.refuse(refusal));
-        unsent.forEach(verdict -> verdict.refuse(QueueErrors.noLease()));
+        inFlight().forEach(acknowledgement -> acknowledgement.refuse(refusal));
+        unsent.forEach(acknowledgement -> acknowledgement.refuse(QueueErrors.noLease()));
         sent.clear();
         unsent.clear();
     }
 
-    private Stream<Verdict> inFlight() {
-        return sent.values().stream().flatMap(verdicts -> verdicts.values().stream());
+    private Stream<AcknowledgementBatch> inFlight() {
+        return sent.values().stream().flatMap(acknowledgements -> acknowledgements.values().stream());
     }
 }

@@ -14,22 +14,23 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
  * @param lease empty if no worker has the records
  * @param result for a renewal the lease's new duration, otherwise 0; or an {@link HttpError}
  */
-record Verdict(Place first, long lastOffset, byte type, Optional<Lease> lease, CompletableFuture<Integer> result) {
+record AcknowledgementBatch(
+        Place first, long lastOffset, byte type, Optional<Lease> lease, CompletableFuture<Integer> result) {
     /** Ottla's own type for records that no worker has seen. Their delivery does not count. */
     static final byte UNUSED = 100;
 
-    static Verdict of(Lease lease, AcknowledgeType type) {
-        return new Verdict(
+    static AcknowledgementBatch of(Lease lease, AcknowledgeType type) {
+        return new AcknowledgementBatch(
                 lease.place(), lease.place().offset(), type.id, Optional.of(lease), new CompletableFuture<>());
     }
 
-    static Verdict gap(Place first, long lastOffset) {
-        return new Verdict(first, lastOffset, (byte) 0, Optional.empty(), new CompletableFuture<>());
+    static AcknowledgementBatch gap(Place first, long lastOffset) {
+        return new AcknowledgementBatch(first, lastOffset, (byte) 0, Optional.empty(), new CompletableFuture<>());
     }
 
     /** Gives back records that no worker takes. */
-    static Verdict release(Place first, long lastOffset) {
-        return new Verdict(first, lastOffset, UNUSED, Optional.empty(), new CompletableFuture<>());
+    static AcknowledgementBatch release(Place first, long lastOffset) {
+        return new AcknowledgementBatch(first, lastOffset, UNUSED, Optional.empty(), new CompletableFuture<>());
     }
 
     boolean renews() {

@@ -3,7 +3,7 @@ package io.ottla.tier.copy;
 import java.io.IOException;
 
 /** Is told each step of long work on the store. Any thread. */
-public interface Progress {
+public interface ProgressListener {
     /** Ends the work, by throwing, if nobody wants its result any more. */
     void step() throws Voided;
 

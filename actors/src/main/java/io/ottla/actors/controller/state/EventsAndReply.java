@@ -10,7 +10,7 @@ import java.util.function.LongConsumer;
  * @param events what changes
  * @param reply answers, told the number of the last committed event
  */
-public record Verdict(List<MetadataEvent> events, LongConsumer reply) {
+public record EventsAndReply(List<MetadataEvent> events, LongConsumer reply) {
     /** Answers; to be called when the events are committed. */
     public void answer(long sequenceNr) {
         reply.accept(sequenceNr);

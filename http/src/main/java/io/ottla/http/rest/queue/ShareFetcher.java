@@ -2,8 +2,8 @@ package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.format.LeasedRecord;
 import io.ottla.http.rest.format.RecordSize;
+import io.ottla.http.rest.queue.state.FetchBackoff;
 import io.ottla.http.rest.queue.state.Leases.Lease;
-import io.ottla.http.rest.queue.state.Pace;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,12 +21,13 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Fetches for a member's takes, and gives the records out.
+ * Fetches for a member's lease requests, and gives the records out.
  *
- * <p>Each take is served by one fetch at a time, and a fetch asks for no more than its takes want. So no record is acquired for nobody. A
- * take cannot wait at several leaders at once. It waits at the leader if there is only one, and otherwise asks them in turn.
+ * <p>Each lease request is served by one fetch at a time, and a fetch asks for no more than its requests want. So no record is
+ * acquired for nobody. A request cannot wait at several leaders at once. It waits at the leader if there is only one, and
+ * otherwise asks them in turn.
  */
-final class Fetches {
+final class ShareFetcher {
     private static final int ENOUGH_RECORDS = 500;
 
     /** After so many decompressed bytes, the rest of a fetch waits for the next round, in which the member checks the node's memory. */
@@ -36,16 +37,16 @@ final class Fetches {
     private static final int MAX_WAIT_MS = 250;
 
     private final MemberContext member;
-    private final Takes takes;
+    private final WaitingRequests leaseRequests;
     private final Function<Lease, String> receipts;
     private final Map<Node, LeaderSession> sessions = new HashMap<>();
-    private final Set<Take> served = new HashSet<>();
+    private final Set<LeaseRequest> served = new HashSet<>();
     private Map<Node, Set<Integer>> leaders = Map.of();
     private Uuid topicId = Uuid.ZERO_UUID;
 
-    Fetches(MemberContext member, Takes takes, Function<Lease, String> receipts) {
+    ShareFetcher(MemberContext member, WaitingRequests leaseRequests, Function<Lease, String> receipts) {
         this.member = member;
-        this.takes = takes;
+        this.leaseRequests = leaseRequests;
         this.receipts = receipts;
     }
 
@@ -60,8 +61,8 @@ final class Fetches {
         topicId = id;
         leaders = newLeaders;
         leaders.keySet()
-                .forEach(leader ->
-                        sessions.computeIfAbsent(leader, unused -> new LeaderSession(member, id, leader, new Pace())));
+                .forEach(leader -> sessions.computeIfAbsent(
+                        leader, unused -> new LeaderSession(member, id, leader, new FetchBackoff())));
     }
 
     /** Sends acknowledgements, and replaces sessions that have ended. */
@@ -72,7 +73,7 @@ final class Fetches {
                 : session);
     }
 
-    /** A leader that had records gets its share of the takes. Another gets one take, which finds out whether it has some now. */
+    /** A leader that had records gets its share of the lease requests. Another gets one, which finds out whether it has some now. */
     void fetch(long nowMs) {
         sessions.values().forEach(this::giveOut);
         List<LeaderSession> due = new ArrayList<>(sessions.values());
@@ -80,10 +81,11 @@ final class Fetches {
         // Leaders that are equally due, as all are for a new member, come in no fixed order.
         Collections.shuffle(due);
         due.sort(Comparator.comparingLong(session -> session.pace.dueMs()));
-        for (int i = 0; i < due.size() && takes.size() > 0; i++) {
+        for (int i = 0; i < due.size() && leaseRequests.size() > 0; i++) {
             LeaderSession session = due.get(i);
             boolean flowing = session.pace.isFlowing();
-            List<Take> chosen = takes.next(flowing ? Math.max(1, takes.size() / (due.size() - i)) : 1, ENOUGH_RECORDS);
+            List<LeaseRequest> chosen = leaseRequests.next(
+                    flowing ? Math.max(1, leaseRequests.size() / (due.size() - i)) : 1, ENOUGH_RECORDS);
             if (!chosen.isEmpty()) {
                 long waitMs = flowing || sessions.size() > 1
                         ? 0
@@ -91,16 +93,16 @@ final class Fetches {
                 served.addAll(chosen);
                 session.fetch(
                         Objects.requireNonNull(leaders.get(session.leader)),
-                        chosen.stream().mapToInt(Take::wanted).sum(),
+                        chosen.stream().mapToInt(LeaseRequest::wanted).sum(),
                         (int) Math.max(0, waitMs),
                         () -> answered(session, chosen));
             }
         }
     }
 
-    private void answered(LeaderSession session, List<Take> chosen) {
+    private void answered(LeaderSession session, List<LeaseRequest> chosen) {
         chosen.forEach(served::remove);
-        takes.putBack(chosen);
+        leaseRequests.putBack(chosen);
         if (giveOut(session) < ENOUGH_BYTES) {
             // Whatever is left was for workers that have gone.
             session.fetched().release();
@@ -112,7 +114,7 @@ final class Fetches {
         long bytes = 0;
         while (bytes < ENOUGH_BYTES && session.fetched().hasNext()) {
             expireEarlierLease(session.fetched());
-            List<Take> next = takes.next(1, 1);
+            List<LeaseRequest> next = leaseRequests.next(1, 1);
             if (next.isEmpty()) {
                 break;
             }
@@ -121,28 +123,31 @@ final class Fetches {
         return bytes;
     }
 
-    private long give(Take take, LeaderSession session) {
-        Fetched fetched = session.fetched();
+    private long give(LeaseRequest leaseRequest, LeaderSession session) {
+        FetchedRecords fetched = session.fetched();
         long untilMs = fetched.atMs + fetched.lockMs;
         // Whole seconds of waiting shorten the lease that the worker is told.
         int leaseMs = fetched.lockMs - (int) ((MemberContext.nowMs() - fetched.atMs) / 1_000 * 1_000);
         List<ConsumerRecord<byte[], byte[]>> given = new ArrayList<>();
         long bytes = 0;
-        for (int left = take.wanted(); left > 0 && bytes < ENOUGH_BYTES && fetched.hasNext(); left--) {
+        for (int left = leaseRequest.wanted(); left > 0 && bytes < ENOUGH_BYTES && fetched.hasNext(); left--) {
             expireEarlierLease(fetched);
-            if (take.worker.silent) {
+            if (leaseRequest.worker.silent) {
                 break;
             }
             ConsumerRecord<byte[], byte[]> record = fetched.next();
-            take.worker.leases++;
+            leaseRequest.worker.leases++;
             Lease lease = member.leases()
-                    .grant(Fetched.place(record), new MemberContext.Holder(take.worker, session), untilMs);
+                    .grant(
+                            FetchedRecords.place(record),
+                            new MemberContext.Holder(leaseRequest.worker, session),
+                            untilMs);
             given.add(new LeasedRecord(record, receipts.apply(lease), leaseMs));
             bytes += RecordSize.total(record);
         }
         // The records and their text exist together.
-        take.worker.holds(2 * bytes);
-        take.result.complete(given);
+        leaseRequest.worker.holds(2 * bytes);
+        leaseRequest.result.complete(given);
         return bytes;
     }
 
@@ -150,7 +155,7 @@ final class Fetches {
      * The leader's lock begins and ends a little before the lease, so a record can come again while its lease seems to run. A record that
      * comes in the first half of its lease has lost the lock in another way, as by a new leader epoch.
      */
-    private void expireEarlierLease(Fetched fetched) {
+    private void expireEarlierLease(FetchedRecords fetched) {
         member.leases().expire(fetched.nextPlace(), MemberContext.nowMs() + fetched.lockMs / 2);
     }
 
@@ -159,13 +164,13 @@ final class Fetches {
         sessions.values().forEach(session -> session.fetched().release());
     }
 
-    /** Whether a fetch runs for some take. */
+    /** Whether a fetch runs for some lease request. */
     boolean isServing() {
         return !served.isEmpty();
     }
 
     boolean isAcknowledging() {
-        return sessions.values().stream().anyMatch(session -> !session.verdicts.isEmpty());
+        return sessions.values().stream().anyMatch(session -> !session.acknowledgements.isEmpty());
     }
 
     boolean wasEmptyAfter(long timeMs) {
@@ -187,11 +192,11 @@ final class Fetches {
                 .reduce(mostMs, Math::min);
     }
 
-    /** Ends all sessions, and refuses the takes that they serve. */
+    /** Ends all sessions, and refuses the lease requests that they serve. */
     void end(HttpError refusal) {
         sessions.values().forEach(session -> session.end(refusal.reason()));
         sessions.clear();
-        served.forEach(take -> take.result.completeExceptionally(refusal));
+        served.forEach(leaseRequest -> leaseRequest.result.completeExceptionally(refusal));
         served.clear();
     }
 }

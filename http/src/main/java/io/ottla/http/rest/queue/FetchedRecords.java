@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a fetch has brought, and no worker has taken yet. */
-final class Fetched implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Fetched.class);
+final class FetchedRecords implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(FetchedRecords.class);
 
     final long atMs = MemberContext.nowMs();
     final int lockMs;
@@ -25,14 +25,14 @@ final class Fetched implements AutoCloseable {
     final List<String> failures = new ArrayList<>();
 
     private final MemberContext member;
-    private final Verdicts verdicts;
+    private final AcknowledgementSender acknowledgements;
     private final Deque<AcquiredRecords> partitions = new ArrayDeque<>();
     private final boolean acquired;
     private @Nullable ConsumerRecord<byte[], byte[]> ahead;
 
-    Fetched(MemberContext member, Verdicts verdicts, ShareFetchResponseData response) {
+    FetchedRecords(MemberContext member, AcknowledgementSender acknowledgements, ShareFetchResponseData response) {
         this.member = member;
-        this.verdicts = verdicts;
+        this.acknowledgements = acknowledgements;
         this.lockMs = response.acquisitionLockTimeoutMs();
         response.responses().forEach(topic -> topic.partitions().forEach(this::add));
         this.acquired = !partitions.isEmpty();
@@ -43,7 +43,7 @@ final class Fetched implements AutoCloseable {
             failures.add("partition " + answer.partitionIndex() + ": "
                     + member.failed(Errors.forCode(answer.errorCode()), answer.errorMessage()));
         } else if (!answer.acquiredRecords().isEmpty()) {
-            partitions.add(new AcquiredRecords(member.queue().topic(), answer, verdicts::add));
+            partitions.add(new AcquiredRecords(member.queue().topic(), answer, acknowledgements::add));
         }
     }
 
@@ -57,7 +57,7 @@ final class Fetched implements AutoCloseable {
             ConsumerRecord<byte[], byte[]> record = read(partitions.element());
             if (record == null) {
                 partitions.remove().close();
-            } else if (!verdicts.isInFlight(place(record))) {
+            } else if (!acknowledgements.isInFlight(place(record))) {
                 // If a lock expired while its acknowledgement was on the way, that acknowledgement meets this delivery.
                 ahead = record;
             }
@@ -97,7 +97,7 @@ final class Fetched implements AutoCloseable {
     /** Gives back what is left. That costs no record a delivery. */
     void release() {
         if (ahead != null) {
-            verdicts.add(Verdict.release(place(ahead), ahead.offset()));
+            acknowledgements.add(AcknowledgementBatch.release(place(ahead), ahead.offset()));
         }
         partitions.forEach(AcquiredRecords::releaseRest);
         close();
