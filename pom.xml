@@ -39,6 +39,7 @@
     <module>streams</module>
     <module>streams-node</module>
     <module>registry</module>
+    <module>tier-node</module>
     <module>http</module>
     <module>console</module>
     <module>mirror</module>
@@ -278,6 +279,11 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>streams-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>tier-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -76,6 +76,10 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>tier-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>text</artifactId>
     </dependency>
     <dependency>

@@ -39,7 +39,7 @@ import io.ottla.server.stats.BalanceMetrics;
 import io.ottla.server.stats.LimitCounters;
 import io.ottla.server.stats.NodeFacts;
 import io.ottla.server.stats.NodeStats;
-import io.ottla.server.tier.TierPart;
+import io.ottla.tiernode.TierPart;
 import io.ottla.web.HttpFront;
 import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.Right;

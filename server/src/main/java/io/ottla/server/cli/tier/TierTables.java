@@ -2,8 +2,8 @@ package io.ottla.server.cli.tier;
 
 import io.ottla.server.cli.output.Table;
 import io.ottla.server.cli.output.Words;
-import io.ottla.server.tier.JobReport;
-import io.ottla.server.tier.TierStatus;
+import io.ottla.tiernode.JobReport;
+import io.ottla.tiernode.TierStatus;
 import java.io.PrintStream;
 import java.util.HashSet;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.ottla.server.cli.output.Table;
 import io.ottla.server.cli.output.Words;
 import io.ottla.server.cli.tier.TierApi;
 import io.ottla.server.cli.tier.TierTables;
-import io.ottla.server.tier.TierStatus;
+import io.ottla.tiernode.TierStatus;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;

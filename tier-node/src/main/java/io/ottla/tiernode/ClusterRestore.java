@@ -1,4 +1,4 @@
-package io.ottla.server.tier;
+package io.ottla.tiernode;
 
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.tier.copy.Purge;

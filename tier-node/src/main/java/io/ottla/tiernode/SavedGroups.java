@@ -1,4 +1,4 @@
-package io.ottla.server.tier;
+package io.ottla.tiernode;
 
 import static io.ottla.clients.KafkaResults.result;
 

@@ -1,4 +1,4 @@
-package io.ottla.server.tier;
+package io.ottla.tiernode;
 
 import io.ottla.actors.time.Uptime;
 import io.ottla.tier.format.Keys;

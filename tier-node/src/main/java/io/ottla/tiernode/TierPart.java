@@ -1,4 +1,4 @@
-package io.ottla.server.tier;
+package io.ottla.tiernode;
 
 import akka.actor.Cancellable;
 import akka.http.javadsl.server.Directives;

@@ -1,4 +1,4 @@
-package io.ottla.server.tier;
+package io.ottla.tiernode;
 
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpRequest;
