@@ -40,6 +40,13 @@
       <artifactId>http</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>storage</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -26,6 +26,29 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <!-- Other modules' tests use the simulated disk. Maven resolves this jar even in builds that skip tests. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <includes>
+                <include>io/ottla/storage/simulated/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <!-- Fails for each branch of this module that no test takes. -->
     <profile>
