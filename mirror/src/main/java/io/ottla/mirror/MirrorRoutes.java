@@ -6,7 +6,7 @@ import akka.http.javadsl.server.Directives;
 import akka.http.javadsl.server.Route;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.mirror.flow.FlowWorker;
-import io.ottla.mirror.link.LinkApi;
+import io.ottla.mirror.link.commands.LinkApi;
 import io.ottla.parts.PartContext;
 import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.Endpoint;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.MirroredPartition;
-import io.ottla.mirror.link.LinkAction;
-import io.ottla.mirror.link.MirrorAction;
+import io.ottla.mirror.link.admin.LinkAction;
+import io.ottla.mirror.link.admin.MirrorAction;
 import io.ottla.parts.MirrorState;
 import java.util.ArrayList;
 import java.util.Arrays;

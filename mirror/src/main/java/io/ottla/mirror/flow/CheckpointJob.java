@@ -4,6 +4,8 @@ import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
 import io.ottla.clients.TopicState;
+import io.ottla.mirror.flow.offsets.MirrorRecords;
+import io.ottla.mirror.flow.offsets.OffsetHistory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

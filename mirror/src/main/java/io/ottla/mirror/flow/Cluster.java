@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.ottla.clients.ClusterClients;
 import io.ottla.clients.TopicState;
+import io.ottla.mirror.flow.settings.FlowSettings;
 import io.ottla.mirror.job.Problems;
 import java.util.ArrayList;
 import java.util.Collection;

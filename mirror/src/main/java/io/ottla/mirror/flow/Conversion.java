@@ -1,5 +1,8 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.mirror.flow.settings.FlowSettings;
+import io.ottla.mirror.flow.settings.MirrorFile;
+import io.ottla.mirror.flow.settings.Plugins;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,6 +3,8 @@ package io.ottla.mirror.flow;
 import static java.util.Objects.requireNonNull;
 
 import akka.actor.typed.ActorSystem;
+import io.ottla.mirror.flow.progress.CopyEnd;
+import io.ottla.mirror.flow.progress.TopicIds;
 import io.ottla.mirror.job.Problems;
 import java.time.Duration;
 import java.util.Collection;

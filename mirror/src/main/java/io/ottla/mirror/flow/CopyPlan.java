@@ -2,6 +2,9 @@ package io.ottla.mirror.flow;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.mirror.flow.progress.CopyEnd;
+import io.ottla.mirror.flow.progress.PartitionProgress;
+import io.ottla.mirror.flow.progress.TopicIds;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.TopicPartition;

@@ -5,6 +5,8 @@ import akka.actor.typed.ActorSystem;
 import akka.stream.KillSwitches;
 import akka.stream.SharedKillSwitch;
 import akka.stream.javadsl.Source;
+import io.ottla.mirror.flow.progress.CopyEnd;
+import io.ottla.mirror.flow.settings.FlowSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

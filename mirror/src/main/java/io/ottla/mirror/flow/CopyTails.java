@@ -4,6 +4,13 @@ import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
 import io.ottla.clients.TopicState;
+import io.ottla.mirror.flow.offsets.LostTail;
+import io.ottla.mirror.flow.offsets.MirrorRecords;
+import io.ottla.mirror.flow.offsets.OffsetHistory;
+import io.ottla.mirror.flow.offsets.OffsetSync;
+import io.ottla.mirror.flow.progress.CopyEnd;
+import io.ottla.mirror.flow.progress.PartitionProgress;
+import io.ottla.mirror.flow.settings.FlowSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

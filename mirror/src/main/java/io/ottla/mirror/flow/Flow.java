@@ -1,5 +1,8 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.mirror.flow.offsets.LostTail;
+import io.ottla.mirror.flow.progress.ProgressNote;
+import io.ottla.mirror.flow.settings.FlowSettings;
 import io.ottla.mirror.job.Problems;
 import io.ottla.parts.stall.Stall;
 import java.util.Map;

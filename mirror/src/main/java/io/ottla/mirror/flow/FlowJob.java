@@ -1,5 +1,7 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.mirror.flow.progress.PartitionProgress;
+import io.ottla.mirror.flow.settings.FlowSettings;
 import io.ottla.mirror.job.Job;
 import java.util.Map;
 import org.apache.kafka.clients.admin.TopicDescription;

@@ -1,5 +1,6 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.mirror.flow.settings.FlowSettings;
 import io.ottla.mirror.job.MirrorMakerBeans;
 import io.ottla.mirror.job.Problems;
 import io.ottla.mirror.job.Sample;

@@ -1,5 +1,6 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.mirror.flow.settings.FlowSettings;
 import io.ottla.mirror.job.Sample;
 import io.ottla.parts.Trouble;
 import io.ottla.parts.stall.Stall;

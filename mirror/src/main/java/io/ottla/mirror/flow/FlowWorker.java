@@ -3,6 +3,8 @@ package io.ottla.mirror.flow;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
+import io.ottla.mirror.flow.settings.FlowSettings;
+import io.ottla.mirror.flow.settings.MirrorFile;
 import io.ottla.mirror.job.Sample;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.Trouble;

@@ -2,6 +2,8 @@ package io.ottla.mirror.flow;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import io.ottla.mirror.flow.offsets.MirrorRecords;
+import io.ottla.mirror.flow.settings.FlowSettings;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import io.ottla.mirror.flow.settings.MirrorFile;
 import io.ottla.mirror.job.Problems;
 import io.ottla.mirror.job.Sample;
 import io.ottla.parts.worker.Worker;

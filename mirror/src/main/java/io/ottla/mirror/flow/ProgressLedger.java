@@ -1,5 +1,7 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.mirror.flow.progress.PartitionProgress;
+import io.ottla.mirror.flow.progress.ProgressNote;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

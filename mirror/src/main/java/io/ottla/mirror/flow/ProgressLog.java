@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.ottla.clients.TopicState;
+import io.ottla.mirror.flow.progress.ProgressNote;
+import io.ottla.mirror.flow.settings.FlowSettings;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

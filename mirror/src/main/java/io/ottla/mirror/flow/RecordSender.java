@@ -1,5 +1,7 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.mirror.flow.offsets.OffsetHistory;
+import io.ottla.mirror.flow.offsets.OffsetSync;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

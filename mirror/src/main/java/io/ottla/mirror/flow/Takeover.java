@@ -2,6 +2,8 @@ package io.ottla.mirror.flow;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import io.ottla.mirror.flow.progress.PartitionProgress;
+import io.ottla.mirror.flow.settings.FlowSettings;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

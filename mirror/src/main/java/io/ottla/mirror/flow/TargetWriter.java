@@ -1,5 +1,12 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.mirror.flow.offsets.LostTail;
+import io.ottla.mirror.flow.offsets.OffsetHistory;
+import io.ottla.mirror.flow.offsets.OffsetSync;
+import io.ottla.mirror.flow.offsets.SyncWriter;
+import io.ottla.mirror.flow.progress.CopyEnd;
+import io.ottla.mirror.flow.progress.PartitionProgress;
+import io.ottla.mirror.flow.settings.FlowSettings;
 import io.ottla.mirror.job.Problems;
 import java.time.Duration;
 import java.util.ArrayList;

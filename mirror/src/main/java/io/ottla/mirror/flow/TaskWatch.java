@@ -3,6 +3,8 @@ package io.ottla.mirror.flow;
 import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.mirror.flow.progress.CopyEnd;
+import io.ottla.mirror.flow.settings.FlowSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

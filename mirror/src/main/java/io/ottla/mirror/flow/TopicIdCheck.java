@@ -2,6 +2,7 @@ package io.ottla.mirror.flow;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import io.ottla.mirror.flow.progress.PartitionProgress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

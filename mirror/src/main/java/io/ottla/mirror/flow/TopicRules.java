@@ -1,5 +1,8 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.mirror.flow.progress.PartitionProgress;
+import io.ottla.mirror.flow.settings.FlowSettings;
+import io.ottla.mirror.flow.settings.Plugins;
 import io.ottla.mirror.job.ForeignSettings;
 import java.util.ArrayList;
 import java.util.Collection;

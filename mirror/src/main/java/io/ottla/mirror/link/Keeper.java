@@ -4,6 +4,11 @@ import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.mirror.job.Job;
 import io.ottla.mirror.job.Problems;
+import io.ottla.mirror.link.admin.Answers;
+import io.ottla.mirror.link.admin.Link;
+import io.ottla.mirror.link.admin.LinkAdmin;
+import io.ottla.mirror.link.admin.Notes;
+import io.ottla.mirror.link.groups.GroupSync;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.stall.StallRule;
 import java.time.Duration;
@@ -17,8 +22,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** The job of one link on one node. It syncs only on the live node that the link's name selects. */
-final class Keeper extends Job {
-    static final String SYNC = "sync";
+public final class Keeper extends Job {
+    public static final String SYNC = "sync";
     private static final Duration CHECK = Duration.ofMillis(500);
     private static final int MAX_PROBLEMS = 100;
     private static final int MAX_REASON_CHARS = 400;

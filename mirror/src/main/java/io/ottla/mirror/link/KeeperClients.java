@@ -1,6 +1,9 @@
 package io.ottla.mirror.link;
 
 import io.ottla.clients.ClusterClients;
+import io.ottla.mirror.link.admin.Link;
+import io.ottla.mirror.link.admin.LinkAdmin;
+import io.ottla.mirror.link.groups.GroupSync;
 import io.ottla.parts.PartContext;
 import java.time.Duration;
 import java.util.Map;

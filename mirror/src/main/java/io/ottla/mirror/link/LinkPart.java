@@ -3,6 +3,7 @@ package io.ottla.mirror.link;
 import akka.actor.Cancellable;
 import akka.http.javadsl.server.Directives;
 import io.ottla.mirror.job.MirrorMetrics;
+import io.ottla.mirror.link.groups.CopiedOffsets;
 import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
@@ -31,7 +32,7 @@ public final class LinkPart implements Part, HealthCheck {
                             ConfigDef.Importance.LOW,
                             "How long a link waits for an admin request to either cluster."));
 
-    static Duration timeout(PartContext node) {
+    public static Duration timeout(PartContext node) {
         return Duration.ofMillis(node.settings(SETTINGS).getInt("timeout.ms"));
     }
 

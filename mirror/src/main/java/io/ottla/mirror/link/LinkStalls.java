@@ -1,5 +1,8 @@
 package io.ottla.mirror.link;
 
+import io.ottla.mirror.link.admin.Link;
+import io.ottla.mirror.link.admin.MirrorTopic;
+import io.ottla.mirror.link.admin.Notes;
 import io.ottla.parts.MirrorState;
 import io.ottla.parts.stall.Stall;
 import io.ottla.parts.stall.StallRule;
@@ -15,7 +18,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** Applies the {@link StallRule} to the partitions of one link and to the problems of its keeper. Thread-safe. */
-final class LinkStalls {
+public final class LinkStalls {
     private static final int MAX_SHOWN = 1_000;
 
     private final Map<TopicPartition, Watched> partitions = new HashMap<>();
@@ -45,7 +48,7 @@ final class LinkStalls {
     }
 
     /** The one that began first, with its subject in the reason. */
-    static Optional<Stall> oldest(Map<String, Stall> stalls) {
+    public static Optional<Stall> oldest(Map<String, Stall> stalls) {
         return stalls.entrySet().stream()
                 .min(Comparator.comparingLong(entry -> entry.getValue().sinceMs()))
                 .map(entry -> new Stall(

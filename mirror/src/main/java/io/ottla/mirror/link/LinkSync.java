@@ -1,5 +1,15 @@
 package io.ottla.mirror.link;
 
+import io.ottla.mirror.link.acls.AclSync;
+import io.ottla.mirror.link.admin.Answers;
+import io.ottla.mirror.link.admin.Link;
+import io.ottla.mirror.link.admin.LinkAdmin;
+import io.ottla.mirror.link.admin.LinkSettings;
+import io.ottla.mirror.link.admin.MirrorTopic;
+import io.ottla.mirror.link.admin.Notes;
+import io.ottla.mirror.link.groups.CopiedOffsets;
+import io.ottla.mirror.link.groups.GroupSync;
+import io.ottla.mirror.link.groups.OffsetWarnings;
 import io.ottla.parts.MirrorState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,9 +25,9 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /** One round of a keeper. A promote ends in the round that copies its last settings, ACLs and group offsets. */
-final class LinkSync {
-    static final String TOPIC = "topic ";
-    static final String PROMOTE = "promote ";
+public final class LinkSync {
+    public static final String TOPIC = "topic ";
+    public static final String PROMOTE = "promote ";
 
     private static final String MEMORY = "copied offsets";
 

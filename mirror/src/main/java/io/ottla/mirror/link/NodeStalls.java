@@ -1,17 +1,18 @@
 package io.ottla.mirror.link;
 
+import io.ottla.mirror.link.admin.Link;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.stall.Stall;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The stalls that this node can show. A keeper cannot publish its own while the disk is full, so its node adds them. Thread-safe. */
-final class NodeStalls implements AutoCloseable {
+public final class NodeStalls implements AutoCloseable {
     private final Map<String, LinkStalls> byLink = new ConcurrentHashMap<>();
 
     private NodeStalls() {}
 
-    static NodeStalls of(PartContext node) {
+    public static NodeStalls of(PartContext node) {
         return node.shared(NodeStalls.class, NodeStalls::new);
     }
 
@@ -27,7 +28,7 @@ final class NodeStalls implements AutoCloseable {
     }
 
     /** The stalls of a link, by subject. */
-    Map<String, Stall> shown(Link link) {
+    public Map<String, Stall> shown(Link link) {
         Map<String, Stall> stalls = LinkStalls.stored(link);
         LinkStalls kept = byLink.get(link.name());
         if (kept != null) {

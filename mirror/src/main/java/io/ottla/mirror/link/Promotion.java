@@ -1,5 +1,12 @@
 package io.ottla.mirror.link;
 
+import io.ottla.mirror.link.admin.Answers;
+import io.ottla.mirror.link.admin.Link;
+import io.ottla.mirror.link.admin.LinkAdmin;
+import io.ottla.mirror.link.admin.MirrorAction;
+import io.ottla.mirror.link.admin.MirrorTopic;
+import io.ottla.mirror.link.admin.Notes;
+import io.ottla.mirror.link.groups.GroupSync;
 import io.ottla.parts.MirrorState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,9 +25,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** The keeper's steps of a promote. All are idempotent, so another keeper can continue from the link's notes. */
-final class Promotion {
-    static final String REQUESTED = "requested";
-    static final String CANCELLED = "cancelled";
+public final class Promotion {
+    public static final String REQUESTED = "requested";
+    public static final String CANCELLED = "cancelled";
 
     private final PromoteRule rule = new PromoteRule();
     private final LinkAdmin target;
@@ -36,7 +43,7 @@ final class Promotion {
         this.target = target;
     }
 
-    static Set<String> topics(Link link, String note) {
+    public static Set<String> topics(Link link, String note) {
         Map<String, String> notes = Notes.PROMOTE.read(link);
         notes.values().removeIf(text -> !text.equals(note));
         return notes.keySet();

@@ -5,6 +5,9 @@ import static io.ottla.clients.KafkaResults.result;
 import io.ottla.clients.ClusterClients;
 import io.ottla.keys.LateTokenLogin;
 import io.ottla.keys.ReloadingEngines;
+import io.ottla.mirror.link.admin.Link;
+import io.ottla.mirror.link.admin.LinkAdmin;
+import io.ottla.mirror.link.admin.LinkSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,7 +23,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to the source of a link. Its errors never quote a security setting. */
-final class SourceCluster implements AutoCloseable {
+public final class SourceCluster implements AutoCloseable {
     private final Admin admin;
     private final String address;
 
@@ -30,7 +33,7 @@ final class SourceCluster implements AutoCloseable {
     }
 
     /** Connects with the link's {@link #connection} settings. */
-    static SourceCluster open(Link link, Map<String, String> connection, Duration timeout) {
+    public static SourceCluster open(Link link, Map<String, String> connection, Duration timeout) {
 
         String address = connection.getOrDefault(LinkSettings.BOOTSTRAP, "");
         Map<String, Object> settings = new HashMap<>(connection);
@@ -63,7 +66,7 @@ final class SourceCluster implements AutoCloseable {
     }
 
     /** The address and security settings among a link's resolved settings. */
-    static Map<String, String> connection(Supplier<Map<String, String>> resolved) {
+    public static Map<String, String> connection(Supplier<Map<String, String>> resolved) {
         try {
             Map<String, String> settings = new HashMap<>(resolved.get());
             settings.keySet().removeIf(name -> !LinkSettings.isConnection(name));
@@ -85,7 +88,7 @@ final class SourceCluster implements AutoCloseable {
         return cause == null ? failure.getClass().getSimpleName() : rootType(cause);
     }
 
-    String id() {
+    public String id() {
         try {
             return Objects.toString(result(admin.describeCluster().clusterId()), "");
         } catch (AuthenticationException e) {
@@ -98,7 +101,7 @@ final class SourceCluster implements AutoCloseable {
     }
 
     /** The source, after a check that it is the expected cluster. */
-    LinkAdmin checked(String expectedId) {
+    public LinkAdmin checked(String expectedId) {
         String found = id();
         if (!found.equals(expectedId)) {
             throw new InvalidRequestException("cluster " + found + " answers at " + address

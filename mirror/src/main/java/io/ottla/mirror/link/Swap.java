@@ -2,6 +2,12 @@ package io.ottla.mirror.link;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.mirror.link.admin.Answers;
+import io.ottla.mirror.link.admin.Link;
+import io.ottla.mirror.link.admin.LinkAdmin;
+import io.ottla.mirror.link.admin.MirrorAction;
+import io.ottla.mirror.link.admin.MirrorTopic;
+import io.ottla.mirror.link.admin.Notes;
 import io.ottla.parts.MirrorState;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,18 +25,18 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * A promote after which the old source follows this cluster. The source is frozen at the mirror's end, so it loses no record.
  * The keeper finishes it from the link's notes, and every step can be repeated. Blocks.
  */
-record Swap(Link link, LinkAdmin source, LinkAdmin target) {
+public record Swap(Link link, LinkAdmin source, LinkAdmin target) {
     /** With a topic, the subject of a problem. */
-    static final String SUBJECT = "reverse ";
+    public static final String SUBJECT = "reverse ";
 
     /** What the new mirror at the old source does. The names are stored. */
-    enum Then {
+    public enum Then {
         START,
         PAUSE
     }
 
     /** Throws unless the source can follow this cluster. Returns the refusals of single topics. */
-    Map<String, KafkaException> check(Collection<String> topics) {
+    public Map<String, KafkaException> check(Collection<String> topics) {
         String unused = linkBack();
         return source.act(MirrorAction.FREEZE, topics, true);
     }

@@ -2,6 +2,13 @@ package io.ottla.mirror.link;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.mirror.link.admin.Answers;
+import io.ottla.mirror.link.admin.Link;
+import io.ottla.mirror.link.admin.LinkAdmin;
+import io.ottla.mirror.link.admin.LinkSettings;
+import io.ottla.mirror.link.admin.MirrorAction;
+import io.ottla.mirror.link.admin.MirrorTopic;
+import io.ottla.mirror.link.admin.TopicSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,7 +25,7 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** One pass over the topics of a link: creates mirrors, adds partitions and copies settings. A failure concerns one topic. */
-final class TopicSync {
+public final class TopicSync {
     private final Link link;
     private final LinkSettings settings;
     private final LinkAdmin source;
@@ -27,7 +34,7 @@ final class TopicSync {
 
     private final Map<String, String> untiered = new TreeMap<>();
 
-    TopicSync(Link link, LinkAdmin source, LinkAdmin target) {
+    public TopicSync(Link link, LinkAdmin source, LinkAdmin target) {
         this.link = link;
         this.settings = link.settings();
         this.source = source;
@@ -35,7 +42,7 @@ final class TopicSync {
     }
 
     /** The reasons by topic. */
-    Map<String, String> problems() {
+    public Map<String, String> problems() {
         return problems;
     }
 
@@ -44,7 +51,7 @@ final class TopicSync {
         return untiered;
     }
 
-    List<String> selected() {
+    public List<String> selected() {
         return source.topicNames().stream()
                 .filter(settings::selectsTopic)
                 .sorted()
@@ -52,7 +59,7 @@ final class TopicSync {
     }
 
     /** The arguments that create a mirror, for those of the topics that can have one. Changes nothing. */
-    Map<String, Map<String, String>> plan(Collection<String> topics) {
+    public Map<String, Map<String, String>> plan(Collection<String> topics) {
         Set<String> local = target.topicNames();
         topics.stream()
                 .filter(local::contains)
@@ -87,7 +94,7 @@ final class TopicSync {
         return arguments;
     }
 
-    void create(Map<String, Map<String, String>> plan) {
+    public void create(Map<String, Map<String, String>> plan) {
         Map<String, KafkaException> refusals = target.changeMirrors(MirrorAction.CREATE, plan, false);
         // The keeper and a command can both create a mirror. The next pass reports a topic that somebody else created.
         refusals.values().removeIf(TopicExistsException.class::isInstance);

@@ -3,6 +3,7 @@ package io.ottla.mirror.flow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.mirror.flow.settings.FlowSettings;
 import io.ottla.mirror.job.Sample;
 import io.ottla.web.metrics.ScrapeFormat;
 import java.lang.management.ManagementFactory;

@@ -6,6 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.mirror.flow.settings.FlowSettings;
+import io.ottla.mirror.flow.settings.MirrorFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

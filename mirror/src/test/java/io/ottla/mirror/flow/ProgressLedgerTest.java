@@ -2,6 +2,12 @@ package io.ottla.mirror.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.mirror.flow.offsets.LostTail;
+import io.ottla.mirror.flow.offsets.OffsetSync;
+import io.ottla.mirror.flow.progress.CopyEnd;
+import io.ottla.mirror.flow.progress.PartitionProgress;
+import io.ottla.mirror.flow.progress.ProgressNote;
+import io.ottla.mirror.flow.progress.TopicIds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.ottla.mirror.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.mirror.link.admin.MirrorTopic;
 import io.ottla.parts.stall.Stall;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.ottla.mirror.link;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.mirror.link.admin.Link;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

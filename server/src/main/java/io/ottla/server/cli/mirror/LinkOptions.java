@@ -1,7 +1,7 @@
 package io.ottla.server.cli.mirror;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.mirror.flow.MirrorFile;
+import io.ottla.mirror.flow.settings.MirrorFile;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ConnectOptions;

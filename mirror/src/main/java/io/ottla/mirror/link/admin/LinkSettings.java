@@ -1,0 +1,210 @@
+package io.ottla.mirror.link.admin;
+
+import io.ottla.parts.stall.StallRule;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** The settings of one link. The constructor throws a {@link ConfigException} for a wrong value. */
+public final class LinkSettings {
+    public static final String BOOTSTRAP = "bootstrap.servers";
+    public static final String SOURCE_ID = "source.cluster.id";
+    public static final String ACL_SCOPE = "acl.scope";
+    public static final String HOLD_BACK = "consumer.offset.hold.back";
+    private static final String UNSCOPED = "0.1.0";
+    private static final String SCHEMAS = "_schemas";
+    private static final String SUBJECT_ACL_PREFIX = "subject:";
+    private static final ConfigDef.Importance ANY = ConfigDef.Importance.MEDIUM;
+    private static final ConfigDef OWN = new ConfigDef()
+            .define("topics", ConfigDef.Type.STRING, "", ANY, "")
+            .define("topics.exclude", ConfigDef.Type.STRING, ".*\\.cut", ANY, "")
+            .define("groups", ConfigDef.Type.STRING, ".*", ANY, "")
+            .define("groups.exclude", ConfigDef.Type.STRING, "console-consumer-.*,__.*", ANY, "")
+            .define("consumer.offset.sync.enable", ConfigDef.Type.BOOLEAN, true, ANY, "")
+            .define("schemas.sync.enable", ConfigDef.Type.BOOLEAN, true, ANY, "")
+            .define("acl.sync.enable", ConfigDef.Type.BOOLEAN, true, ANY, "")
+            .define("acl.principals", ConfigDef.Type.STRING, ".*", ANY, "")
+            .define(
+                    "acl.resource.types",
+                    ConfigDef.Type.LIST,
+                    "TOPIC,GROUP,TRANSACTIONAL_ID",
+                    ConfigDef.ValidList.in("TOPIC", "GROUP", "TRANSACTIONAL_ID", "CLUSTER", "DELEGATION_TOKEN", "USER"),
+                    ANY,
+                    "")
+            .define(
+                    ACL_SCOPE,
+                    ConfigDef.Type.STRING,
+                    UNSCOPED,
+                    ConfigDef.ValidString.in(UNSCOPED, "mirrors", "prefixes", "all"),
+                    ANY,
+                    "")
+            .define(HOLD_BACK, ConfigDef.Type.BOOLEAN, true, ANY, "")
+            .define("stall.ms", ConfigDef.Type.LONG, StallRule.DEFAULT_LIMIT_MS, ConfigDef.Range.atLeast(100), ANY, "")
+            .define("ottla.mirror.keep", ConfigDef.Type.LIST, "", ANY, "")
+            .define("replication.factor", ConfigDef.Type.SHORT, null, ANY, "")
+            .define("sync.interval.ms", ConfigDef.Type.INT, 5000, ConfigDef.Range.atLeast(100), ANY, "");
+
+    /** The broker checks the values of these. */
+    private static final Set<String> OF_BROKER =
+            Set.of("request.timeout.ms", "ottla.mirror.max.bytes.per.second", "ottla.mirror.follow.cuts");
+
+    private final AbstractConfig values;
+    private final Predicate<String> topics;
+    private final Predicate<String> groups;
+    private final Predicate<String> principals;
+
+    public LinkSettings(Map<String, String> given) {
+
+        Map<String, String> own = new HashMap<>(given);
+        own.keySet().retainAll(OWN.names());
+        values = new AbstractConfig(OWN, own, false);
+        boolean schemas = values.getBoolean("schemas.sync.enable")
+                && !values.getString("topics").isEmpty();
+        topics = patterns(values, "topics")
+                .and(topic -> !topic.equals(SCHEMAS))
+                .or(topic -> schemas && topic.equals(SCHEMAS))
+                .and(patterns(values, "topics.exclude").negate());
+        groups = patterns(values, "groups")
+                .and(patterns(values, "groups.exclude").negate());
+        principals = patterns(values, "acl.principals");
+        if (values.getShort("replication.factor") != null && values.getShort("replication.factor") < 1) {
+            throw new ConfigException("replication.factor must be at least 1");
+        }
+    }
+
+    /** Whether it is the address or a security setting. The broker decides which of those a link may have. */
+    public static boolean isConnection(String name) {
+        return name.equals(BOOTSTRAP) || name.matches("(security|sasl|ssl)\\..*");
+    }
+
+    /** Refuses names that an operator cannot set. */
+    public static void checkNames(Set<String> names) {
+        for (String name : names) {
+            if (name.startsWith("config.providers")) {
+                throw new ConfigException("a link cannot have " + name + ": set it on the nodes");
+            }
+            if (!OWN.names().contains(name) && !OF_BROKER.contains(name) && !isConnection(name)) {
+                throw new ConfigException("unknown link setting " + name + ": docs/mirror.md lists the allowed names");
+            }
+        }
+    }
+
+    private static Predicate<String> patterns(AbstractConfig values, String name) {
+        try {
+            // A comma separates patterns, except in a repetition such as {1,3}.
+            return Pattern.compile(values.getString(name).replaceAll("\\s*,(?!\\d*})\\s*", "|"))
+                    .asMatchPredicate();
+        } catch (PatternSyntaxException e) {
+            throw new ConfigException(
+                    name + " is not a regular expression (" + e.getDescription() + "): write it like orders.*");
+        }
+    }
+
+    public boolean selectsTopic(String topic) {
+        return !topic.startsWith("__") && !topic.startsWith("_ottla_") && topics.test(topic);
+    }
+
+    public boolean selectsGroup(String group) {
+        return groups.test(group);
+    }
+
+    /** Topic ACLs must apply to one of the link's topics, and literal group ACLs to a selected group. */
+    public boolean selectsAcl(AclBinding acl, Set<String> linkTopics) {
+        ResourcePattern resource = acl.pattern();
+        if (!selectsPrincipalOf(acl) || !selectsTypeOf(acl)) {
+            return false;
+        }
+        boolean prefixed = resource.patternType() == PatternType.PREFIXED;
+        return resource.name().equals(ResourcePattern.WILDCARD_RESOURCE)
+                || switch (resource.resourceType()) {
+                    case TOPIC -> covers(resource, linkTopics);
+                    case GROUP -> prefixed || selectsGroup(resource.name());
+                    default -> true;
+                };
+    }
+
+    /** Whether the ACL is not copied only because of its type, or because no topic that it is meant for exists. */
+    public boolean leavesBehind(AclBinding acl, Set<String> linkTopics) {
+        ResourcePattern resource = acl.pattern();
+        boolean ofTopic = resource.resourceType() == ResourceType.TOPIC;
+        return selectsPrincipalOf(acl)
+                && !selectsAcl(acl, linkTopics)
+                && (ofTopic ? selectsTopic(resource.name()) || covers(resource, linkTopics) : !selectsTypeOf(acl));
+    }
+
+    private boolean selectsPrincipalOf(AclBinding acl) {
+        return !acl.isUnknown() && principals.test(acl.entry().principal());
+    }
+
+    private boolean selectsTypeOf(AclBinding acl) {
+        return values.getList("acl.resource.types")
+                .contains(acl.pattern().resourceType().name());
+    }
+
+    /** Whether an ACL with this pattern applies to one of the topics. ACLs of subjects belong to {@code _schemas}. */
+    public static boolean covers(ResourcePattern resource, Set<String> topics) {
+        if (resource.resourceType() != ResourceType.TOPIC || topics.isEmpty()) {
+            return false;
+        }
+        if (isSubject(resource)) {
+            return topics.contains(SCHEMAS);
+        }
+        return resource.patternType() == PatternType.PREFIXED
+                ? topics.stream().anyMatch(topic -> topic.startsWith(resource.name()))
+                : resource.name().equals(ResourcePattern.WILDCARD_RESOURCE) || topics.contains(resource.name());
+    }
+
+    static boolean isSubject(ResourcePattern resource) {
+        return resource.resourceType() == ResourceType.TOPIC && resource.name().startsWith(SUBJECT_ACL_PREFIX);
+    }
+
+    /** Empty for a link of 0.1.0, which copies everything. */
+    public Optional<AclScope> aclScope() {
+        return Optional.of(values.getString(ACL_SCOPE))
+                .filter(name -> !name.equals(UNSCOPED))
+                .map(name -> AclScope.valueOf(name.toUpperCase(Locale.ROOT)));
+    }
+
+    public boolean holdsOffsetsBack() {
+        return values.getBoolean(HOLD_BACK);
+    }
+
+    public long stallMs() {
+        return values.getLong("stall.ms");
+    }
+
+    public boolean syncsGroups() {
+        return values.getBoolean("consumer.offset.sync.enable");
+    }
+
+    public boolean syncsAcls() {
+        return values.getBoolean("acl.sync.enable");
+    }
+
+    /** The topic settings that keep their local values. */
+    public List<String> kept() {
+        return values.getList("ottla.mirror.keep");
+    }
+
+    public Optional<Short> replicationFactor() {
+        return Optional.ofNullable(values.getShort("replication.factor"));
+    }
+
+    public Duration interval() {
+        return Duration.ofMillis(values.getInt("sync.interval.ms"));
+    }
+}

@@ -1,0 +1,218 @@
+package io.ottla.mirror.link.commands;
+
+import io.ottla.mirror.link.LinkPart;
+import io.ottla.mirror.link.Promotion;
+import io.ottla.mirror.link.SourceCluster;
+import io.ottla.mirror.link.Swap;
+import io.ottla.mirror.link.admin.Answers;
+import io.ottla.mirror.link.admin.Link;
+import io.ottla.mirror.link.admin.LinkAdmin;
+import io.ottla.mirror.link.admin.MirrorAction;
+import io.ottla.mirror.link.admin.MirrorTopic;
+import io.ottla.mirror.link.admin.Notes;
+import io.ottla.mirror.link.groups.GroupSync;
+import io.ottla.parts.MirrorState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One command of an operator on topics of a link. Each topic is answered by itself. Blocks. */
+final class MirrorCommands {
+    private static final Set<MirrorState> PROMOTABLE =
+            Set.of(MirrorState.MIRRORING, MirrorState.ALIGNING, MirrorState.PROMOTING, MirrorState.CLOSING);
+
+    private final LinkCommands links;
+    private final LinkAdmin target;
+    private final Link link;
+    private final boolean all;
+    private final Map<String, MirrorTopic> mirrors;
+    private final Map<String, TopicResult> results = new TreeMap<>();
+
+    /** A pattern selects only topics that have not finished a failover. */
+    MirrorCommands(LinkCommands links, Link link, TopicChoice choice) {
+        this.links = links;
+        this.link = link;
+        target = links.target();
+        all = choice.isAll();
+        mirrors = target.mirrors(
+                target.topicsOf(link.name()).stream().filter(choice::includes).toList());
+        mirrors.values()
+                .removeIf(topic -> choice.names().isEmpty() && !topic.isLinked() && !topic.is(MirrorState.CLOSING));
+        for (String name : choice.names()) {
+            if (!mirrors.containsKey(name)) {
+                results.put(
+                        name,
+                        TopicResult.refusal(name, "link " + link.name() + " has no such topic: its status lists them"));
+            }
+        }
+    }
+
+    List<TopicResult> pause() {
+        for (String name : Promotion.topics(link, Promotion.REQUESTED)) {
+            if (mirrors.containsKey(name)) {
+                refuse(name, "it is being promoted, and its source would stay read-only: cancel that with resume");
+            }
+        }
+        act(MirrorAction.PAUSE);
+        return finish("paused");
+    }
+
+    /** Cancels a pending promote first, so that no topic fails over after its resume has succeeded. */
+    List<TopicResult> resume(boolean acceptLoss) {
+        Set<String> promoting = Promotion.topics(link, Promotion.REQUESTED);
+        promoting.retainAll(mirrors.keySet());
+        note(promoting, Promotion.CANCELLED);
+        forget(Notes.SWAP, promoting::contains);
+        forget(Notes.SEARCH_ENDED, entry -> all || !promoting.isEmpty());
+        act(MirrorAction.RESUME);
+        if (acceptLoss) {
+            refuseWithoutSource();
+            act(MirrorAction.ACCEPT);
+        }
+        return finish("resumed");
+    }
+
+    /** Accepting a loss can empty a partition, which must not be the only copy. */
+    private void refuseWithoutSource() {
+        for (MirrorStatus status : links.status(link, mirrors.keySet(), LinkPart.timeout(links.node()))) {
+            if (!status.sourceAnswers()) {
+                refuse(status.topic().name(), "the source does not answer: accept the loss when it does, or fail over");
+            }
+        }
+    }
+
+    /** Asks the keeper to promote the topics, and then to make their old source follow. */
+    List<TopicResult> swap(Swap.Then then, boolean skipGroups) {
+        links.checkMayAlter(link);
+        try (SourceCluster cluster = links.connect(link, LinkPart.timeout(links.node()))) {
+            new Swap(link, cluster.checked(link.sourceId()), target)
+                    .check(mirrors.keySet())
+                    .forEach((name, refusal) -> refuse(name, "the source refuses: " + Answers.reason(refusal)));
+        }
+        for (MirrorTopic mirror : List.copyOf(mirrors.values())) {
+            if (!mirror.isLinked()) {
+                refuse(mirror.name(), "it is no mirror: run truncate-and-restore in the other cluster");
+            }
+        }
+        return promote(skipGroups, Optional.of(then));
+    }
+
+    /** Asks the keeper to promote the topics. With {@code skipGroups} it does not wait for groups that have members here. */
+    List<TopicResult> promote(boolean skipGroups, Optional<Swap.Then> swap) {
+        links.checkMayAlter(link);
+        Set<String> cancelled = Promotion.topics(link, Promotion.CANCELLED);
+        for (MirrorStatus status : links.status(link, mirrors.keySet(), LinkPart.timeout(links.node()))) {
+            String name = status.topic().name();
+            if (cancelled.contains(name)) {
+                refuse(name, "its last promote is still being cancelled: retry in a moment");
+            } else if (status.topic().is(MirrorState.WRITABLE)) {
+                mirrors.remove(name);
+                results.put(name, TopicResult.done(name, "writable"));
+            } else if (!PROMOTABLE.contains(status.state())) {
+                refuse(name, "the topic is " + status.state() + ": promote it when it is mirroring, or use failover");
+            }
+        }
+        endSearch();
+        put(Notes.SKIP_GROUPS, skipGroups ? Optional.of("") : Optional.empty());
+        // A promote of a topic that is being swapped only changes what it waits for.
+        swap.ifPresent(then -> put(Notes.SWAP, Optional.of(then.name())));
+        note(mirrors.keySet(), Promotion.REQUESTED);
+        Map<String, String> problems = Notes.PROBLEM.read(link);
+        String aboutGroups = Notes.WARNING.read(link).getOrDefault(GroupSync.SUBJECT, "");
+        for (String name : mirrors.keySet()) {
+            String obstacles = Stream.of("acls", GroupSync.SUBJECT, skipGroups ? "" : GroupSync.REFUSED + name)
+                    .flatMap(subject -> Stream.ofNullable(problems.get(subject)))
+                    .collect(Collectors.joining("; "));
+            results.put(
+                    name,
+                    TopicResult.done(
+                                    name,
+                                    obstacles.isEmpty() ? "promoting" : "promoting; it may have to wait: " + obstacles)
+                            .warning(
+                                    skipGroups
+                                            ? problems.getOrDefault(GroupSync.REFUSED + name, aboutGroups)
+                                            : aboutGroups));
+        }
+        return List.copyOf(results.values());
+    }
+
+    /** It does not depend on the source. */
+    List<TopicResult> failover() {
+        links.checkMayAlter(link);
+        FailoverReport report = new FailoverReport(links, link, List.copyOf(mirrors.values()));
+        if (!links.dryRun()) {
+            report.copyHeldOffsets();
+        }
+        forget(Notes.SWAP, mirrors::containsKey);
+        forget(
+                Notes.SOURCE_FROZEN,
+                name -> mirrors.containsKey(name) && mirrors.get(name).isLinked());
+        act(MirrorAction.FAILOVER);
+        endSearch();
+        if (links.dryRun()) {
+            links.status(link, mirrors.keySet())
+                    .forEach(status -> results.put(status.topic().name(), report.preview(status)));
+        } else {
+            mirrors.keySet()
+                    .forEach(
+                            name -> results.put(
+                                    name,
+                                    TopicResult.refusal(
+                                            name,
+                                            "the failover has begun and waits for the topic's replicas: watch the link's status")));
+            Notes.FAILED_OVER.put(target, link.name(), mirrors.keySet(), topic -> "");
+            report.countPartitions();
+            target.awaitState(mirrors.keySet(), MirrorState.WRITABLE)
+                    .forEach((name, topic) -> results.put(name, report.writable(topic)));
+        }
+        return List.copyOf(results.values());
+    }
+
+    /** After all topics have left, a new one at the old source must not become a read-only mirror here. */
+    private void endSearch() {
+        if (all && !links.dryRun() && results.values().stream().noneMatch(TopicResult::refused)) {
+            Notes.SEARCH_ENDED.put(target, link.name(), List.of("topics"), entry -> "");
+        }
+    }
+
+    /** Sets or removes a note of each chosen topic. */
+    private void put(Notes notes, Optional<String> text) {
+        if (text.isEmpty()) {
+            forget(notes, mirrors::containsKey);
+        } else if (!links.dryRun()) {
+            notes.put(target, link.name(), mirrors.keySet(), topic -> text.get());
+        }
+    }
+
+    private void forget(Notes notes, Predicate<String> subjects) {
+        if (!links.dryRun()) {
+            notes.forget(target, link, subjects);
+        }
+    }
+
+    private void act(MirrorAction action) {
+        target.act(action, mirrors.keySet(), links.dryRun())
+                .forEach((name, refusal) -> refuse(name, Answers.reason(refusal)));
+    }
+
+    private void note(Set<String> topics, String text) {
+        if (!links.dryRun()) {
+            Notes.PROMOTE.put(target, link.name(), topics, topic -> text);
+        }
+    }
+
+    private void refuse(String name, String reason) {
+        mirrors.remove(name);
+        results.put(name, TopicResult.refusal(name, reason));
+    }
+
+    private List<TopicResult> finish(String message) {
+        mirrors.keySet().forEach(name -> results.put(name, TopicResult.done(name, message)));
+        return List.copyOf(results.values());
+    }
+}

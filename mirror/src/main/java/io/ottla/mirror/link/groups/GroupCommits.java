@@ -1,0 +1,91 @@
+package io.ottla.mirror.link.groups;
+
+import static java.util.Objects.requireNonNull;
+
+import io.ottla.mirror.link.admin.Answers;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+
+/** Decides what a link commits in one round, and what the answers mean. All maps are by group. */
+final class GroupCommits {
+    private final Map<String, Map<TopicPartition, OffsetAndMetadata>> wanted;
+    private final CopiedOffsets previous;
+    private final Map<String, Map<TopicPartition, OffsetAndMetadata>> changes = new HashMap<>();
+    private final Map<String, Set<TopicPartition>> refused = new TreeMap<>();
+    private final Map<String, KafkaException> failures = new TreeMap<>();
+
+    /** {@code current} has the groups' offsets here, and {@code ends} those of the mirrors. */
+    GroupCommits(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> wanted,
+            CopiedOffsets previous,
+            Answers<String, Map<TopicPartition, OffsetAndMetadata>> current,
+            Map<TopicPartition, Long> ends) {
+        this.wanted = wanted;
+        this.previous = previous;
+        current.values().forEach((group, here) -> {
+            var offsets = requireNonNull(wanted.get(group));
+            changes.put(group, GroupOffsets.changes(offsets, previous.of(group, offsets.keySet()), here, ends));
+        });
+        changes.values().removeIf(Map::isEmpty);
+        failures.putAll(current.failures());
+    }
+
+    Map<String, Map<TopicPartition, OffsetAndMetadata>> changes() {
+        return changes;
+    }
+
+    /** The commit of a group's changes has failed. */
+    void failed(String group, KafkaException failure) {
+        if (GroupKinds.hasMembers(failure)) {
+            refused.put(group, new HashSet<>(requireNonNull(changes.get(group)).keySet()));
+        } else {
+            failures.put(group, failure);
+        }
+    }
+
+    /** The groups that took no offsets, because they have members here. */
+    Set<String> withMembers() {
+        return refused.keySet();
+    }
+
+    /** A group with members here owns its offsets in the topics that they read. */
+    void membersRead(String group, Collection<String> topics) {
+        requireNonNull(refused.get(group)).removeIf(partition -> topics.contains(partition.topic()));
+    }
+
+    /** For each topic, the groups that lack its offsets because of their members. */
+    Map<String, Set<String>> refusedByTopic() {
+        Map<String, Set<String>> byTopic = new TreeMap<>();
+        refused.forEach((group, partitions) ->
+                partitions.forEach(partition -> byTopic.computeIfAbsent(partition.topic(), topic -> new TreeSet<>())
+                        .add(group)));
+        return byTopic;
+    }
+
+    /** The groups whose offsets could not be read or committed for another reason. */
+    Map<String, KafkaException> failures() {
+        return failures;
+    }
+
+    /** Notes the offsets that need no further commit as copied. */
+    void remember() {
+        wanted.forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
+            // Without the saved offsets, a group that seems to read ahead may have been reset.
+            boolean judged =
+                    previous.isLoaded() || changes.getOrDefault(group, Map.of()).containsKey(partition);
+            if (judged
+                    && !failures.containsKey(group)
+                    && !refused.getOrDefault(group, Set.of()).contains(partition)) {
+                previous.put(group, partition, offset.offset());
+            }
+        }));
+    }
+}

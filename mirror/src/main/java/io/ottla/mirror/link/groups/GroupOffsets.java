@@ -1,0 +1,48 @@
+package io.ottla.mirror.link.groups;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/** Decides which offsets of one group a link commits. */
+public final class GroupOffsets {
+    private GroupOffsets() {}
+
+    /** The offsets in the given partitions, lowered to their ends. A lowered offset loses its epoch, which is of a later record. */
+    public static Map<TopicPartition, OffsetAndMetadata> clamp(
+            Map<TopicPartition, OffsetAndMetadata> offsets, Map<TopicPartition, Long> ends) {
+        Map<TopicPartition, OffsetAndMetadata> clamped = new HashMap<>();
+        offsets.forEach((partition, offset) -> {
+            Long end = ends.get(partition);
+            if (offset != null && end != null && end >= 0) {
+                clamped.put(partition, offset.offset() <= end ? offset : new OffsetAndMetadata(end, offset.metadata()));
+            }
+        });
+        return clamped;
+    }
+
+    /**
+     * The wanted offsets that the target lacks. A group that reads ahead on the mirror keeps its position until it moves at the source.
+     *
+     * @param source the group's offsets at the source
+     * @param previous its offsets there in earlier rounds, as far as they are known
+     */
+    static Map<TopicPartition, OffsetAndMetadata> changes(
+            Map<TopicPartition, OffsetAndMetadata> source,
+            Map<TopicPartition, Long> previous,
+            Map<TopicPartition, OffsetAndMetadata> current,
+            Map<TopicPartition, Long> ends) {
+        Map<TopicPartition, OffsetAndMetadata> changes = new HashMap<>();
+        clamp(source, ends).forEach((partition, offset) -> {
+            OffsetAndMetadata here = current.get(partition);
+            OffsetAndMetadata there = source.getOrDefault(partition, offset);
+            boolean moved = previous.getOrDefault(partition, there.offset()) != there.offset();
+            boolean readsAhead = here != null && here.offset() > there.offset() && !moved;
+            if (!readsAhead && !offset.equals(here)) {
+                changes.put(partition, offset);
+            }
+        });
+        return changes;
+    }
+}

@@ -1,0 +1,263 @@
+package io.ottla.mirror.link.groups;
+
+import static io.ottla.clients.KafkaResults.result;
+
+import io.ottla.clients.ClusterClients;
+import io.ottla.mirror.link.admin.Answers;
+import io.ottla.mirror.link.admin.LinkAdmin;
+import io.ottla.mirror.link.admin.LinkSettings;
+import io.ottla.mirror.link.admin.MirrorTopic;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.PolicyViolationException;
+
+/** Copies the committed offsets of groups, and the start offsets of share groups, to the mirrors of one link. */
+public final class GroupSync {
+    /** Brokers refuse this client's commits once a failover has begun, so that a late one cannot skip records. */
+    public static final String CLIENT_ID = "ottla-link-offsets-keeper";
+
+    /** The subject of problems and warnings that concern all groups. */
+    public static final String SUBJECT = "groups";
+
+    /** The subject of the problem that offsets wait for other partitions. */
+    public static final String HELD = "group offsets";
+
+    /** With a topic, the subject of the problem that groups with members here lack its offsets, and of its {@link OffsetWarnings}. */
+    public static final String REFUSED = "groups of ";
+
+    /** What held offsets mean for a failover. */
+    public static final String HELD_EFFECT =
+            "group offsets are held back, so groups may repeat records, or have no offset here and start by auto.offset.reset";
+
+    private static final Duration CATCH_UP_POLL = Duration.ofMillis(100);
+    private static final int CATCH_UP_POLLS = 4;
+    private static final long USUAL_WAIT_MS = 10_000;
+    private static final int NAMED = 5;
+
+    private final LinkAdmin target;
+    private final LinkAdmin committer;
+    private final ClusterClients clients;
+    private final CopiedOffsets previous;
+    private final OffsetWarnings warnings;
+    private final HeldOffsets held = new HeldOffsets();
+
+    /** Why offsets are copied. */
+    public enum Occasion {
+        /** Offsets that are ahead of the link's other partitions wait. */
+        ROUND,
+        /** The groups are about to move. */
+        MOVE,
+        /** The same, and a pending commit is a failure. */
+        LAST
+    }
+
+    public GroupSync(
+            LinkAdmin target,
+            LinkAdmin committer,
+            ClusterClients clients,
+            CopiedOffsets previous,
+            OffsetWarnings warnings) {
+        this.target = target;
+        this.committer = committer;
+        this.clients = clients;
+        this.previous = previous;
+        this.warnings = warnings;
+    }
+
+    /**
+     * Copies what it can into the active mirrors, adds the problems by subject, and then throws the first failure.
+     *
+     * @param all the link's topics
+     */
+    public void sync(
+            LinkAdmin source,
+            LinkSettings settings,
+            Collection<MirrorTopic> all,
+            Collection<MirrorTopic> active,
+            Occasion occasion,
+            Map<String, String> problems) {
+        // In a diverged or stopped partition, the source's offsets may mean other records.
+        List<TopicPartition> partitions = active.stream()
+                .flatMap(mirror -> mirror.partitions().stream().filter(mirror::isCopying))
+                .toList();
+        if (!settings.syncsGroups() || partitions.isEmpty()) {
+            return;
+        }
+        var listed = source.admin().listGroups();
+        GroupKinds kinds = GroupKinds.of(result(listed.valid()));
+        List<String> groups = GroupKinds.names(result(listed.valid()))
+                .filter(settings::selectsGroup)
+                .toList();
+        warnings.groupsHidden(groups.isEmpty() && source.deniesDescribeOnCluster());
+        var originals =
+                occasion == Occasion.LAST ? kinds.stable(source, groups, partitions) : kinds.committed(source, groups);
+        var read = only(originals.values(), Set.copyOf(partitions));
+        var unstarted = kinds.unstarted(source, groups, partitions);
+        startEarliest(source, unstarted, read);
+        warnings.unstarted(unstarted.entrySet().stream()
+                .map(entry -> entry.getKey() + " in " + named(entry.getValue()))
+                .collect(Collectors.toSet()));
+        var due = read;
+        if (occasion == Occasion.ROUND && settings.holdsOffsetsBack() && !read.isEmpty()) {
+            due = release(source, settings, all, read, problems);
+        } else {
+            held.committed(read);
+        }
+        var ends = committer.ends(partitions, IsolationLevel.READ_UNCOMMITTED);
+        var wanted = only(due, ends.values().keySet());
+        new EpochEnds(source, clients).lower(wanted.values(), ends.values());
+        var current = kinds.committed(target, wanted.keySet());
+        // There is no answer about share groups that this cluster does not serve. They hold no promote up.
+        warnings.sharesUnserved(wanted.keySet()
+                .removeIf(group -> !current.values().containsKey(group)
+                        && !current.failures().containsKey(group)));
+        Map<String, KafkaException> failures = new TreeMap<>(commit(kinds, wanted, current, ends.values(), problems));
+        failures.putAll(originals.failures());
+        if (occasion == Occasion.ROUND) {
+            noteLacking(active, problems.containsKey(HELD) ? heldTopics(read, due) : Set.of(), problems);
+        }
+        if (!failures.isEmpty()) {
+            var first = failures.entrySet().iterator().next();
+            throw new KafkaException(
+                    "cannot copy the offsets of group " + first.getKey() + ": " + Answers.reason(first.getValue()));
+        }
+        ends.failures().values().removeIf(PolicyViolationException.class::isInstance);
+        var unused = ends.all();
+        result(listed.all());
+        previous.retain(Set.copyOf(groups), Set.copyOf(MirrorTopic.namesOf(all)));
+    }
+
+    /** Kafka shows no start offset before the first acknowledgement, and the group's reset policy is not copied. */
+    private static void startEarliest(
+            LinkAdmin source,
+            Map<String, List<TopicPartition>> unstarted,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> read) {
+        if (!unstarted.isEmpty()) {
+            for (String group : GroupKinds.startingEarliest(source, unstarted.keySet())) {
+                var offsets = read.computeIfAbsent(group, name -> new HashMap<>());
+                Objects.requireNonNull(unstarted.remove(group))
+                        .forEach(partition -> offsets.putIfAbsent(partition, new OffsetAndMetadata(0)));
+            }
+        }
+    }
+
+    private static Map<String, Map<TopicPartition, OffsetAndMetadata>> only(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> groups, Set<TopicPartition> partitions) {
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> found = new HashMap<>();
+        groups.forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
+            if (offset != null && partitions.contains(partition)) {
+                found.computeIfAbsent(group, name -> new HashMap<>()).put(partition, offset);
+            }
+        }));
+        return found;
+    }
+
+    private Map<String, Map<TopicPartition, OffsetAndMetadata>> release(
+            LinkAdmin source,
+            LinkSettings settings,
+            Collection<MirrorTopic> all,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets,
+            Map<String, String> problems) {
+        List<MirrorTopic> linked = all.stream().filter(MirrorTopic::isLinked).toList();
+        Set<TopicPartition> copying = linked.stream()
+                .flatMap(mirror -> mirror.partitions().stream().filter(mirror::isCopying))
+                .collect(Collectors.toSet());
+        long nowMs = System.currentTimeMillis();
+        Map<TopicPartition, Long> written = source.allEnds(MirrorTopic.namesOf(linked));
+        Map<TopicPartition, Long> copied = copiedEnds(linked);
+        // A healthy mirror is some milliseconds behind. That must not cost a whole round.
+        for (int poll = 0; poll < CATCH_UP_POLLS; poll++) {
+            List<TopicPartition> behind = HeldOffsets.behind(written, written, copied);
+            if (!behind.isEmpty() && copying.containsAll(behind)) {
+                LockSupport.parkNanos(CATCH_UP_POLL.toNanos());
+                copied = copiedEnds(linked);
+            }
+        }
+        HeldOffsets.Release release = held.release(new HeldOffsets.Reading(nowMs, offsets, written), copied);
+        long usualMs = Math.max(USUAL_WAIT_MS, 2 * settings.interval().toMillis());
+        release.waiting()
+                .filter(wait -> nowMs - wait.sinceMs() >= usualMs || !copying.containsAll(wait.partitions()))
+                .filter(wait -> !heldTopics(offsets, release.offsets()).isEmpty())
+                .ifPresent(wait -> problems.put(
+                        HELD,
+                        "they are held back, because they are ahead of " + named(wait.partitions())
+                                + ": let that mirror catch up, or set " + LinkSettings.HOLD_BACK + "=false"));
+        return release.offsets();
+    }
+
+    private Map<TopicPartition, Long> copiedEnds(List<MirrorTopic> linked) {
+        Map<TopicPartition, Long> ends = target.allEnds(MirrorTopic.namesOf(linked));
+        linked.forEach(mirror ->
+                mirror.partitions().stream().filter(mirror::hasOtherRecords).forEach(ends::remove));
+        return ends;
+    }
+
+    /** The topics in which one of the source's offsets is neither copied nor released. */
+    private Set<String> heldTopics(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> released) {
+        Set<String> topics = new HashSet<>();
+        offsets.forEach((group, atSource) -> {
+            Map<TopicPartition, Long> copied = previous.of(group, atSource.keySet());
+            released.getOrDefault(group, Map.of()).forEach((each, offset) -> copied.put(each, offset.offset()));
+            atSource.forEach((partition, offset) -> {
+                if (copied.getOrDefault(partition, -1L) != offset.offset()) {
+                    topics.add(partition.topic());
+                }
+            });
+        });
+        return topics;
+    }
+
+    private void noteLacking(Collection<MirrorTopic> active, Set<String> heldTopics, Map<String, String> problems) {
+        warnings.examined(MirrorTopic.namesOf(active.stream()
+                .filter(mirror -> mirror.partitions().stream().allMatch(mirror::isCopying))
+                .toList()));
+        heldTopics.forEach(topic -> warnings.lacks(topic, HELD_EFFECT));
+        for (String topic : MirrorTopic.namesOf(active)) {
+            Optional.ofNullable(problems.get(REFUSED + topic)).ifPresent(reason -> warnings.lacks(topic, reason));
+        }
+    }
+
+    private Map<String, KafkaException> commit(
+            GroupKinds kinds,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> wanted,
+            Answers<String, Map<TopicPartition, OffsetAndMetadata>> current,
+            Map<TopicPartition, Long> ends,
+            Map<String, String> problems) {
+        GroupCommits commits = new GroupCommits(wanted, previous, current, ends);
+        Map<String, KafkaFuture<Void>> sent = new HashMap<>();
+        commits.changes().forEach((group, changes) -> sent.put(group, kinds.commit(committer.admin(), group, changes)));
+        Answers.of(sent).failures().forEach(commits::failed);
+        if (!commits.withMembers().isEmpty()) {
+            kinds.topicsRead(target.admin(), commits.withMembers()).forEach(commits::membersRead);
+        }
+        commits.refusedByTopic()
+                .forEach((topic, groups) -> problems.put(
+                        REFUSED + topic,
+                        "the offsets of " + named(groups)
+                                + " are not copied, because a group with members here takes none"));
+        commits.remember();
+        return commits.failures();
+    }
+
+    static String named(Collection<?> things) {
+        return things.stream().limit(NAMED).map(Object::toString).collect(Collectors.joining(", "))
+                + (things.size() > NAMED ? " and others" : "");
+    }
+}

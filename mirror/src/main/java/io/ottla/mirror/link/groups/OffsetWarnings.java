@@ -1,0 +1,85 @@
+package io.ottla.mirror.link.groups;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Decides the warnings about group offsets. A round reports problems only for the mirrors that copy. What a mirror lacked when it
+ * stopped is still missing at a failover, so it stays as a warning.
+ */
+public final class OffsetWarnings {
+    private static final String NO_GROUPS =
+            "no offsets are copied, because the source shows no groups: allow DESCRIBE on"
+                    + " the groups or the cluster there, or set consumer.offset.sync.enable=false";
+
+    private static final String NO_SHARE_GROUPS =
+            "the start offsets of share groups are not copied, because this cluster has no"
+                    + " share groups: they need level 3 of ottla.version and share.version=1";
+
+    private final Map<String, String> reasonsByTopic = new HashMap<>();
+    private final Set<String> examined = new HashSet<>();
+    private Set<String> unstarted = Set.of();
+    private boolean groupsHidden;
+    private boolean sharesUnserved;
+
+    /** Continues the warnings that a keeper has published. */
+    public OffsetWarnings(Map<String, String> published) {
+        published.forEach((subject, reason) -> {
+            if (subject.startsWith(GroupSync.REFUSED)) {
+                reasonsByTopic.put(subject.substring(GroupSync.REFUSED.length()), reason);
+            }
+        });
+        sharesUnserved = NO_SHARE_GROUPS.equals(published.get(GroupSync.SUBJECT));
+        groupsHidden = published.containsKey(GroupSync.SUBJECT) && !sharesUnserved;
+    }
+
+    /** Whether the source lists no group and may be hiding them. */
+    void groupsHidden(boolean hidden) {
+        groupsHidden = hidden;
+    }
+
+    /** Whether the source has share groups to copy, and this cluster serves none. */
+    void sharesUnserved(boolean unserved) {
+        sharesUnserved = unserved;
+    }
+
+    /** The share groups that lack a start offset at the source, each with the partitions. */
+    void unstarted(Set<String> groups) {
+        unstarted = groups;
+    }
+
+    /** A round has compared the offsets in all partitions of these topics. */
+    void examined(Collection<String> topics) {
+        examined.addAll(topics);
+        topics.forEach(reasonsByTopic::remove);
+    }
+
+    void lacks(String topic, String reason) {
+        reasonsByTopic.put(topic, reason);
+    }
+
+    /** Ends a round, and returns its warnings by subject. {@code linked} has the topics whose offsets are wanted. */
+    public Map<String, String> endRound(Set<String> linked) {
+        reasonsByTopic.keySet().retainAll(linked);
+        Map<String, String> warnings = new HashMap<>();
+        reasonsByTopic.forEach((topic, reason) -> {
+            if (!examined.contains(topic)) {
+                warnings.put(GroupSync.REFUSED + topic, reason);
+            }
+        });
+        examined.clear();
+        if ((groupsHidden || sharesUnserved) && !linked.isEmpty()) {
+            warnings.put(GroupSync.SUBJECT, groupsHidden ? NO_GROUPS : NO_SHARE_GROUPS);
+        }
+        if (!unstarted.isEmpty() && !linked.isEmpty()) {
+            warnings.put(
+                    "share groups",
+                    "the source has no start offset of " + GroupSync.named(unstarted) + ", so after a move "
+                            + GroupKinds.RESET_POLICY + " of this cluster decides where the workers begin");
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,28 @@
+package io.ottla.mirror.link.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class LinkSettingsTest {
+    @Test
+    void selectsSchemasButNoInternalTopicOrArchive() {
+        LinkSettings settings = new LinkSettings(Map.of("topics", "orders.*, a{1,2}, __.*"));
+        assertThat(List.of("orders", "orders.cut", "aa", "aaa", "_schemas", "__consumer_offsets"))
+                .filteredOn(settings::selectsTopic)
+                .containsExactly("orders", "aa", "_schemas");
+        assertThat(new LinkSettings(Map.of()).selectsTopic("_schemas")).isFalse();
+    }
+
+    @Test
+    void refusesTypingErrors() {
+        assertThatThrownBy(() -> new LinkSettings(Map.of("topics", "*")))
+                .hasMessageContaining("not a regular expression");
+        assertThatThrownBy(() -> LinkSettings.checkNames(Set.of("receive.buffer.bytes")))
+                .hasMessageContaining("unknown link setting");
+    }
+}
