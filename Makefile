@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test lint test-system long coverage compile peers simulate oracle streams-oracle multi-node operator starve soak twin connect-twin flow-twin fuzz scale bench format run dist outdated
+.PHONY: help build install test lint test-system long coverage compile jars peers simulate oracle streams-oracle multi-node operator starve soak twin connect-twin flow-twin fuzz scale bench format run dist outdated
 .NOTPARALLEL:
 
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
@@ -19,13 +19,13 @@ install:         ## testkit, serdes and streams into the local Maven repository,
 	mvn -B -q -Dquick -Dmaven.test.skip=true install -pl testkit,serdes,streams -am
 
 test: compile    ## modules, clusters in the JVM and the built jar; needs only a JDK and Maven
-	$(VERIFY) -T2 -Pfast
+	rm -rf target/test-reports/test && $(VERIFY) -T2 -Pfast
 
 lint:            ## format, compiler warnings, Error Prone and NullAway; compiles everything anew
 	rm -rf $(TARGETS:=/classes) $(TARGETS:=/test-classes) && mvn -B -q -T2 test-compile
 
-test-system: compile peers ## more seeds, large tests, faults, other clients, earlier releases, the distribution and the browser
-	$(VERIFY) -Psystem
+test-system: jars peers ## more seeds, large tests, faults, other clients, earlier releases, the distribution and the browser; PART=tier for one part
+	.ci/test-system $(PART)
 
 long: compile peers ## every test in its long form, and those tagged "long"
 	$(VERIFY) -Dottla.long=true
@@ -36,11 +36,14 @@ coverage:        ## the branches that tests take, in storage or MODULES=a,b; fai
 compile:
 	mvn -B -q -T2 -Dquick test-compile
 
+jars: compile
+	$(VERIFY) -q -T2 -DskipTests
+
 peers:
 	multi-node-tests/peers/resolve.sh "$(CURDIR)/multi-node-tests/target/peers" && multi-node-tests/peers/release.sh multi-node-tests/target/release
 
 simulate:        ## the simulations alone, with SEEDS=n seeds each
-	$(SOME) -pl actors,coordinators,tier -Dtest='*Simulation' $(if $(SEEDS),-Dottla.seeds=$(SEEDS))
+	$(SOME) -pl actors,coordinators,tier,connect -Dtest='*Simulation' $(if $(SEEDS),-Dottla.seeds=$(SEEDS))
 
 oracle:          ## Streams against the published Kafka Streams jars, SEEDS=n generated topologies from seed FIRST=n
 	$(SOME) -pl streams -Dtest=OracleTest -Dtest.jit= -Dottla.seeds=$(or $(SEEDS),20000) -Dottla.firstSeed=$(or $(FIRST),0)

@@ -60,41 +60,7 @@
     <!-- The test JVMs of a module in `make test`, which tests two modules at a time. Modules whose tests mostly wait take more. -->
     <test.forks>1</test.forks>
 
-    <!-- Which tests each target of the Makefile runs. CONTRIBUTING.md explains the layers, and TestLayersTest checks these lists. -->
-    <tests.all>*Test, *Properties, *Simulation</tests.all>
-    <!-- `make test` runs these with a tenth of their seeds, `make test-system` with 30 %, `make long` with all. -->
-    <tests.seeded>*Simulation, CompactionProperties, SequencesProperties, PartitionHistoryProperties, OracleTest</tests.seeded>
-    <!-- These work at large sizes, or start several nodes for each case. Only `make test-system` runs them. -->
-    <tests.large>
-      storage/LargestSegmentTest, storage/RecoveryProperties, api/ManyGroupsTest, api/ForgottenTest, broker/HttpRightsTest,
-      broker/MisroutedClientTest, mirror/SecuredMirrorTest, mirror/LinkOperationsTest, mirror/FlowFaultsTest, mirror/FlowProgressTest,
-      mirror/FlowLostMarkerTest, mirror/TieredLinkTest, cli/TierCommandsTest, cli/TierRestoreTest, balance/LargeClusterTest, broker/BalanceTest,
-      rest/GroupMemberTest, rest/MemberDeliveryTest, rest/QueueTest, cli/GroupKindsTest,
-      streamsnode/HostedApplicationTest, runtime/DeploymentTest, runtime/InputsTest, runtime/RestoringTest
-    </tests.large>
-    <!-- These break nodes of a cluster inside the JVM. `make test-system` runs them one at a time. -->
-    <tests.faults>
-      broker/ChangedAddressesTest, broker/LostFoldersTest, broker/LostSegmentsTest, broker/VotersTest, broker/LoginReadinessTest,
-      broker/ControlledShutdownTest, broker/ControllerFailoverTest, broker/FailedDiskTest, broker/MovingToAndFroTest,
-      broker/QuorumTest, broker/RacksTest, broker/ReadinessTest, broker/ReplicaAdministrationTest, broker/ReplicationTest,
-      broker/VitalActorsTest, tier/TieredReplicasTest, metrics/ClusterMetricsTest, metrics/ClusterWarningsTest, testkit/FailedStartTest,
-      testkit/SecuredClusterTest, testkit/SecuringAClusterTest, testkit/SeveralBrokersTest, testkit/StoredStateTest,
-      streamsnode/UnansweredInstancesTest
-    </tests.faults>
-    <!-- `make test` runs these against the built jar. They need no other program. -->
-    <tests.smoke>cli/FirstMinuteIT, cli/PartsIT, cluster/DevNodesIT</tests.smoke>
-    <!-- `make test-system` runs two of these at a time, and every other *IT alone. None of these breaks a cluster of several nodes,
-         or adds a network interface: Chromium aborts its requests when one appears. -->
-    <tests.sideBySide>
-      cli/*IT, clients/*IT, hostile/*IT, cluster/RestoreFromBucketIT,
-      connect/ConnectorsIT, connect/ConvertersIT, connect/KafkasJarsIT, connect/DebeziumOnOneNodeIT,
-      connect/ConnectFaultsIT, connect/ConnectTwinIT, connect/TakeOverIT, http/ConsoleAccessIT, http/SchemasOnApacheKafkaIT, http/ShareGroupsIT, link/LinkTourIT, link/MigrationIT, platform/FlowIT,
-      platform/FlowTwinIT,
-      platform/StreamsRunIT, release/LibrariesIT, release/*ReleaseIT, s3/*IT
-    </tests.sideBySide>
-    <tests.nested>**/*$*</tests.nested>
-    <tests.included>${tests.all}</tests.included>
-    <tests.excluded>${tests.nested}</tests.excluded>
+    <!-- The tags of a test class choose its layer, as CONTRIBUTING.md explains. -->
     <excludedGroups>long</excludedGroups>
     <!-- The time-out of each test method. It fits the long forms; the profiles that CI runs shorten it. -->
     <test.timeout>2h</test.timeout>
@@ -106,6 +72,9 @@
       junit.jupiter.execution.timeout.threaddump.enabled=true
     </test.junit>
     <ottla.seeds.percent>100</ottla.seeds.percent>
+    <!-- `.ci/times` reads the reports of the layers "test", "system" and "faults". -->
+    <test.layer>other</test.layer>
+    <test.reports>${maven.multiModuleProjectDirectory}/target/test-reports/${test.layer}</test.reports>
 
     <!-- Most tests end before the optimising compiler pays off. Modules with long simulations switch it on. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
@@ -658,11 +627,10 @@
             <additionalClasspathElement>${maven.multiModuleProjectDirectory}/.mvn/test-resources</additionalClasspathElement>
           </additionalClasspathElements>
           <includes>
-            <include>${tests.included}</include>
+            <include>*Test, *Properties, *Simulation</include>
           </includes>
-          <excludes>
-            <exclude>${tests.excluded}</exclude>
-          </excludes>
+          <reportsDirectory>${test.reports}</reportsDirectory>
+          <tempDir>surefire-${test.layer}</tempDir>
           <forkedProcessTimeoutInSeconds>${test.jvm.timeout.s}</forkedProcessTimeoutInSeconds>
           <properties>
             <configurationParameters>${test.junit}</configurationParameters>
@@ -696,8 +664,8 @@
     <profile>
       <id>fast</id>
       <properties>
-        <tests.excluded>${tests.nested}, ${tests.large}, ${tests.faults}</tests.excluded>
-        <excludedGroups>long,system</excludedGroups>
+        <test.layer>test</test.layer>
+        <excludedGroups>long,system,faults</excludedGroups>
         <forkCount>${test.forks}</forkCount>
         <test.jit.simulations>-XX:TieredStopAtLevel=1</test.jit.simulations>
         <test.verification>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.verification>
@@ -706,37 +674,19 @@
         <test.jvm.timeout.s>1800</test.jvm.timeout.s>
       </properties>
     </profile>
-    <!-- `make test-system` -->
+    <!-- `make test-system`; .ci/test-system chooses the classes. -->
     <profile>
       <id>system</id>
       <properties>
-        <tests.included>${tests.seeded}, ${tests.large}</tests.included>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <!-- Two runs share the folders, so neither compiles. -->
+        <maven.main.skip>true</maven.main.skip>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <ottla.seeds.percent>30</ottla.seeds.percent>
         <test.timeout>15m</test.timeout>
         <test.jvm.timeout.s>5400</test.jvm.timeout.s>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>faults</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <forkCount>1</forkCount>
-                  <includes>
-                    <include>${tests.faults}</include>
-                  </includes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- -Dottla.long=true adds the tests tagged "long", and makes the others run their long forms. -->
     <profile>

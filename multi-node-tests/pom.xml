@@ -14,8 +14,9 @@
     <skipITs>${skipTests}</skipITs>
     <skipTests>false</skipTests>
     <skipPeers>${skipITs}</skipPeers>
-    <its.included>*IT</its.included>
-    <its.excluded>${tests.nested}</its.excluded>
+    <its.groups/>
+    <its.forks>1</its.forks>
+    <its.phase>integration-test</its.phase>
     <!-- Where the launcher is that the tests start. -->
     <ottla.home>${project.basedir}/..</ottla.home>
     <!-- Tests only: there is nothing to pack or to install. -->
@@ -137,6 +138,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
           <execution>
+            <phase>${its.phase}</phase>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
@@ -144,19 +146,16 @@
           </execution>
         </executions>
         <configuration>
-          <!-- One at a time: the load of a second test would fence brokers that no test has touched. -->
-          <forkCount>1</forkCount>
-          <includes>
-            <include>${its.included}</include>
-          </includes>
-          <excludes>
-            <exclude>${its.excluded}</exclude>
-          </excludes>
+          <forkCount>${its.forks}</forkCount>
+          <groups>${its.groups}</groups>
+          <reportsDirectory>${test.reports}</reportsDirectory>
+          <summaryFile>${test.reports}/failsafe-summary.xml</summaryFile>
+          <tempDir>surefire-${test.layer}</tempDir>
           <forkedProcessTimeoutInSeconds>${test.jvm.timeout.s}</forkedProcessTimeoutInSeconds>
           <properties>
             <configurationParameters>${test.junit}</configurationParameters>
           </properties>
-          <argLine>${test.jit} -Xmx2g -XX:+UseSerialGC -Dottla.fork=${surefire.forkNumber}</argLine>
+          <argLine>${test.jit} -Xmx2g -XX:+UseSerialGC</argLine>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <ottla.home>${ottla.home}</ottla.home>
@@ -180,47 +179,22 @@
     </plugins>
   </build>
 
-  <!-- The root pom has the lists, and the other half of each profile. -->
+  <!-- The root pom has the other half of each profile. -->
   <profiles>
     <profile>
       <id>fast</id>
       <properties>
-        <its.included>${tests.smoke}</its.included>
+        <its.groups>smoke</its.groups>
         <skipPeers>true</skipPeers>
       </properties>
     </profile>
     <profile>
       <id>system</id>
       <properties>
-        <its.excluded>${tests.nested}, ${tests.smoke}, ${tests.sideBySide}</its.excluded>
+        <!-- The jars are built, so the run ends before the phase "package". -->
+        <its.phase>test</its.phase>
+        <its.forks>${forkCount}</its.forks>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>side-by-side</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <forkCount>${forkCount}</forkCount>
-                  <includes>
-                    <include>${tests.sideBySide}</include>
-                  </includes>
-                  <excludes>
-                    <exclude>${tests.nested}, ${tests.smoke}</exclude>
-                  </excludes>
-                  <summaryFile>${project.build.directory}/failsafe-reports/side-by-side-summary.xml</summaryFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

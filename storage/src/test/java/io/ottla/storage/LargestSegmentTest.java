@@ -29,11 +29,14 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Positions just below 2 GiB. The file is sparse: its first batch is a header before a hole. */
+@Tag("system")
+@Tag("part:broker")
 class LargestSegmentTest {
     private static final int BATCH_BYTES = batch("a").sizeInBytes();
     private static final int FILLER_BYTES = Integer.MAX_VALUE - 2 * BATCH_BYTES;

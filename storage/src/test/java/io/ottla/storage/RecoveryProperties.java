@@ -18,9 +18,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever happens to the bytes of a crashed log: what comes back is a prefix of what was written, and never less than the intact batches. */
+@Tag("system")
+@Tag("part:broker")
 class RecoveryProperties {
     private static final Path FOLDER = ROOT.resolve(PARTITION.toString());
     private static final LogConfig CONFIG = SMALL.toBuilder().segmentBytes(700).build();

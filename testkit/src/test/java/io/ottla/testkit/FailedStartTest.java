@@ -8,9 +8,12 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Brokers wait for each other as long as it takes: who fails must not leave the others, and the test, waiting. */
+@Tag("faults")
+@Tag("part:cluster")
 class FailedStartTest {
     @Test
     void theFailureOfOneBrokerEndsTheStartWithItsReason() {

@@ -39,10 +39,13 @@ import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes with certificates, ACLs and only a SASL_SSL listener. The third gets its certificate with a join token. */
+@Tag("faults")
+@Tag("part:security")
 class SecuredClusterTest {
     @TempDir
     static Path root;

@@ -7,10 +7,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The migration of docs/security/nodes.md. Every write needs both brokers, so it proves replication. */
+@Tag("faults")
+@Tag("part:security")
 class SecuringAClusterTest {
     @Test
     void keepsReplicatingAndKeepsItsData(@TempDir Path root) throws Exception {

@@ -11,9 +11,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Node;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OttlaTest(brokers = 3)
+@Tag("faults")
+@Tag("part:cluster")
 class SeveralBrokersTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 

@@ -28,10 +28,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The balancer's throttle, its pins and cordoned directories, as Kafka's admin client sees them. */
+@Tag("system")
+@Tag("part:cluster")
 class BalanceTest {
     private static final String RATE = "ottla.balance.bytes.per.second";
     private static final ConfigResource BALANCER = new ConfigResource(ConfigResource.Type.TOPIC, "/balance");

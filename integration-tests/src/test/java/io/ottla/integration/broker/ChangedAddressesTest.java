@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An address is not an identity (safety rule M9). */
+@Tag("faults")
+@Tag("part:cluster")
 class ChangedAddressesTest {
     @TempDir
     Path root;

@@ -20,10 +20,13 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A broker that is told to stop leaves in order: clients write on, and find its partitions at the others. */
 @OttlaTest(brokers = 3)
+@Tag("faults")
+@Tag("part:cluster")
 class ControlledShutdownTest {
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 6;

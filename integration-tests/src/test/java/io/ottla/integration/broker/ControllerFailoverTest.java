@@ -10,10 +10,13 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The node of the controller is killed: another one goes on with the metadata that was acknowledged. */
 @OttlaTest(brokers = 3)
+@Tag("faults")
+@Tag("part:cluster")
 class ControllerFailoverTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 

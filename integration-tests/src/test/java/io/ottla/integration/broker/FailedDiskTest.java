@@ -24,10 +24,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One of several log directories fails, or a log in it, with real clients. */
+@Tag("faults")
+@Tag("part:broker")
 class FailedDiskTest {
     @TempDir
     Path folder;

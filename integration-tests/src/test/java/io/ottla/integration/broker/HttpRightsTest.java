@@ -21,6 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every HTTP service checks the rights of its caller. */
+@Tag("system")
+@Tag("part:security")
 class HttpRightsTest extends SecuredHttpNodes {
     @Test
     void creatingATopicNeedsNoRightToDescribeIt() throws Exception {

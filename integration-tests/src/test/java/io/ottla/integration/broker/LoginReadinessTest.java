@@ -25,12 +25,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes halfway through being secured: plaintext between them, logins for clients, and an issuer behind a private CA. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("faults")
+@Tag("part:security")
 class LoginReadinessTest {
     private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required ";
     private static final String FAILURES = "kafka_server_socket_server_metrics_failed_authentication_total";

@@ -18,12 +18,15 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Absent is not empty (safety rule R9). */
+@Tag("faults")
+@Tag("part:broker")
 class LostFoldersTest {
     private static final TopicPartition ORDERS = new TopicPartition(OperatedNodes.TOPIC, 0);
 

@@ -24,10 +24,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No hole is served or copied, and a damaged replica is copied again from an intact one (safety rule R11). */
+@Tag("faults")
+@Tag("part:broker")
 class LostSegmentsTest {
     private static final TopicPartition ORDERS = new TopicPartition(OperatedNodes.TOPIC, 0);
     private static final int RECORDS = 60;

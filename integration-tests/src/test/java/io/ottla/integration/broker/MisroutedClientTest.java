@@ -72,10 +72,13 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client that connected while two nodes swapped addresses sends one node's requests to the other. */
+@Tag("system")
+@Tag("part:broker")
 class MisroutedClientTest {
 
     private static final TopicPartition PARTITION = new TopicPartition(OperatedNodes.TOPIC, 0);

@@ -29,6 +29,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.Test;
  * {@code -Dottla.seed=n} makes the same moves again.
  */
 @OttlaTest(brokers = 3)
+@Tag("faults")
+@Tag("part:cluster")
 class MovingToAndFroTest {
     private static final long SEED = Long.getLong("ottla.seed", System.nanoTime());
     private static final int PARTITIONS = 6;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Dave owns the connectors. The Connect user is a super user, so every refusal shows that a client acts as Dave. */
 @Tag("long")
+@Tag("part:security")
 class OwnedConnectorsTest {
     private static final Duration LIMIT = Duration.ofSeconds(120);
     private static final HttpClient CLIENT =

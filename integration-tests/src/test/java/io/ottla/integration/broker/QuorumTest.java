@@ -10,9 +10,12 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The metadata's voters in a cluster that grows, and loses the node with the controller. */
+@Tag("faults")
+@Tag("part:cluster")
 class QuorumTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -20,9 +20,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's own consumer, which says in which rack it is, in a cluster of one broker in each of three racks. */
+@Tag("faults")
+@Tag("part:cluster")
 class RacksTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";

@@ -16,9 +16,12 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a rolling restart waits for. */
+@Tag("faults")
+@Tag("part:cluster")
 class ReadinessTest {
     private static final String THROTTLE = "follower.replication.throttled.rate";
 

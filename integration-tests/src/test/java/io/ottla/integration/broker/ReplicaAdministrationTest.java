@@ -20,10 +20,13 @@ import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What administrators get who ask for replicas that cannot be, or change their minds. */
 @OttlaTest(brokers = 3)
+@Tag("faults")
+@Tag("part:cluster")
 class ReplicaAdministrationTest {
     private static final TopicPartition MOVED = new TopicPartition("moved", 0);
     private static final Duration SOON = Duration.ofSeconds(30);

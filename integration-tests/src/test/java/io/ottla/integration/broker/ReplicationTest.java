@@ -23,9 +23,12 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicated topics under Kafka's own clients. */
+@Tag("faults")
+@Tag("part:broker")
 class ReplicationTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node has one TLS listener with a private CA, and no Connect user. */
 @Tag("long")
+@Tag("part:security")
 class SourcesOverTlsTest {
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -22,10 +22,13 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each actor that a node cannot live without ends once: its node notices, begins anew, and the cluster is whole again. */
+@Tag("faults")
+@Tag("part:broker")
 class VitalActorsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String TOPIC = "orders";

@@ -10,10 +10,13 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three brokers have three voters, whatever an operator did before (safety rule Q6). */
+@Tag("faults")
+@Tag("part:cluster")
 class VotersTest {
     @TempDir
     Path root;

@@ -34,11 +34,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Compares {@code /metrics} of three nodes with what was done to them. The test that kills a node runs last. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("faults")
+@Tag("part:cluster")
 class ClusterMetricsTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String TRAFFIC = "kafka_server_brokertopicmetrics_";

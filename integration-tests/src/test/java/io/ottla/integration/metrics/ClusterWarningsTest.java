@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that stays ready while its cluster lacks voters, a controller or a leader says so, and refuses to be stopped. */
+@Tag("faults")
+@Tag("part:cluster")
 class ClusterWarningsTest {
     @Test
     void aClusterGrowsWithTooFewVotersAndThenLosesItsMajority() throws Exception {

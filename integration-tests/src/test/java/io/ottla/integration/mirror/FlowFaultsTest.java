@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What flows copy and what their status says when something is wrong. */
+@Tag("system")
+@Tag("part:mirror")
 class FlowFaultsTest {
     private static final Side EAST = new Side();
     private static final Side WEST = new Side();

@@ -18,10 +18,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The target loses the last commit marker of its copies in a power failure, and keeps the flows' progress. */
+@Tag("system")
+@Tag("part:mirror")
 class FlowLostMarkerTest {
     private static final int MARKER_BYTES = 78;
     private static final List<String> TOPICS = List.of("live-idle", "live-busy", "off-open", "off-aborted");

@@ -17,10 +17,13 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a flow writes to and reads from its progress topic. */
+@Tag("system")
+@Tag("part:mirror")
 class FlowProgressTest {
     private static final String PROGRESS = "mm2-offsets.wide.internal";
     private static final int RECORD_BYTES = 1024;

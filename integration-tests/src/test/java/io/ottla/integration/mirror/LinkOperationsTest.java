@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a link copies and tells while topics are paused, moved one by one, or changed at the source. */
+@Tag("system")
+@Tag("part:mirror")
 class LinkOperationsTest {
     private static final Side EAST = new Side(
             SmallClusters.builder().set("log.cleaner.backoff.ms", "100").start(), Map.of(), Optional.empty());

@@ -39,10 +39,13 @@ import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A link and a flow between two clusters with SASL_SSL and ACLs. Bob may log in, but has no rights. */
+@Tag("system")
+@Tag("part:mirror")
 class SecuredMirrorTest {
     private static CertificateAuthority authority;
     private static Side east;

@@ -16,10 +16,13 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Links between clusters that each have a store. */
+@Tag("system")
+@Tag("part:mirror")
 class TieredLinkTest {
     @TempDir
     static Path store;

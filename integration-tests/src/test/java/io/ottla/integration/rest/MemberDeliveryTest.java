@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member commits only what its client has received, on its own node and through another one. */
 @Timeout(120)
+@Tag("system")
+@Tag("part:http")
 class MemberDeliveryTest {
     private static final String V2 = "application/vnd.kafka.v2+json";
     private static final String NDJSON = "application/x-ndjson";

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queues over HTTP, on three nodes. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("system")
+@Tag("part:queues")
 class QueueTest {
     private static final String LOCK_MS = "share.record.lock.duration.ms";
     private static final Duration PATIENCE = Duration.ofSeconds(90);

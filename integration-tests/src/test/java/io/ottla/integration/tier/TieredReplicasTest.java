@@ -21,10 +21,13 @@ import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas of tiered topics that are new, stale or elected uncleanly. */
+@Tag("faults")
+@Tag("part:tier")
 class TieredReplicasTest {
     @TempDir
     static Path store;

@@ -37,10 +37,13 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The {@code tier} commands, the saved state and the metrics, with a directory as the store. */
+@Tag("system")
+@Tag("part:tier")
 class TierCommandsTest {
     @TempDir
     Path folder;

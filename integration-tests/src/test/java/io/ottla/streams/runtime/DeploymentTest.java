@@ -22,11 +22,14 @@ import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new version of an application follows an old one, or runs beside it. */
+@Tag("system")
+@Tag("part:streams")
 class DeploymentTest extends OnCluster {
     private final Set<String> seen = ConcurrentHashMap.newKeySet();
     private int instances;

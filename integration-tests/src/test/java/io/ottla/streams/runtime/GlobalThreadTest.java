@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
+@Tag("part:streams")
 class GlobalThreadTest extends OnCluster {
     @Test
     void aFailureOfOneGlobalThreadCanShutDownAllInstances() {

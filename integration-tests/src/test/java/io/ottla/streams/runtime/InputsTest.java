@@ -26,11 +26,14 @@ import org.apache.kafka.streams.errors.MissingSourceTopicException;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.KStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Inputs that are quiet, deleted or truncated. */
+@Tag("system")
+@Tag("part:streams")
 class InputsTest extends OnCluster {
     private final StreamsBuilder builder = new StreamsBuilder();
     private final List<String> seen = new CopyOnWriteArrayList<>();

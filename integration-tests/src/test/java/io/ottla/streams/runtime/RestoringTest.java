@@ -29,11 +29,14 @@ import org.apache.kafka.streams.processor.api.ProcessorSupplier;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.Stores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is read from the changelogs, and by which thread. */
+@Tag("system")
+@Tag("part:streams")
 class RestoringTest extends OnCluster {
     private final AtomicLong restored = new AtomicLong();
     private final AtomicLong followed = new AtomicLong();

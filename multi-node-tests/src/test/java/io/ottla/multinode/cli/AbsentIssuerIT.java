@@ -17,9 +17,12 @@ import java.util.Base64;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The ready line, and with it systemd's notice, waits for the keys of the token issuer. */
+@Tag("system")
+@Tag("part:security")
 class AbsentIssuerIT {
     private final AtomicBoolean published = new AtomicBoolean();
     private HttpServer issuer;

@@ -10,10 +10,13 @@ import io.ottla.multinode.harness.Ottla;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What only a process shows of the commands: standard input, exit codes, and the codecs of the jar. */
+@Tag("system")
+@Tag("part:cli")
 class CommandsIT {
     private static final int FAILED = 1;
     private static final int USAGE = 2;

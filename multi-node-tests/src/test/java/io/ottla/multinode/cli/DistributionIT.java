@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code make dist} packs from the built jar. */
+@Tag("system")
+@Tag("part:packaging")
 class DistributionIT {
     @TempDir
     private static Path dir;

@@ -16,10 +16,13 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The build step {@code packaging/FastStart.java}, on a small program and in the built jar. */
+@Tag("system")
+@Tag("part:packaging")
 class FastStartIT {
     private static final Path CHECKOUT = Build.launcher().getParent();
     private static final Path JAR = CHECKOUT.resolve("server/target/ottla.jar");

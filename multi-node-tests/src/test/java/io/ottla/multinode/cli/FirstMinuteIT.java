@@ -10,10 +10,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The first commands of README and docs/getting-started.md. */
+@Tag("smoke")
+@Tag("part:cli")
 class FirstMinuteIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

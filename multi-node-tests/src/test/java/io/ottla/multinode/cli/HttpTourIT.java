@@ -12,10 +12,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the HTTP commands of docs/getting-started.md verbatim. */
+@Tag("system")
+@Tag("part:http")
 class HttpTourIT {
     private static final Path PAGE =
             Path.of(System.getProperty("ottla.home", "..")).resolve("docs/getting-started.md");

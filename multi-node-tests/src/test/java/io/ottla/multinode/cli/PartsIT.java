@@ -15,11 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each part of the built jar does one thing. This finds what packing has lost: a class, a service file, a page. */
+@Tag("smoke")
+@Tag("part:cli")
 class PartsIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

@@ -12,11 +12,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands and the program of docs/queues.md, and expects the output that the page shows. */
+@Tag("system")
+@Tag("part:queues")
 class QueuesPageIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

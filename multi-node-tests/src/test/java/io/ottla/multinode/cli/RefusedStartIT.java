@@ -10,11 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that cannot start says why in one line, with an exit code that is not 0 and without a stack trace. */
+@Tag("system")
+@Tag("part:cli")
 class RefusedStartIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

@@ -14,10 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/tiered-storage.md, and expects the output that the page shows. */
+@Tag("system")
+@Tag("part:tier")
 class TieredStoragePageIT {
     /** Gives each command its ports. A node runs in the background, and ends before the next starts. */
     private static final String OTTLA = """

@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Java's client library of each year, and the one that this build has, each with a class loader of its own. */
+@Tag("system")
+@Tag("part:clients")
 class ClientsOfEveryYearIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

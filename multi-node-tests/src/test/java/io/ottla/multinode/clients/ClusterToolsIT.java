@@ -10,11 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's own tools for what concerns the cluster as a whole: leaders, places, quorum, features. */
+@Tag("system")
+@Tag("part:clients")
 class ClusterToolsIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

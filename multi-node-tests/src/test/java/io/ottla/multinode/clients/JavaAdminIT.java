@@ -37,10 +37,13 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Administration by kafka-clients 4.4. */
+@Tag("system")
+@Tag("part:clients")
 class JavaAdminIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

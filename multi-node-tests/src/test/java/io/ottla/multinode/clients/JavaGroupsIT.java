@@ -26,10 +26,13 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Groups of the classic protocol under kafka-clients 4.4, with members that come and go. */
+@Tag("system")
+@Tag("part:clients")
 class JavaGroupsIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

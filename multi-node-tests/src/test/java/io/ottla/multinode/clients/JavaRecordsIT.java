@@ -18,12 +18,15 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records through kafka-clients 4.4: what goes in comes out. */
+@Tag("system")
+@Tag("part:clients")
 class JavaRecordsIT {
     /** When the first record of a topic was made; recent, or retention would rightly delete it. */
     private static final long FIRST_MS = System.currentTimeMillis() - 60_000;

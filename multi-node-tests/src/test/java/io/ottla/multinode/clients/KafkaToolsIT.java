@@ -21,6 +21,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's own command-line tools, as administrators and their scripts call them. */
+@Tag("system")
+@Tag("part:clients")
 class KafkaToolsIT {
     private static final Pattern API_ROW =
             Pattern.compile("^\\| (\\w+) \\| ([0-9 to]+) \\| [0-9 to]+ \\|$", Pattern.MULTILINE);

@@ -11,12 +11,15 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** kcat, and in it librdkafka, on which most clients outside Java stand. */
+@Tag("system")
+@Tag("part:clients")
 class KcatIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

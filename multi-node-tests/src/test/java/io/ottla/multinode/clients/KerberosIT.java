@@ -32,10 +32,13 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients and a link at a listener with GSSAPI, with MIT's KDC. Sessions last one second, so every client re-authenticates. */
+@Tag("system")
+@Tag("part:security")
 class KerberosIT {
     private static final String SERVICE = "kafka/localhost";
     private static final String KRB5_CONF = "java.security.krb5.conf";

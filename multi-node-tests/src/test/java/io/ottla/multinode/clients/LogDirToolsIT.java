@@ -12,11 +12,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's own tools at a node with several log directories: they are described, and a replica moves from one to the other (KIP-113). */
+@Tag("system")
+@Tag("part:clients")
 class LogDirToolsIT {
     private static final String TOPIC = "movable";
 

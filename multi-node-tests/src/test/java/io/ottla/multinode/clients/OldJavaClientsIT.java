@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.Clients;
 import io.ottla.multinode.harness.NodeExtension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications with client libraries of years ago, which nobody wants to touch. */
+@Tag("system")
+@Tag("part:clients")
 class OldJavaClientsIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

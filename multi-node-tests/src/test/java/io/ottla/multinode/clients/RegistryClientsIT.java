@@ -7,10 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.multinode.harness.Clients;
 import io.ottla.multinode.harness.NodeExtension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The schema registry's clients in JavaScript, as their authors publish them. */
+@Tag("system")
+@Tag("part:http")
 class RegistryClientsIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

@@ -8,10 +8,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.multinode.harness.Clients;
 import io.ottla.multinode.harness.NodeExtension;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clients in other languages, each written from the protocol by its own authors. */
+@Tag("system")
+@Tag("part:clients")
 class ScriptedClientsIT {
     private static final int RECORDS_PER_CODEC = 10;
 

@@ -32,6 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the tour of docs/security.md on {@code dev --secure}, and logs real clients in with each mechanism. */
+@Tag("system")
+@Tag("part:security")
 class SecurityIT {
     private static final List<String> WITH_PASSWORD = List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
 

@@ -17,10 +17,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Transactions of clients by other authors, and what every client sees of them. */
+@Tag("system")
+@Tag("part:clients")
 class TransactionsIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

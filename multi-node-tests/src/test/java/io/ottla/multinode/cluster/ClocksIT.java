@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The clocks of three nodes are five hours apart: nothing in the cluster may depend on them. */
 @Tag("long")
+@Tag("part:cluster")
 class ClocksIT {
     @TempDir
     Path folder;

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links between nodes are cut while clients, which reach every node, work: one side goes on, nothing is lost, and all find together again. */
+@Tag("faults")
+@Tag("part:cluster")
 class CutNetworkIT {
     private static final long SOME = 1_000;
 

@@ -16,9 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code ottla dev --nodes 3}: one command starts a cluster whose nodes may be killed, and tells how. */
+@Tag("smoke")
+@Tag("part:cluster")
 class DevNodesIT {
     private static final Pattern NODE =
             Pattern.compile("(?m)^node (\\d): pid (\\d+), data (\\S+), Kafka at (\\S+), HTTP at http://(\\S+)$");

@@ -22,6 +22,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Members of one group, one of each protocol, copy records in transactions while nodes fail: the group changes its protocol to and fro,
  * and whoever reads committed records finds each of them once and in order.
  */
+@Tag("faults")
+@Tag("part:broker")
 class ExactlyOnceIT {
     /** So many are written before each fault, and so many of them copied when it comes. */
     private static final int RECORDS = 1_000;

@@ -28,6 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The disk of one of three nodes fills up while clients work, and has room again. */
+@Tag("faults")
+@Tag("part:broker")
 class FullDiskOfOneIT {
     private static final int FULL = 2;
     private static final String BUSY = "filling";

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three commands on three shells make a cluster, a fourth joins it by being told of one node; who does not belong is told so. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("faults")
+@Tag("part:cluster")
 class JoinIT {
     /** Of the addresses that are kept for documentation. */
     private static final String NOBODYS_HOST = "192.0.2.1";

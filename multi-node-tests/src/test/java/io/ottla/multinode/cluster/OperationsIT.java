@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The procedures of docs/operations.md. */
+@Tag("system")
+@Tag("part:cluster")
 class OperationsIT {
     @Test
     void aNodeThatWaitsForItsClusterIsLiveAndStopsWithExitCodeZero() {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** A follower pauses until it is fenced, which takes the ISR below the minimum. */
 @Tag("long")
+@Tag("part:broker")
 class PausedFollowerIT {
     private static final String TOPIC = "orders";
     private static final int RECORDS = 384;

@@ -43,10 +43,13 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Destroys all nodes of a cluster, and restores it from MinIO. The long form has three nodes. */
+@Tag("system")
+@Tag("part:tier")
 class RestoreFromBucketIT {
     private static final boolean LONG = Boolean.getBoolean("ottla.long");
     private static final int NODES = LONG ? 3 : 1;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@link Faults} with mutual TLS on every port. The clients are no super users, so they depend on the ACLs. */
 @Tag("long")
+@Tag("part:security")
 class SecuredFaultsIT extends Faults {
     @TempDir
     static Path folder;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A storm of restarts: one, two or all three nodes at once are killed, halted or told to end, and come back before the others
  * have noticed or long after. {@code -Dottla.crash.rounds=n} runs more rounds, {@code -Dottla.seed=n} the same choices again.
  */
+@Tag("long")
+@Tag("part:broker")
 class StormIT {
     private static final List<String> TOPICS = List.of("storm", "__consumer_offsets", "__transaction_state");
     private static final int ROUNDS = Integer.getInteger("ottla.crash.rounds", Form.of(1, 4));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** For a while a follower resolves its leader's name to its own address, as when pods swap their addresses. */
 @Tag("long")
+@Tag("part:cluster")
 class WrongAddressIT {
     private static final String WARNING = "connecting to node 1 again";
 

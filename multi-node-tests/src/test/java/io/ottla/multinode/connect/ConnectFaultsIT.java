@@ -23,11 +23,14 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What plugins and their surroundings do wrong, and what the status then says. Commits happen only on events. */
+@Tag("system")
+@Tag("part:connect")
 class ConnectFaultsIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.with(settings -> settings.with(

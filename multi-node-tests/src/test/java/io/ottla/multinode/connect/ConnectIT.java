@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka Connect's distributed mode, with source connectors that are exactly-once, while workers and brokers are killed. */
 @Tag("long")
+@Tag("part:connect")
 class ConnectIT {
     private static final int LINES = 500;
 

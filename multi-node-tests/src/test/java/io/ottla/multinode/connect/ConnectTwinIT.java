@@ -25,11 +25,14 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One scripted plugin meets the same faults in Kafka's worker and in Ottla's. Ottla loses nothing, and doubles no more. */
+@Tag("system")
+@Tag("part:connect")
 class ConnectTwinIT {
     private static final int MINUTES = Integer.getInteger("ottla.twin.minutes", 0);
     private static final int CASES = MINUTES == 0 ? 6 : 20;

@@ -22,11 +22,14 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connectors on one shared node. */
+@Tag("system")
+@Tag("part:connect")
 class ConnectorsIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.with(settings -> settings.with("ottla.connect.heap", "192m")

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Operates a real connector, link and stream application from the console. The script checks their states. */
 @Tag("long")
+@Tag("part:connect")
 class ConsoleServicesIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

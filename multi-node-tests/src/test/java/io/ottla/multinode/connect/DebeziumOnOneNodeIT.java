@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Debezium's source and sink on one node. */
 @Tag("long")
+@Tag("part:connect")
 class DebeziumOnOneNodeIT {
     @RegisterExtension
     static final ClusterExtension NODES = TableCopy.cluster(1);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three exactly-once sources on three nodes, each of which is killed in turn. */
 @Tag("long")
+@Tag("part:connect")
 class ExactlyOnceSourcesIT {
     @RegisterExtension
     static final ClusterExtension NODES = ClusterExtension.with(

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Connect keeps its topics and its data in a cluster of Apache Kafka. */
 @Tag("long")
+@Tag("part:connect")
 class ForeignClusterIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

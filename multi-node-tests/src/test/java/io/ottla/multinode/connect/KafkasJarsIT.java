@@ -21,11 +21,14 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What installations bring along from Kafka: a login class in its {@code libs} folder, and MirrorMaker's connectors as a plugin. */
+@Tag("system")
+@Tag("part:connect")
 class KafkasJarsIT {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required";
 

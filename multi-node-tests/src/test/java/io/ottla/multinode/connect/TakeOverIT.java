@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An exactly-once source moves from Kafka's worker to Ottla and back. */
 @Tag("long")
+@Tag("part:connect")
 class TakeOverIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

@@ -7,6 +7,7 @@ import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.workload.Workload;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A node is killed again and again while clients write, read and commit. {@code -Dottla.crash.rounds=n} runs more rounds,
  * {@code -Dottla.seed=n} the same instants again.
  */
+@Tag("system")
+@Tag("part:broker")
 class KillIT {
     private static final int ROUNDS = Integer.getInteger("ottla.crash.rounds", Form.of(3, 6));
     private static final long SEED = Long.getLong("ottla.seed", System.nanoTime());

@@ -21,10 +21,13 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What administrators were told is done survives kills right after the answer. */
+@Tag("system")
+@Tag("part:broker")
 class MetadataIT {
     private static final int ROUNDS = Form.of(2, 4);
 

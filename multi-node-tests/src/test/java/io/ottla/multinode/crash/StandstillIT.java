@@ -15,10 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node stands still for longer than its producers wait, so that they send again what it has or will have. */
+@Tag("faults")
+@Tag("part:broker")
 class StandstillIT {
     private static final List<TopicPartition> PARTITIONS = List.of(new TopicPartition("halted", 0));
 

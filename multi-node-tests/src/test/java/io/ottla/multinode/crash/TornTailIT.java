@@ -15,10 +15,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Log files as a crash may leave them: recovery cuts what is not whole and says so. */
+@Tag("system")
+@Tag("part:broker")
 class TornTailIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.withDefaults();

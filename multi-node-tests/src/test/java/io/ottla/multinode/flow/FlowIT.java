@@ -22,10 +22,13 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Flows in real processes: in a node, and between Apache Kafka and Ottla with MirrorMaker and {@code kill -9}. */
+@Tag("system")
+@Tag("part:mirror")
 class FlowIT {
     private static final String COPY = "apache.orders";
 
@@ -70,6 +73,7 @@ class FlowIT {
     }
 
     @Test
+    @Tag("long")
     void copiesEachRecordOnceAndInOrder() {
         String from = ApacheKafka.start(peers, "apache-kafka");
         JavaClients.createTopic(from, "orders", 1, Map.of());

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A flow between two Ottla nodes: killed brokers, a running MirrorMaker, a throttle and a plugin. */
 @Tag("long")
+@Tag("part:mirror")
 class FlowOperationsIT {
     @RegisterExtension
     final Peers peers = new Peers();

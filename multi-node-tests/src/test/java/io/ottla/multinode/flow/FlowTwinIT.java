@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A flow beside MirrorMaker 2. With {@code -Dottla.twin.minutes} it runs one round for each seed from {@code -Dottla.seed} on.
  * Otherwise {@code -Dottla.twin.naming} and {@code -Dottla.twin.acts} can choose its only round.
  */
+@Tag("system")
+@Tag("part:mirror")
 class FlowTwinIT {
     @RegisterExtension
     final Peers peers = new Peers();

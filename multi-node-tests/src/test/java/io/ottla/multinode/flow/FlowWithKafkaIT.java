@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Flows from and to Apache Kafka, in its current and its oldest supported release. */
 @Tag("long")
+@Tag("part:mirror")
 class FlowWithKafkaIT {
     @RegisterExtension
     final Peers peers = new Peers();

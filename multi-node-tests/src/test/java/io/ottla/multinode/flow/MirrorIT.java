@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** MirrorMaker 2 copies topics, their configs and groups' offsets to us, from ourselves and from Apache Kafka, exactly once. */
 @Tag("long")
+@Tag("part:mirror")
 class MirrorIT {
     private static final int RECORDS = 400;
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

@@ -12,12 +12,12 @@ import java.util.concurrent.ThreadLocalRandom;
  * connections, so that nobody has taken a node's port while it was down, and each JVM of tests has a range of its own.
  */
 public final class FreePorts {
-    private static final int LOWEST = 15_000;
-    private static final int RANGE = 5_000;
-    private static final int FORKS = 3;
+    private static final int LOWEST = 18_000;
+    private static final int RANGE = 2_000;
+    private static final int RANGES = 7;
 
-    /** The number that the build gives to each of the JVMs that run tests side by side, from 1; absent in IDEs. */
-    private static final int FORK = Integer.getInteger("ottla.fork", 0) % FORKS;
+    /** A JVM claims its range by keeping the port below it open. */
+    private static final ServerSocket CLAIM = claim();
 
     private static int next = ThreadLocalRandom.current().nextInt(RANGE);
 
@@ -27,7 +27,7 @@ public final class FreePorts {
     public static synchronized List<String> addresses(int count) {
         List<String> found = new ArrayList<>();
         for (int tries = 0; tries < RANGE && found.size() < count; tries++) {
-            int port = LOWEST + FORK * RANGE + next;
+            int port = CLAIM.getLocalPort() + 1 + next;
             next = (next + 1) % RANGE;
             if (isFree(port)) {
                 found.add("127.0.0.1:" + port);
@@ -53,13 +53,28 @@ public final class FreePorts {
         return first;
     }
 
+    private static ServerSocket claim() {
+        for (int range = 0; range < RANGES; range++) {
+            try {
+                return listen(LOWEST + range * (RANGE + 1));
+            } catch (IOException claimedByAnother) {
+                continue;
+            }
+        }
+        throw new IllegalStateException("more than " + RANGES + " JVMs run process tests on this machine");
+    }
+
+    private static ServerSocket listen(int port) throws IOException {
+        return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+    }
+
     private static int port(List<String> addresses) {
         String address = addresses.get(0);
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 
     private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket socket = listen(port)) {
             return socket.isBound();
         } catch (IOException taken) {
             return false;

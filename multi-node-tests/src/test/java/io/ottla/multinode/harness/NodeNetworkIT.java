@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("faults")
+@Tag("part:cluster")
 class NodeNetworkIT {
     @Test
     void passesAndCutsAsToldAndTheTestReachesEveryNode() {

@@ -13,12 +13,15 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is no request, or none that can be served: Kafka's error code or a closed connection, and all others served. */
+@Tag("system")
+@Tag("part:broker")
 class BadRequestsIT {
     private static final String TOPIC = "bad-requests";
     private static final short UNKNOWN_API = 9_999;

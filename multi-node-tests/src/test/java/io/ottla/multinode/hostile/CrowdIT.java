@@ -30,12 +30,15 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Many connections that do nothing, only take, or fill each share of a small heap: memory stays bounded and everyone else is served. */
+@Tag("system")
+@Tag("part:broker")
 class CrowdIT {
 
     /** A principal's denials, and five lines for each kind of refusal. */

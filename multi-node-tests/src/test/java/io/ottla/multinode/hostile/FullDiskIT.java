@@ -13,9 +13,12 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A full disk refuses writes and nothing else; when there is room again, writing goes on by itself. */
+@Tag("system")
+@Tag("part:broker")
 class FullDiskIT {
     private static final String TOPIC = "filling";
     private static final Map<String, Object> ONE_TRY =

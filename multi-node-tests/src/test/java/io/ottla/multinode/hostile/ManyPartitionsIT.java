@@ -16,10 +16,13 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The short form of {@code benchmarks/run scale}: a node has more partitions than it may open files. */
+@Tag("system")
+@Tag("part:broker")
 class ManyPartitionsIT {
     private static final int PARTITIONS = 1_000;
     private static final int OPEN_FILES = 600;

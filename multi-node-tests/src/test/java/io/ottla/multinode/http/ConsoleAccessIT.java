@@ -14,9 +14,12 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Signs in to the console through an issuer in Chromium, and then manages access and a transaction. The script holds the checks. */
+@Tag("faults")
+@Tag("part:http")
 class ConsoleAccessIT {
     @Test
     void signsInThroughAnIssuerAndManagesAccess() throws Exception {

@@ -11,10 +11,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the console in Chromium on three nodes. The script holds the steps and their checks, and kills node 3. */
+@Tag("faults")
+@Tag("part:http")
 class ConsoleIT {
     @Test
     void followsAnOperatorsTasksWhileANodeIsKilled(@TempDir Path folder) throws IOException {

@@ -16,10 +16,13 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Streams and members of groups are of no node: the one that serves them is killed, and they go on through the others. */
+@Tag("faults")
+@Tag("part:http")
 class HttpFailoverIT {
     private static final int PARTITIONS = 3;
     private static final String TOPIC = "numbers";

@@ -10,10 +10,13 @@ import io.ottla.multinode.harness.Peers;
 import io.ottla.multinode.http.HttpCalls.Answer;
 import io.ottla.multinode.kafka.ApacheKafka;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The Schema Registry keeps its schemas in a cluster of Apache Kafka, and records by them go there too. */
+@Tag("system")
+@Tag("part:http")
 class SchemasOnApacheKafkaIT {
     private static final String REGISTRY = "application/vnd.schemaregistry.v1+json";
     private static final String AVRO = "application/vnd.kafka.avro.v2+json";

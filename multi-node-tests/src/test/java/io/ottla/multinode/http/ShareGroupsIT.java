@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Share groups by HTTP, in front of Ottla and of Apache Kafka. */
 @Tag("long")
+@Tag("part:queues")
 class ShareGroupsIT {
     private static final String JSON = "application/json";
 

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real Helm installs the chart on a real API server, whose controllers make the pods. These run as real nodes. */
+@Tag("faults")
+@Tag("part:packaging")
 class ChartIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private static Path dir;

@@ -11,12 +11,15 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the real Helm renders from values, and which it refuses. No server is involved. */
+@Tag("system")
+@Tag("part:packaging")
 class ChartValuesIT {
     @TempDir
     private Path dir;

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Compose file as the real Compose reads it. No container engine is involved. */
+@Tag("system")
+@Tag("part:packaging")
 class ComposeIT {
     private final JsonNode services = Json.parse(ClientProcess.command(
                             "docker-compose",

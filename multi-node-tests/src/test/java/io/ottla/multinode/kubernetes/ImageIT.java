@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** The chart's pod runs in the built image, with the chart's own paths and as the image's user. */
 @Tag("long")
+@Tag("part:packaging")
 class ImageIT {
     @Test
     void aSecuredNodeOfTheChartRunsFromTheImage() {

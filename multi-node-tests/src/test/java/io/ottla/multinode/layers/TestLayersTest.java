@@ -20,15 +20,15 @@ class TestLayersTest {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
     private static final Map<String, String> SOURCES = new TreeMap<>();
 
-    private static String pom;
+    private static String guide;
     private static String makefile;
 
     @BeforeAll
     static void readTheRepository() throws IOException {
-        pom = Files.readString(ROOT.resolve("pom.xml"));
+        guide = Files.readString(ROOT.resolve("CONTRIBUTING.md"));
         makefile = Files.readString(ROOT.resolve("Makefile"));
         List<Path> folders = Pattern.compile("<module>(.*)</module>")
-                .matcher(pom)
+                .matcher(Files.readString(ROOT.resolve("pom.xml")))
                 .results()
                 .map(module -> ROOT.resolve(module.group(1)).resolve("src/test/java"))
                 .filter(Files::isDirectory)
@@ -45,7 +45,7 @@ class TestLayersTest {
 
     @Test
     void everyTestBelongsToATarget() {
-        assertThat(new TestLayers(pom, makefile, SOURCES).problems()).isEmpty();
+        assertThat(new TestLayers(guide, makefile, SOURCES).problems()).isEmpty();
     }
 
     /** In the sources, a tilde stands for a line break. */
@@ -58,23 +58,19 @@ class TestLayersTest {
                 "multi-node-tests/More.java | class More extends Faults {} | has a name that no target runs",
                 "storage/LogTest.java | class LogTest {~    @Test~    @Disabled | is disabled",
                 "storage/LogTest.java | class LogTest {~    static class In {~        @Test | nested class",
-                "storage/LogTest.java | class LogTest {~    @Test~    @Tag(\"system\") | tests.seeded",
-                "actors/LogTest.java | import io.ottla.actors.simulation.Seeds;~    @Test | tests.seeded",
+                "storage/LogTest.java | class LogTest {~    @Test~    @Tag(\"system\") | seeded",
+                "actors/LogTest.java | import io.ottla.actors.simulation.Seeds;~    @Test | seeded",
+                "multi-node-tests/LogIT.java | class LogIT {~    @Test | needs one layer",
+                "storage/LogTest.java | @Tag(\"sytem\")~@Tag(\"part:tier\")~    @Test | needs one layer",
+                "storage/LogTest.java | @Tag(\"system\")~    @Test | needs one part",
+                "storage/LogTest.java | @Tag(\"system\")~@Tag(\"part:teir\")~    @Test | needs one part",
                 "storage/LogTest.java | @EnabledIfSystemProperty(named = \"never\")~    @Test | needs never"
             })
     void findsATestThatWouldNotRun(String path, String source, String problem) {
-        Map<String, String> sources = new TreeMap<>(SOURCES);
-        sources.put(path, source.replace('~', '\n'));
+        Map<String, String> sources = Map.of(
+                "multi-node-tests/Faults.java", "abstract class Faults {\n    @Test", path, source.replace('~', '\n'));
 
-        assertThat(new TestLayers(pom, makefile, sources).problems())
+        assertThat(new TestLayers(guide, makefile, sources).problems())
                 .anySatisfy(line -> assertThat(line).startsWith(path).contains(problem));
-    }
-
-    @Test
-    void findsAnEntryWhoseTestIsGone() {
-        String stale = pom.replace("<tests.smoke>", "<tests.smoke>cli/GoneIT, ");
-
-        assertThat(new TestLayers(stale, makefile, SOURCES).problems())
-                .contains("tests.smoke in pom.xml has cli/GoneIT, which is no test");
     }
 }

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Apache Kafka as the source, and real clients that change over in the middle of a topic. */
-@Tag("long")
+@Tag("system")
+@Tag("part:mirror")
 class LinkFromApacheKafkaIT {
     private static final String RELAY = "../../benchmarks/src/main/java/io/ottla/benchmarks/mirror/Relay.java";
     private static final String PASSWORD = "test-password";
@@ -82,6 +83,7 @@ class LinkFromApacheKafkaIT {
     }
 
     @Test
+    @Tag("long")
     void copiesAHistoryOverARoundTripOf200Ms() {
         List<String> addresses = FreePorts.addresses(2);
         String far = addresses.get(0);
@@ -107,6 +109,7 @@ class LinkFromApacheKafkaIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"java", "librdkafka", "kafkajs"})
+    @Tag("long")
     void aClientOnlyChangesItsBootstrapServers(String client) {
         String source = ApacheKafka.start(peers, "kafka-" + client);
         JavaClients.createTopic(source, client, 1, Map.of());

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Links from Kafka 2.1, which has no topic ids, and from 2.8, which has them but fetches by name. */
 @Tag("long")
+@Tag("part:mirror")
 class LinkFromOldKafkaIT {
     private static final String OLDEST = "2.1.1";
     private static final String TOPIC = "orders";

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Disks, clocks and the network fail between two clusters of one node. */
 @Tag("long")
+@Tag("part:mirror")
 class LinkMachineFaultsIT {
     private static final String TOPIC = "orders";
     private static final NodeSettings EAST = NodeSettings.named("link-east");

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes of a cluster of three fail while it is the target or the source of a link. */
+@Tag("faults")
+@Tag("part:mirror")
 class LinkNodeFaultsIT {
     @RegisterExtension
     static final NodeExtension ONE = NodeExtension.with(settings -> settings.renamed("link-single"));

@@ -9,10 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the commands of the tour in docs/mirror.md, and compares their output with the page. */
+@Tag("system")
+@Tag("part:mirror")
 class LinkTourIT {
     private static final Pattern STEP = Pattern.compile("(?m)^\\$ (.*)\\n((?:[^$`\\n].*\\n)*)");
 

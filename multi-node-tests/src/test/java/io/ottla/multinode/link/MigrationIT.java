@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows docs/migrate-from-kafka.md from a real Apache Kafka with a Connect worker to Ottla, and back. */
 @Tag("long")
+@Tag("part:mirror")
 class MigrationIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final String GROUP = "billing";

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Names appear late and change their IP addresses, as those of pods do. A hosts file stands in for the DNS. */
+@Tag("faults")
+@Tag("part:cluster")
 class ChangedHostsIT {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String OLD_IP = "127.0.0.2";

@@ -27,6 +27,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -34,6 +35,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * One node grows to five and shrinks to three, by the manual and under the history checker. The fourth node gets its share by itself.
  * The fifth gets it by {@code --execute}; the long form first kills it as the target of moves, and later the controller.
  */
+@Tag("long")
+@Tag("part:cluster")
 class GrowthIT {
     private static final String TOPIC = "work";
     private static final int PARTITIONS = Form.of(8, 48);

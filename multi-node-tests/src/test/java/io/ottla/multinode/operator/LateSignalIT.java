@@ -9,10 +9,13 @@ import io.ottla.multinode.harness.OttlaProcess;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A supervisor must not take a node for ready that it has told to stop. */
+@Tag("system")
+@Tag("part:cluster")
 class LateSignalIT {
     /**
      * The log file is a named pipe. Opening it holds the start just before the ready line, until the pipe has a reader. The drain

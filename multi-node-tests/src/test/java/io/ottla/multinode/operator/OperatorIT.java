@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * <p>{@code -Dottla.crash.rounds=n} sets the number of rounds, {@code -Dottla.seed=n} repeats the choices, and {@code
  * -Dottla.acts=pause,move-all} names the acts. {@code make operator} sets them.
  */
+@Tag("faults")
+@Tag("part:cluster")
 class OperatorIT {
     private static final List<Act> ACTS = Optional.ofNullable(System.getProperty("ottla.acts"))
             .map(Act::named)

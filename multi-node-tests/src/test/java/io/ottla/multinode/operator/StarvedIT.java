@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three nodes beside CPU hogs, at a load of 15 for each core, for {@code -Dottla.starve.seconds=n}. {@code make starve} runs it. */
 @Tag("long")
+@Tag("part:cluster")
 class StarvedIT {
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("ottla.starve.seconds", 60));
     /** The history of both writers fits into the tests' heap up to so many records each. A longer run writes more slowly. */

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Generated applications give the results of Kafka Streams on Ottla's library, through restarts, pauses, kills and swaps of the
  * library. {@code -Dottla.oracle.self=true} disturbs Kafka's library instead, which shows whether the comparison is sound.
  */
+@Tag("faults")
+@Tag("part:streams")
 class StreamsOracleIT {
     private static final boolean SELF_CHECK = Boolean.getBoolean("ottla.oracle.self");
     private static final int FIRST = Integer.getInteger("ottla.firstSeed", 0);

@@ -6,12 +6,15 @@ import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Version;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What one node of the first release wrote and answered, held against today's build. */
+@Tag("system")
+@Tag("part:release")
 class FirstReleaseIT {
     private static final NodeSettings NODE = NodeSettings.named("first-release")
             .with("log.initial.task.delay.ms", "0")

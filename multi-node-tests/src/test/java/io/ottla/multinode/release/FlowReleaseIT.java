@@ -14,10 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A flow of the second release goes on in today's build, and back. */
+@Tag("system")
+@Tag("part:release")
 class FlowReleaseIT {
     /** The release ignored the empty alias. */
     private static final String COPY = "eastorders";

@@ -16,6 +16,7 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** testkit, serdes and streams as other projects use them. */
+@Tag("system")
+@Tag("part:release")
 class LibrariesIT {
     /** The engine of Streams and testkit's bridge to its node. Their types are public only for Ottla's other packages. */
     private static final Pattern NOT_API = Pattern.compile("io\\.ottla\\.(streams|testkit\\.node)\\.");

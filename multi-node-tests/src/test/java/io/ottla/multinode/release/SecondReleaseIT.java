@@ -9,11 +9,14 @@ import io.ottla.multinode.harness.Version;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What one node of the second release wrote and answered, held against today's build. */
+@Tag("system")
+@Tag("part:release")
 class SecondReleaseIT {
     private static final String SCRIPT = "second-release.sh";
 

@@ -14,11 +14,14 @@ import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What one node of the third release wrote and answered, held against today's build. */
+@Tag("system")
+@Tag("part:release")
 class ThirdReleaseIT {
     private static final String SCRIPT = "third-release.sh";
 

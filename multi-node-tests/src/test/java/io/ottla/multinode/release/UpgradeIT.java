@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes of an earlier release are upgraded one by one under load, rolled back, and upgraded for good. */
+@Tag("faults")
+@Tag("part:release")
 class UpgradeIT {
     private static final String LEVEL = "ottla.version";
     private static final String TOPIC = "upgrade";

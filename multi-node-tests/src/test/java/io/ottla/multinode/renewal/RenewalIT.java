@@ -34,10 +34,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes with mutual TLS on every port and with ACLs, a connector and a REST consumer. */
+@Tag("faults")
+@Tag("part:security")
 class RenewalIT {
     private static final String TOPIC = "orders";
     private static final String MEMBER = "/consumers/readers/instances/one";

@@ -39,6 +39,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A topic with {@code remote.storage.enable=true} and no other setting outgrows the disks, while nodes are killed. */
+@Tag("system")
+@Tag("part:tier")
 class SmallDisksIT {
     private static final String TOPIC = "large";
     private static final int TIMES_THE_DISK = Boolean.getBoolean("ottla.long") ? 10 : 3;

@@ -14,10 +14,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a starting node does about its store. */
+@Tag("system")
+@Tag("part:tier")
 class StoreAtStartIT {
     private static final NodeSettings SETTINGS = NodeSettings.named("StoreAtStartIT");
     private static final Map<String, String> TIERED = Map.of("remote.storage.enable", "true");

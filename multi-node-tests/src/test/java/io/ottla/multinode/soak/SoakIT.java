@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * node is halted but never killed: its memory and its open files must stay what they were.
  */
 @EnabledIfSystemProperty(named = "ottla.soak.minutes", matches = "\\d+", disabledReason = "make soak MINUTES=n runs it")
+@Tag("faults")
+@Tag("part:broker")
 class SoakIT {
     private static final long MINUTES = Long.getLong("ottla.soak.minutes", 1);
     private static final long SEED = Long.getLong("ottla.seed", System.nanoTime());

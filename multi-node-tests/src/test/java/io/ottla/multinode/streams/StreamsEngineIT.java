@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Ottla's engine keeps exact counts on Ottla while an instance and both kinds of coordinator are killed. */
 @Tag("long")
+@Tag("part:streams")
 class StreamsEngineIT {
     @RegisterExtension
     static final ClusterExtension EXTENSION = ClusterExtension.of(3);

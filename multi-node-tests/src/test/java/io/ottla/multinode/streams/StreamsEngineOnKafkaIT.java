@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Ottla's engine keeps exact counts on Apache Kafka, with both group protocols, while an instance and the broker are killed. */
 @Tag("long")
+@Tag("part:streams")
 class StreamsEngineOnKafkaIT {
     @RegisterExtension
     final Peers peers = new Peers();

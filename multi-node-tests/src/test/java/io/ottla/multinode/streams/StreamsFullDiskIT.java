@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A full state disk stops the application, even if its handler skips failed records. After a restart the counts are exact. */
 @Tag("long")
+@Tag("part:streams")
 class StreamsFullDiskIT {
     private static final int UNCOUNTED_MAX = 300;
 

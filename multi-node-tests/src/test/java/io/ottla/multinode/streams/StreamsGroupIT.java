@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both Streams libraries keep exact counts with {@code group.protocol=streams} on Ottla. */
 @Tag("long")
+@Tag("part:streams")
 class StreamsGroupIT {
     private static final String GROUP = "word-count";
     private static final String[] SETTINGS = {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka Streams counts words under exactly_once_v2 while brokers and its own instances are killed. */
 @Tag("long")
+@Tag("part:streams")
 class StreamsIT {
     private static final int SOME = 1_500;
 

@@ -29,10 +29,13 @@ import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code ottla streams} with an application compiled against Kafka's library, in three kinds of jar. */
+@Tag("system")
+@Tag("part:streams")
 class StreamsRunIT {
     private static final String MAIN = "KeyCount";
     private static final Duration LIMIT = Duration.ofSeconds(120);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code ottla streams run} with a jar that Spring Boot's Maven plugin has built. */
 @Tag("long")
+@Tag("part:streams")
 class StreamsSpringBootIT {
     private static final Duration LIMIT = Duration.ofSeconds(120);
 

@@ -15,10 +15,13 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.apache.kafka.clients.admin.Admin;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One application moves from Kafka's library to Ottla's and back, with the same topics and state directory. */
+@Tag("faults")
+@Tag("part:streams")
 class StreamsTakeoverIT {
     private static final int UNCOUNTED_MAX = 300;
     /** More than can be in flight, so that each stage has to count some words itself. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Ottla answers generated sequences as Apache Kafka 4.4.0 does. The short form runs the same few seeds every time.
  * {@code -Dottla.twin.minutes=n} goes on with rounds of new seeds for so long, and {@code -Dottla.seed=n} chooses the first seed.
  */
+@Tag("system")
+@Tag("part:broker")
 class TwinIT {
     private static final int MINUTES = Integer.getInteger("ottla.twin.minutes", 0);
     private static final long FIRST_SEED = Long.getLong("ottla.seed", MINUTES == 0 ? 1 : System.currentTimeMillis());

@@ -27,10 +27,13 @@ import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Share groups and streams groups in the commands, the console's API and the metrics. */
+@Tag("system")
+@Tag("part:cli")
 class GroupKindsTest {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 

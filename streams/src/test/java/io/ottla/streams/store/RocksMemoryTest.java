@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("part:streams")
 class RocksMemoryTest {
     private static final int STORES = 24;
     private static final int VALUE_BYTES = 4096;

@@ -8,11 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the real controller rules, logs, workers, caches and restores of tiered storage in one thread. */
+@Tag("seeded")
+@Tag("part:tier")
 class TierSimulation {
     private static final int ENOUGH_FOR_EVERY_EVENT = 30;
 

@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,6 +16,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The quorum journal under crashes, cut and lossy networks, several writers at once, lost disks and changes of voters, with
  * its invariants checked after every step. {@code -Dottla.seeds=n} runs more, {@code -Dottla.seed=s} one again.
  */
+@Tag("seeded")
+@Tag("part:cluster")
 class QuorumSimulation {
     private static final int SEEDS = 2_000;
     private static final int SEEDS_TO_CATCH = 3_000;

@@ -24,10 +24,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans for 100 brokers with 200,000 partitions of three replicas. */
+@Tag("system")
+@Tag("part:cluster")
 class LargeClusterTest {
     private static final int BROKERS = 100;
     private static final int PARTITIONS = 200_000;

@@ -12,6 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Clusters under faults, and clusters that break a rule. {@code make simulate SEEDS=n} runs more, {@code -Dottla.seed=s} one again. */
+@Tag("seeded")
+@Tag("part:cluster")
 class ClusterSimulation {
     private static final int USUALLY = 750;
     private static final int SEEDS_TO_NOTICE = 3_000;

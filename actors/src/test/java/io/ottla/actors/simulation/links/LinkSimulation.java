@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.simulation.Seeds;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the real controller rules, mirror leader and logs of two clusters in one thread. */
+@Tag("seeded")
+@Tag("part:mirror")
 class LinkSimulation {
     @Test
     void keepsEveryInvariant() {

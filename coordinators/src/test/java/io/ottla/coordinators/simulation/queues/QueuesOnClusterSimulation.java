@@ -13,6 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Q1 to Q4, whatever happens to nodes, network and workers. {@code make simulate SEEDS=n} runs more, {@code -Dottla.seed=s} one again. */
+@Tag("seeded")
+@Tag("part:queues")
 class QueuesOnClusterSimulation {
     private static final int USUALLY = 100;
     private static final int SEEDS_TO_NOTICE = 300;

@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Exactly once, whatever happens to nodes, network, coordinators and workers. {@code make simulate SEEDS=n} runs more, {@code
  * -Dottla.seed=s} one again.
  */
+@Tag("seeded")
+@Tag("part:broker")
 class TransactionsOnClusterSimulation {
     private static final int USUALLY = 100;
     private static final int SEEDS_TO_NOTICE = 300;

@@ -21,10 +21,13 @@ import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitReque
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients leave behind and nobody uses any more is forgotten by itself, so that it cannot pile up. */
+@Tag("system")
+@Tag("part:broker")
 class ForgottenTest {
     private static final int MANY = 2_000;
 

@@ -14,10 +14,13 @@ import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupRe
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ten thousand groups on one coordinator: all are served, and nothing is left of those that are deleted. */
+@Tag("system")
+@Tag("part:broker")
 class ManyGroupsTest {
     private static final int GROUPS = 10_000;
     private static final int SOME = 1_000;
