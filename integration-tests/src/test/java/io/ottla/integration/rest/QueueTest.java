@@ -352,7 +352,7 @@ class QueueTest {
             QueueId id = new QueueId("User:ANONYMOUS", queue.name, queue.name);
             queues.join(queues.worker(id, 1, () -> false)).toCompletableFuture().get();
             var takes = IntStream.range(0, count)
-                    .mapToObj(i -> queues.take(queues.worker(id, 1, () -> false), 1, PATIENCE.toMillis())
+                    .mapToObj(i -> queues.lease(queues.worker(id, 1, () -> false), 1, PATIENCE.toMillis())
                             .toCompletableFuture())
                     .toList();
             assertThat(admin.describeShareGroups(List.of(queue.name))
