@@ -230,7 +230,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Runs after the shade plugin: checks the jar, prepares it for a fast start, adds the libraries' licences and renames it into place. -->
+      <!-- Runs after the shade plugin: checks the jar, prepares it for a fast start, adds the libraries' licences and bill of materials, and renames it into place. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -287,6 +287,7 @@
                 <argument>${project.build.directory}/ottla.jar</argument>
                 <argument>${project.basedir}/../packaging/licenses</argument>
                 <classpath/>
+                <argument>${settings.localRepository}</argument>
               </arguments>
             </configuration>
           </execution>

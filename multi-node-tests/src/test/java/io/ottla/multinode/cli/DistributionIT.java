@@ -2,6 +2,8 @@ package io.ottla.multinode.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.Requirement;
@@ -79,6 +81,24 @@ class DistributionIT {
     }
 
     @Test
+    void billOfMaterialsNamesEveryLibraryOfTheJar() throws IOException {
+        Path licences = dir.resolve("ottla/licenses");
+        JsonNode bill =
+                new ObjectMapper().readTree(licences.resolve("ottla.cdx.json").toFile());
+        List<String> urls = bill.get("components").findValuesAsText("purl");
+        List<String> jars = Files.readAllLines(licences.resolve("THIRD-PARTY.tsv")).stream()
+                .skip(1)
+                .map(row -> row.split("\t")[0])
+                .toList();
+
+        assertThat(bill.get("bomFormat").asText()).isEqualTo("CycloneDX");
+        assertThat(urls)
+                .contains("pkg:maven/com.typesafe.akka/akka-actor_2.13@2.8.5")
+                .map(url -> url.replaceFirst(".*/", "").replaceAll("@|\\?classifier=", "-"))
+                .isEqualTo(jars);
+    }
+
+    @Test
     void manifestAllowsNativeLibraries() throws IOException {
         try (JarFile jar = openJar()) {
             assertThat(jar.getManifest().getMainAttributes().getValue("Enable-Native-Access"))
@@ -93,7 +113,7 @@ class DistributionIT {
                 exec 3<running.jar
                 "$JAVA_HOME/bin/jar" cf new.jar ottla/NOTICE
                 packaging=$CHECKOUT/packaging
-                "$JAVA_HOME/bin/java" "$packaging/FinishJar.java" new.jar running.jar "$packaging/licenses" ''
+                "$JAVA_HOME/bin/java" "$packaging/FinishJar.java" new.jar running.jar "$packaging/licenses" '' .
                 head -c 3 <&3
                 head -c 2 running.jar
                 """).output();
@@ -111,6 +131,8 @@ class DistributionIT {
                 .contains("log.dirs=/var/lib/ottla");
         assertThat(Files.readAllLines(dir.resolve("root/lib/systemd/system/ottla.service")))
                 .contains("Type=notify", "NotifyAccess=all", "RestartPreventExitStatus=2");
+        assertThat(dir.resolve("root/usr/share/doc/ottla/licenses/ottla.cdx.json"))
+                .isNotEmptyFile();
     }
 
     @Test
