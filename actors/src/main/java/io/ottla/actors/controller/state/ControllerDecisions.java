@@ -16,6 +16,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.NodeSecret;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,8 @@ public final class ControllerDecisions {
     private final BalanceDecisions balance;
     private final BalanceRequests balanceRequests;
     private final int firstNodes;
+    private final Map<Class<?>, BiFunction<MetadataImage, Controller.Command, EventsAndReply>> byCommand =
+            new HashMap<>();
 
     /** What the living processes read, as of the last look at them. */
     private Map<UUID, Integer> reads = Map.of();
@@ -80,6 +83,7 @@ public final class ControllerDecisions {
         upkeep = new Upkeep(defaults.upkeep(), rules, loads);
         balance = new BalanceDecisions(rules);
         balanceRequests = new BalanceRequests(rules, loads);
+        listDecisions();
     }
 
     /** What the first controller of a new cluster writes. */
@@ -94,101 +98,149 @@ public final class ControllerDecisions {
 
     /** Decides one command against this image. */
     public EventsAndReply decide(MetadataImage image, Controller.Command command) {
-        if (command instanceof Controller.CreateTopics create) {
-            return each(
-                    image,
-                    create.topics(),
-                    topics::create,
-                    create.validateOnly(),
-                    (results, sequenceNr) -> create.replyTo().tell(new Controller.TopicsChanged(results, sequenceNr)));
-        } else if (command instanceof Controller.DeleteTopics delete) {
-            return each(
-                    image,
-                    delete.topicIds(),
-                    topics::delete,
-                    false,
-                    (results, sequenceNr) -> delete.replyTo().tell(new Controller.TopicsChanged(results, sequenceNr)));
-        } else if (command instanceof Controller.CreatePartitions grow) {
-            return each(
-                    image,
-                    grow.topics(),
-                    topics::grow,
-                    grow.validateOnly(),
-                    (results, sequenceNr) -> grow.replyTo().tell(new Controller.TopicsChanged(results, sequenceNr)));
-        } else if (command instanceof Controller.AlterConfigs alter) {
-            return each(
-                    image,
-                    alter.changes(),
-                    this::alterConfig,
-                    alter.validateOnly(),
-                    (results, sequenceNr) -> alter.replyTo().tell(new Controller.ConfigsAltered(results, sequenceNr)));
-        } else if (command instanceof Controller.AllocateProducerIds allocate) {
-            return allocate(image, allocate);
-        } else if (command instanceof Controller.RegisterBroker register) {
-            return register(image, register);
-        } else if (command instanceof Controller.AlterSecurity alter) {
-            return each(
-                    image,
-                    alter.changes(),
-                    security::alter,
-                    alter.validateOnly(),
-                    (results, sequenceNr) -> alter.replyTo().tell(new Controller.SecurityAltered(results, sequenceNr)));
-        } else if (command instanceof Controller.RemoveExpiredTokens remove) {
-            return silent(SecurityDecisions.removeExpiredTokens(image.security(), remove.nowMs()));
-        } else if (command instanceof Controller.BrokerReady ready) {
-            return silent(registrations.ready(image, ready));
-        } else if (command instanceof Controller.FenceBroker fence) {
-            return silent(registrations.fence(image, fence));
-        } else if (command instanceof Controller.ShutDownBroker shutDown) {
-            return registrations.shutDown(image, shutDown);
-        } else if (command instanceof Controller.UnregisterBroker unregister) {
-            return changed(brokers.unregister(image, unregister.id()), unregister.replyTo()::tell);
-        } else if (command instanceof Controller.ReplicaFailed failed) {
-            return silent(brokers.replicaFailed(image, failed));
-        } else if (command instanceof LogsReported reported) {
-            return silent(logs.reported(image, reported));
-        } else if (command instanceof Controller.ReportMirrors mirrors) {
-            return silent(MirrorReportDecisions.decide(image, mirrors.reports()));
-        } else if (command instanceof Controller.AlterPartitions alter) {
-            Decision<Controller.PartitionsAltered> decision = isrs.alter(image, alter);
-            return new EventsAndReply(
-                    decision.events(), sequenceNr -> alter.replyTo().tell(decision.answer()));
-        } else if (command instanceof AlterTiers alter) {
-            return each(
-                    image,
-                    alter.changes(),
-                    (draft, change) -> tiers.alter(draft, alter, change),
-                    false,
-                    (results, sequenceNr) -> alter.replyTo().tell(new AlterTiers.Altered(results, sequenceNr)));
-        } else if (command instanceof Controller.ElectLeaders elect) {
-            Decision<List<Controller.PartitionResult>> decision = elections.elect(image, elect);
-            return new EventsAndReply(
-                    decision.events(),
-                    sequenceNr -> elect.replyTo().tell(new Controller.LeadersElected(decision.answer(), sequenceNr)));
-        } else if (command instanceof Controller.ReassignPartitions reassign) {
-            moveThrottle.asked(reassign);
-            return each(
-                    image,
-                    reassign.partitions(),
-                    (draft, one) -> reassignments.reassign(draft, one, reassign.replicationFactorMayChange()),
-                    false,
-                    (results, sequenceNr) ->
-                            reassign.replyTo().tell(new Controller.PartitionsReassigned(results, sequenceNr)));
-        } else if (command instanceof Controller.UpdateFeatures update) {
-            Decision<Controller.Changed> decision = FeatureDecisions.update(image, update.updates(), reads);
-            List<MetadataEvent> events = update.validateOnly() ? List.of() : decision.events();
-            return changed(new Decision<>(events, decision.answer()), update.replyTo()::tell);
-        } else if (command instanceof Controller.Tend tend) {
-            return silent(tend(image, tend));
-        } else if (command instanceof BalanceDecisions.Rebalance rebalance) {
-            return balance.rebalance(image, rebalance);
-        } else if (command instanceof KnownDamage damage) {
-            return silent(damages.decide(image, damage));
-        } else if (command instanceof KnownDisks disks) {
-            loads.know(disks);
-            return silent(List.of());
+        var decision = byCommand.get(command.getClass());
+        if (decision == null) {
+            throw new IllegalStateException("command without a rule: " + command);
         }
-        throw new IllegalStateException("command without a rule: " + command);
+        return decision.apply(image, command);
+    }
+
+    private void listDecisions() {
+        on(Controller.CreateTopics.class, this::createTopics);
+        on(Controller.DeleteTopics.class, this::deleteTopics);
+        on(Controller.CreatePartitions.class, this::createPartitions);
+        on(Controller.AlterConfigs.class, this::alterConfigs);
+        on(Controller.AllocateProducerIds.class, ControllerDecisions::allocate);
+        on(Controller.RegisterBroker.class, this::register);
+        on(Controller.ShutDownBroker.class, registrations::shutDown);
+        on(Controller.UnregisterBroker.class, this::unregister);
+        on(Controller.AlterSecurity.class, this::alterSecurity);
+        on(Controller.AlterPartitions.class, this::alterPartitions);
+        on(Controller.ElectLeaders.class, this::electLeaders);
+        on(Controller.ReassignPartitions.class, this::reassign);
+        on(Controller.UpdateFeatures.class, this::updateFeatures);
+        on(AlterTiers.class, this::alterTiers);
+        on(BalanceDecisions.Rebalance.class, balance::rebalance);
+        withoutReply(Controller.BrokerReady.class, registrations::ready);
+        withoutReply(Controller.FenceBroker.class, registrations::fence);
+        withoutReply(Controller.ReplicaFailed.class, brokers::replicaFailed);
+        withoutReply(Controller.RemoveExpiredTokens.class, ControllerDecisions::removeExpiredTokens);
+        withoutReply(Controller.ReportMirrors.class, ControllerDecisions::reportMirrors);
+        withoutReply(Controller.Tend.class, this::tend);
+        withoutReply(LogsReported.class, logs::reported);
+        withoutReply(KnownDamage.class, damages::decide);
+        withoutReply(KnownDisks.class, this::knowDisks);
+    }
+
+    private <C extends Controller.Command> void on(
+            Class<C> type, BiFunction<MetadataImage, C, EventsAndReply> decision) {
+        byCommand.put(type, (image, command) -> decision.apply(image, type.cast(command)));
+    }
+
+    private <C extends Controller.Command> void withoutReply(
+            Class<C> type, BiFunction<MetadataImage, C, List<MetadataEvent>> decision) {
+        on(type, (image, command) -> new EventsAndReply(decision.apply(image, command), sequenceNr -> {}));
+    }
+
+    private EventsAndReply createTopics(MetadataImage image, Controller.CreateTopics create) {
+        return each(
+                image,
+                create.topics(),
+                topics::create,
+                create.validateOnly(),
+                (results, sequenceNr) -> create.replyTo().tell(new Controller.TopicsChanged(results, sequenceNr)));
+    }
+
+    private EventsAndReply deleteTopics(MetadataImage image, Controller.DeleteTopics delete) {
+        return each(
+                image,
+                delete.topicIds(),
+                topics::delete,
+                false,
+                (results, sequenceNr) -> delete.replyTo().tell(new Controller.TopicsChanged(results, sequenceNr)));
+    }
+
+    private EventsAndReply createPartitions(MetadataImage image, Controller.CreatePartitions grow) {
+        return each(
+                image,
+                grow.topics(),
+                topics::grow,
+                grow.validateOnly(),
+                (results, sequenceNr) -> grow.replyTo().tell(new Controller.TopicsChanged(results, sequenceNr)));
+    }
+
+    private EventsAndReply alterConfigs(MetadataImage image, Controller.AlterConfigs alter) {
+        return each(
+                image,
+                alter.changes(),
+                this::alterConfig,
+                alter.validateOnly(),
+                (results, sequenceNr) -> alter.replyTo().tell(new Controller.ConfigsAltered(results, sequenceNr)));
+    }
+
+    private EventsAndReply alterSecurity(MetadataImage image, Controller.AlterSecurity alter) {
+        return each(
+                image,
+                alter.changes(),
+                security::alter,
+                alter.validateOnly(),
+                (results, sequenceNr) -> alter.replyTo().tell(new Controller.SecurityAltered(results, sequenceNr)));
+    }
+
+    private EventsAndReply alterTiers(MetadataImage image, AlterTiers alter) {
+        return each(
+                image,
+                alter.changes(),
+                (draft, change) -> tiers.alter(draft, alter, change),
+                false,
+                (results, sequenceNr) -> alter.replyTo().tell(new AlterTiers.Altered(results, sequenceNr)));
+    }
+
+    private EventsAndReply reassign(MetadataImage image, Controller.ReassignPartitions reassign) {
+        moveThrottle.asked(reassign);
+        return each(
+                image,
+                reassign.partitions(),
+                (draft, one) -> reassignments.reassign(draft, one, reassign.replicationFactorMayChange()),
+                false,
+                (results, sequenceNr) ->
+                        reassign.replyTo().tell(new Controller.PartitionsReassigned(results, sequenceNr)));
+    }
+
+    private EventsAndReply alterPartitions(MetadataImage image, Controller.AlterPartitions alter) {
+        Decision<Controller.PartitionsAltered> decision = isrs.alter(image, alter);
+        return new EventsAndReply(
+                decision.events(), sequenceNr -> alter.replyTo().tell(decision.answer()));
+    }
+
+    private EventsAndReply electLeaders(MetadataImage image, Controller.ElectLeaders elect) {
+        Decision<List<Controller.PartitionResult>> decision = elections.elect(image, elect);
+        return new EventsAndReply(
+                decision.events(),
+                sequenceNr -> elect.replyTo().tell(new Controller.LeadersElected(decision.answer(), sequenceNr)));
+    }
+
+    private EventsAndReply updateFeatures(MetadataImage image, Controller.UpdateFeatures update) {
+        Decision<Controller.Changed> decision = FeatureDecisions.update(image, update.updates(), reads);
+        List<MetadataEvent> events = update.validateOnly() ? List.of() : decision.events();
+        return changed(new Decision<>(events, decision.answer()), update.replyTo()::tell);
+    }
+
+    private EventsAndReply unregister(MetadataImage image, Controller.UnregisterBroker unregister) {
+        return changed(brokers.unregister(image, unregister.id()), unregister.replyTo()::tell);
+    }
+
+    private static List<MetadataEvent> removeExpiredTokens(MetadataImage image, Controller.RemoveExpiredTokens remove) {
+        return SecurityDecisions.removeExpiredTokens(image.security(), remove.nowMs());
+    }
+
+    private static List<MetadataEvent> reportMirrors(MetadataImage image, Controller.ReportMirrors mirrors) {
+        return MirrorReportDecisions.decide(image, mirrors.reports());
+    }
+
+    private List<MetadataEvent> knowDisks(MetadataImage unused, KnownDisks disks) {
+        loads.know(disks);
+        return List.of();
     }
 
     private EventsAndReply register(MetadataImage image, Controller.RegisterBroker broker) {
@@ -239,10 +291,6 @@ public final class ControllerDecisions {
         return new EventsAndReply(
                 decision.events(),
                 sequenceNr -> reply.accept(new Controller.Changed(answer.error(), answer.message(), sequenceNr)));
-    }
-
-    private static EventsAndReply silent(List<MetadataEvent> events) {
-        return new EventsAndReply(events, sequenceNr -> {});
     }
 
     private interface Answer<R> {
