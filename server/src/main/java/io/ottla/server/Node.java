@@ -4,6 +4,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.SettingsException;
 import io.ottla.actors.membership.MembershipRefusedException;
 import io.ottla.actors.node.NodeRefusedException;
+import io.ottla.actors.reply.Stages;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.NodeCertificate;
@@ -20,7 +21,6 @@ import io.ottla.server.security.HttpAccess;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -232,8 +232,7 @@ public final class Node implements AutoCloseable {
                 return StartFailure.failed(String.valueOf(cause.getMessage()), failure);
             }
         }
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.unwrap(failure);
         return StartFailure.failed("the node cannot start: " + cause.getMessage(), failure);
     }
 }

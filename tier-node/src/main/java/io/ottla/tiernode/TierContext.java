@@ -8,13 +8,13 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.parts.PartContext;
 import io.ottla.protocol.Broker;
 import io.ottla.tier.TierAdmin;
+import io.ottla.web.Futures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -79,8 +79,7 @@ record TierContext(PartContext node, Broker broker, Supplier<Optional<TierAdmin>
 
     /** Why a stage or a client's call has failed. */
     static String reason(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Futures.unwrap(failure);
         return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
     }
 }

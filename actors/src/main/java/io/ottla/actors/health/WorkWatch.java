@@ -2,10 +2,10 @@ package io.ottla.actors.health;
 
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
+import io.ottla.actors.reply.Stages;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.disk.StorageException;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -115,8 +115,7 @@ public final class WorkWatch {
 
     /** The outermost exception says what was tried, the innermost why it failed. */
     private static String reason(Throwable thrown) {
-        Throwable wrapped = thrown.getCause();
-        Throwable outer = thrown instanceof CompletionException && wrapped != null ? wrapped : thrown;
+        Throwable outer = Stages.unwrap(thrown);
         String why = "";
         Throwable cause = outer.getCause();
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {

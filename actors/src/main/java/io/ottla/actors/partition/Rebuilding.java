@@ -9,12 +9,12 @@ import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.TierAlignment;
 import io.ottla.actors.partition.state.TierAlignment.Need;
+import io.ottla.actors.reply.Stages;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -191,8 +191,7 @@ final class Rebuilding extends OnlineReplica {
     }
 
     private static String reason(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.unwrap(failure);
         return cause instanceof TimeoutException ? "the store does not answer" : String.valueOf(cause.getMessage());
     }
 

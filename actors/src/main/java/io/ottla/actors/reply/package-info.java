@@ -1,4 +1,4 @@
-/** How an actor answers a request on the data path. */
+/** How an actor answers a request on the data path, and how a caller reads a failed answer. */
 @NullMarked
 package io.ottla.actors.reply;
 

@@ -1,7 +1,6 @@
 package io.ottla.connect.login;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -9,6 +8,7 @@ import io.ottla.connect.plugin.SharedJars;
 import io.ottla.parts.worker.Pipe;
 import io.ottla.parts.worker.PipeMessage;
 import io.ottla.parts.worker.Threads;
+import io.ottla.web.Futures;
 import io.ottla.web.Json;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.security.auth.login.LoginException;
@@ -95,8 +94,7 @@ public final class LoginMain {
                             .callAs(known.login().subject(), () -> respond(challenge, known)));
         } catch (Throwable failure) {
             // Users' code throws anything.
-            Throwable cause =
-                    failure instanceof CompletionException ? requireNonNullElse(failure.getCause(), failure) : failure;
+            Throwable cause = Futures.unwrap(failure);
             return new PipeMessage.Reply(challenge.id(), 401, TextNode.valueOf(cause.toString()));
         }
     }

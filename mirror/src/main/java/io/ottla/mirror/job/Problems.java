@@ -1,10 +1,10 @@
 package io.ottla.mirror.job;
 
+import io.ottla.web.Futures;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
@@ -64,9 +64,10 @@ public final class Problems {
     }
 
     /** One line. Of deeper causes it tells only a missing class, because those of a login quote its configuration. */
-    public static String describe(Throwable failure) {
+    public static String describe(Throwable thrown) {
+        Throwable failure = Futures.unwrap(thrown);
         Throwable cause = failure.getCause();
-        if (cause != null && (failure instanceof CompletionException || cause instanceof ConfigException)) {
+        if (cause instanceof ConfigException) {
             return describe(cause);
         }
         String message = Objects.toString(

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -116,8 +115,7 @@ public final class HttpFront {
 
     private static UncheckedIOException cannotListen(String host, int port, Throwable failure) {
         Throwable reason = failure;
-        while (reason.getCause() != null
-                && (reason instanceof CompletionException || !(reason instanceof IOException))) {
+        while (reason.getCause() != null && !(reason instanceof IOException)) {
             reason = reason.getCause();
         }
         IOException cause = reason instanceof IOException io ? io : new IOException(reason.getMessage(), failure);

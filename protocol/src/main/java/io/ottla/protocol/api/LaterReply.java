@@ -1,7 +1,7 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.reply.Reply;
-import java.util.concurrent.CompletionException;
+import io.ottla.actors.reply.Stages;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -36,8 +36,7 @@ public final class LaterReply {
 
     /** The error code for what a stage failed with; what is not a timeout is logged. */
     public static Errors errorOf(ApiKeys api, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.unwrap(failure);
         if (cause instanceof TimeoutException) {
             return Errors.REQUEST_TIMED_OUT;
         }

@@ -10,6 +10,7 @@ import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.store.Outcome;
 import io.ottla.registry.store.RegistryUnavailable;
 import io.ottla.schemas.JsonText;
+import io.ottla.web.Futures;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import java.util.concurrent.CompletionException;
@@ -67,8 +68,7 @@ final class Answers {
     }
 
     private static RuntimeException failed(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Futures.unwrap(failure);
         if (cause instanceof RegistryUnavailable unavailable) {
             log.warn("a schema registry request failed", unavailable);
             return HttpError.coded(STORE_FAILED, String.valueOf(unavailable.getMessage()));

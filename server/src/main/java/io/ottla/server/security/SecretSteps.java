@@ -5,12 +5,12 @@ import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.SecretReplacement;
+import io.ottla.actors.reply.Stages;
 import io.ottla.protocol.Broker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -76,9 +76,6 @@ public final class SecretSteps {
     }
 
     private static String reason(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return failure instanceof CompletionException && cause != null
-                ? reason(cause)
-                : String.valueOf(failure.getMessage());
+        return String.valueOf(Stages.unwrap(failure).getMessage());
     }
 }

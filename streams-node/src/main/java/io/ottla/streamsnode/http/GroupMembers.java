@@ -3,13 +3,13 @@ package io.ottla.streamsnode.http;
 import akka.actor.typed.DispatcherSelector;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.parts.PartContext;
+import io.ottla.web.Futures;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -95,10 +95,7 @@ final class GroupMembers {
     }
 
     private static boolean isAbsentGroup(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Futures.unwrap(failure);
         // A cluster without streams groups does not know the second request.
         return cause instanceof GroupIdNotFoundException || cause instanceof UnsupportedVersionException;
     }

@@ -1,9 +1,9 @@
 package io.ottla.tier.store;
 
+import io.ottla.actors.reply.Stages;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,8 +15,7 @@ public final class Reasons {
 
     /** The cause in one line. A failure that neither the store nor a disk explains is also logged with its stack. */
     public static String of(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.unwrap(failure);
         boolean expected = cause instanceof IOException || cause instanceof StorageException;
         if (!expected) {
             LOG.error("work on tiered storage has failed unexpectedly", cause);

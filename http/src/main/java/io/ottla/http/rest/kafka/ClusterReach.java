@@ -1,5 +1,6 @@
 package io.ottla.http.rest.kafka;
 
+import io.ottla.web.Futures;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,7 @@ public final class ClusterReach {
 
     /** A request has failed: if it may be that nobody answered, the cluster is tried. */
     void suspect(Throwable failure) {
-        Throwable cause = KafkaFailures.cause(failure);
+        Throwable cause = Futures.unwrap(failure);
         if (cause instanceof TimeoutException || cause instanceof DisconnectException) {
             var unused = tryAgain();
         }
@@ -55,7 +56,7 @@ public final class ClusterReach {
                     trouble = failure == null
                             ? null
                             : "its cluster cannot be reached: "
-                                    + KafkaFailures.cause(failure).getMessage();
+                                    + Futures.unwrap(failure).getMessage();
                     trying.set(null);
                     mine.complete(id);
                 });

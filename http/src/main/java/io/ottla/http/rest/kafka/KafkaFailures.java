@@ -1,8 +1,8 @@
 package io.ottla.http.rest.kafka;
 
+import io.ottla.web.Futures;
 import io.ottla.web.endpoint.HttpError;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -34,19 +34,9 @@ public final class KafkaFailures {
 
     private KafkaFailures() {}
 
-    /** What it is in truth, below the wrappers of futures. */
-    public static Throwable cause(Throwable failure) {
-        Throwable cause = failure;
-        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
-                && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause;
-    }
-
     /** The refusal to throw, or the failure itself where it is none of the cluster's. */
     public static RuntimeException translate(Throwable failure) {
-        Throwable cause = cause(failure);
+        Throwable cause = Futures.unwrap(failure);
         if (cause instanceof HttpError refusal) {
             return refusal;
         }

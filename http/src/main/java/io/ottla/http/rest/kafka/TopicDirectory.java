@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.ottla.clients.ExistingTopic;
 import io.ottla.schemas.LruCache;
+import io.ottla.web.Futures;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,10 +83,10 @@ public final class TopicDirectory {
             if (failure == null) {
                 return Optional.of(found.partitions().size());
             }
-            if (KafkaFailures.cause(failure) instanceof UnknownTopicOrPartitionException) {
+            if (Futures.unwrap(failure) instanceof UnknownTopicOrPartitionException) {
                 return Optional.empty();
             }
-            throw new CompletionException(KafkaFailures.cause(failure));
+            throw new CompletionException(Futures.unwrap(failure));
         });
     }
 
@@ -95,9 +96,9 @@ public final class TopicDirectory {
                 // Without DESCRIBE_CONFIGS, the response lacks the number of partitions.
                 .thenCompose(done -> kafka.ask(admin -> created.numPartitions(topic))
                         .exceptionallyCompose(hidden -> partitionsOfExisting(topic)))
-                .exceptionallyCompose(failure -> KafkaFailures.cause(failure) instanceof TopicExistsException
+                .exceptionallyCompose(failure -> Futures.unwrap(failure) instanceof TopicExistsException
                         ? partitionsOfExisting(topic)
-                        : CompletableFuture.failedFuture(KafkaFailures.cause(failure)));
+                        : CompletableFuture.failedFuture(Futures.unwrap(failure)));
     }
 
     private CompletionStage<Boolean> autoCreates() {

@@ -5,11 +5,11 @@ import static io.ottla.clients.KafkaResults.result;
 import io.ottla.clients.CompactedTopic;
 import io.ottla.clients.TopicFollower;
 import io.ottla.clients.TopicState;
-import io.ottla.http.rest.kafka.KafkaFailures;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
 import io.ottla.http.rest.member.state.MemberTable;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.web.Futures;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
 import java.util.List;
@@ -143,7 +143,7 @@ final class MemberDirectory implements TopicState.Builder, AutoCloseable {
                 .handleAsync(
                         (reached, failure) -> {
                             if (failure != null) {
-                                Throwable cause = KafkaFailures.cause(failure);
+                                Throwable cause = Futures.unwrap(failure);
                                 throw HttpError.coded(
                                         MemberErrors.UNAVAILABLE,
                                         "Topic " + TOPIC + " is not available ("

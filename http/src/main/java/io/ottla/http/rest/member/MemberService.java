@@ -5,13 +5,13 @@ import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpResponse;
 import akka.stream.BufferOverflowException;
 import akka.util.ByteString;
-import io.ottla.http.rest.kafka.KafkaFailures;
 import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
 import io.ottla.http.rest.member.state.MemberSettings;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.http.rest.stream.StreamAnswer;
+import io.ottla.web.Futures;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
@@ -144,7 +144,7 @@ public final class MemberService implements AutoCloseable {
                         client -> CompletableFuture.completedFuture(Optional.of(action.apply(as(call, kind, client)))))
                 .exceptionallyCompose(failure -> isFenced(failure)
                         ? CompletableFuture.completedFuture(Optional.empty())
-                        : CompletableFuture.failedFuture(KafkaFailures.cause(failure)));
+                        : CompletableFuture.failedFuture(Futures.unwrap(failure)));
     }
 
     /** The topic in which the nodes share their members, and the replicas that it is to have. */
@@ -174,13 +174,13 @@ public final class MemberService implements AutoCloseable {
                         .get()
                         .exceptionallyCompose(failure -> isFenced(failure)
                                 ? route(routed, attempt + 1)
-                                : CompletableFuture.failedFuture(KafkaFailures.cause(failure)));
+                                : CompletableFuture.failedFuture(Futures.unwrap(failure)));
             }
             if (PassedCall.isOne(routed.call().request())) {
                 throw HttpError.of(MemberErrors.MISDIRECTED, "Node " + member.owner() + " owns this consumer instance");
             }
             return forward(routed, member.owner())
-                    .exceptionallyCompose(failure -> recover(member, KafkaFailures.cause(failure), attempt)
+                    .exceptionallyCompose(failure -> recover(member, Futures.unwrap(failure), attempt)
                             .thenCompose(recovered -> route(routed, attempt + 1)));
         });
     }
@@ -246,7 +246,7 @@ public final class MemberService implements AutoCloseable {
     }
 
     private static boolean isFenced(Throwable failure) {
-        Throwable cause = KafkaFailures.cause(failure);
+        Throwable cause = Futures.unwrap(failure);
         return cause instanceof Member.Stopped || cause instanceof FencedInstanceIdException;
     }
 }

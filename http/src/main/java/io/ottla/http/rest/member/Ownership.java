@@ -2,13 +2,13 @@ package io.ottla.http.rest.member;
 
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
-import io.ottla.http.rest.kafka.KafkaFailures;
 import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
 import io.ottla.http.rest.member.state.MemberSettings;
 import io.ottla.http.rest.member.state.MemberTable;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.web.Futures;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -198,10 +198,10 @@ final class Ownership implements AutoCloseable {
     }
 
     private static void logFailure(@Nullable Object result, @Nullable Throwable failure) {
-        if (failure != null && !(KafkaFailures.cause(failure) instanceof Member.Stopped)) {
+        if (failure != null && !(Futures.unwrap(failure) instanceof Member.Stopped)) {
             log.warn(
                     "cannot renew or expire a REST consumer: {}",
-                    KafkaFailures.cause(failure).getMessage());
+                    Futures.unwrap(failure).getMessage());
         }
     }
 

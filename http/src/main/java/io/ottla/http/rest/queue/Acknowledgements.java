@@ -6,8 +6,8 @@ import akka.http.javadsl.model.HttpRequest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.kafka.KafkaFailures;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.web.Futures;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
@@ -65,7 +65,7 @@ public final class Acknowledgements {
             } else if (receipt.node() == peers.ownId()) {
                 queues.acknowledge(receipt, said.type())
                         .whenComplete((leaseMs, failure) -> outcome.complete(
-                                failure == null ? taken(leaseMs) : refused((HttpError) KafkaFailures.cause(failure))));
+                                failure == null ? taken(leaseMs) : refused((HttpError) Futures.unwrap(failure))));
             } else if (PassedCall.isOne(call.request())) {
                 outcome.complete(unreachable(
                         receipt.node(), "its address leads to another node; check ottla.http.advertised.url"));
@@ -97,7 +97,7 @@ public final class Acknowledgements {
                     JsonNode answer = failure == null
                             ? Json.parse(bytes).orElseGet(Json::object)
                             : Json.object()
-                                    .put("message", KafkaFailures.cause(failure).getMessage());
+                                    .put("message", Futures.unwrap(failure).getMessage());
                     for (int i = 0; i < passed.size(); i++) {
                         passed.get(i)
                                 .outcome()

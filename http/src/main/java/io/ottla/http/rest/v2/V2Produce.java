@@ -8,6 +8,7 @@ import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.kafka.KafkaFailures;
 import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.http.rest.kafka.SendDeadline;
+import io.ottla.web.Futures;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
@@ -77,8 +78,7 @@ final class V2Produce {
     private CompletionStage<ObjectNode> send(String topic, int bytes, IntFunction<V2Batch> parse) {
         SendDeadline deadline = SendDeadline.fromNow();
         return sendOnce(topic, bytes, parse, deadline).exceptionallyCompose(failure -> {
-            if (KafkaFailures.cause(failure) instanceof HttpError refusal
-                    && refusal.code() == V2Batch.PARTITION_NOT_FOUND) {
+            if (Futures.unwrap(failure) instanceof HttpError refusal && refusal.code() == V2Batch.PARTITION_NOT_FOUND) {
                 // Nothing was sent, and the topic may have grown since its partitions were counted.
                 sender.topics().forget(topic);
                 return sendOnce(topic, bytes, parse, deadline);
@@ -105,8 +105,7 @@ final class V2Produce {
         List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
         batch.records()
                 .forEach(record -> outcomes.add(deadline.send(() -> sender.send(record))
-                        .handle((sent, failure) ->
-                                new Outcome(sent, failure == null ? null : KafkaFailures.cause(failure)))
+                        .handle((sent, failure) -> new Outcome(sent, failure == null ? null : Futures.unwrap(failure)))
                         .toCompletableFuture()));
         return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
                 .thenApply(
@@ -160,7 +159,7 @@ final class V2Produce {
     }
 
     private static int unknownTopic(Throwable failure) {
-        if (KafkaFailures.cause(failure) instanceof UnknownTopicOrPartitionException) {
+        if (Futures.unwrap(failure) instanceof UnknownTopicOrPartitionException) {
             throw HttpError.coded(TOPIC_NOT_FOUND, "Topic not found.");
         }
         throw KafkaFailures.translate(failure);

@@ -4,7 +4,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.Location;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.kafka.KafkaFailures;
+import io.ottla.web.Futures;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
@@ -88,7 +88,7 @@ final class AclEndpoints {
 
     private static <T> CompletionStage<T> authorized(CompletionStage<T> answer) {
         return answer.exceptionally(failure -> {
-            Throwable cause = KafkaFailures.cause(failure);
+            Throwable cause = Futures.unwrap(failure);
             if (cause instanceof SecurityDisabledException || cause instanceof UnsupportedVersionException) {
                 throw HttpError.coded(NO_AUTHORIZER, "No Authorizer is configured on the broker");
             }

@@ -1,7 +1,7 @@
 package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.kafka.KafkaFailures;
+import io.ottla.web.Futures;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
 import java.util.Comparator;
@@ -86,10 +86,10 @@ final class ReassignmentEndpoints {
     private CompletionStage<Map<TopicPartition, PartitionReassignment>> moving() {
         return cluster.ask(admin -> admin.listPartitionReassignments().reassignments())
                 .exceptionally(failure -> {
-                    if (KafkaFailures.cause(failure) instanceof UnsupportedVersionException) {
+                    if (Futures.unwrap(failure) instanceof UnsupportedVersionException) {
                         return Map.of();
                     }
-                    throw new CompletionException(KafkaFailures.cause(failure));
+                    throw new CompletionException(Futures.unwrap(failure));
                 });
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.http.rest.kafka.KafkaFailures;
 import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.http.rest.kafka.TopicQuotas;
+import io.ottla.web.Futures;
 import io.ottla.web.endpoint.HttpError;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,7 +45,7 @@ final class RecordProducer {
             if (failure == null) {
                 return count;
             }
-            if (KafkaFailures.cause(failure) instanceof UnknownTopicOrPartitionException) {
+            if (Futures.unwrap(failure) instanceof UnknownTopicOrPartitionException) {
                 return 0;
             }
             throw KafkaFailures.translate(failure);
@@ -76,7 +77,7 @@ final class RecordProducer {
 
     /** What a failure to produce is called. */
     static HttpError refusal(Throwable failure) {
-        Throwable cause = KafkaFailures.cause(failure);
+        Throwable cause = Futures.unwrap(failure);
         if (cause instanceof HttpError refusal) {
             return refusal;
         }

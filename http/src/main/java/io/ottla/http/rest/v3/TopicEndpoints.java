@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.clients.ExistingTopic;
 import io.ottla.http.rest.kafka.KafkaFailures;
+import io.ottla.web.Futures;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
@@ -107,7 +108,7 @@ final class TopicEndpoints {
         return ExistingTopic.describe(() -> describe(request.name()), 1)
                 .thenApply(topic -> topic(links, topic))
                 .exceptionally(failure -> {
-                    if (!(KafkaFailures.cause(failure) instanceof TopicAuthorizationException)) {
+                    if (!(Futures.unwrap(failure) instanceof TopicAuthorizationException)) {
                         throw KafkaFailures.translate(failure);
                     }
                     return topic(links, new TopicDescription(request.name(), false, List.of()))

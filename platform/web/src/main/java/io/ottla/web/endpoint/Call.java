@@ -12,6 +12,7 @@ import akka.util.ByteString;
 import io.ottla.web.AkkaStages;
 import io.ottla.web.Caller;
 import io.ottla.web.Exchange;
+import io.ottla.web.Futures;
 import io.ottla.web.NoRoomForBody;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -198,8 +198,7 @@ public record Call(HttpRequest request, Map<String, String> parameters, ActorSys
     }
 
     private static RuntimeException unreadable(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Futures.unwrap(failure);
         if (cause instanceof TimeoutException) {
             return HttpError.of(408, "The request body did not arrive in time");
         }

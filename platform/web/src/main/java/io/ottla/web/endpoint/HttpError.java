@@ -5,6 +5,7 @@ import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpEntity;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
+import io.ottla.web.Futures;
 import io.ottla.web.JsonError;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -42,10 +43,7 @@ public final class HttpError extends RuntimeException {
 
     /** The answer to a call that failed; what is not a refusal is thrown on, for the front to log and to answer. */
     static HttpResponse answer(Throwable failure, Function<HttpError, HttpResponse> answer) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Futures.unwrap(failure);
         if (cause instanceof HttpError refusal) {
             return answer.apply(refusal);
         }

@@ -17,10 +17,10 @@ import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.ottla.web.AkkaStages;
+import io.ottla.web.Futures;
 import io.ottla.web.JsonError;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -81,13 +81,9 @@ public final class StreamGuard {
                 new PFBuilder<Throwable, Graph<SourceShape<T>, NotUsed>>()
                         .match(
                                 RuntimeException.class,
-                                failure -> unwrapped(failure) instanceof HttpError,
-                                failure -> last.apply((HttpError) unwrapped(failure)))
+                                failure -> Futures.unwrap(failure) instanceof HttpError,
+                                failure -> last.apply((HttpError) Futures.unwrap(failure)))
                         .build());
-    }
-
-    private static Throwable unwrapped(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
     static HttpResponse response(Call call, HttpResponse response) {
@@ -153,7 +149,7 @@ public final class StreamGuard {
     }
 
     private static Optional<HttpError> denial(Throwable failure) {
-        Throwable cause = unwrapped(failure);
+        Throwable cause = Futures.unwrap(failure);
         if (cause instanceof AuthorizationException denied) {
             return Optional.of(HttpError.coded(Rights.FORBIDDEN, String.valueOf(denied.getMessage())));
         }

@@ -1,13 +1,12 @@
 package io.ottla.server.cli.command;
 
+import io.ottla.web.Futures;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -85,17 +84,9 @@ public final class FailureMessages {
 
     /** What lies under the wrappers that futures and client constructors add. */
     static Throwable cause(Throwable failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null && isWrapper(cause)) {
-            cause = cause.getCause();
-        }
-        return cause;
-    }
-
-    private static boolean isWrapper(Throwable failure) {
-        return failure instanceof ExecutionException
-                || failure instanceof CompletionException
-                || failure.getClass() == KafkaException.class;
+        Throwable outer = Futures.unwrap(failure);
+        Throwable inner = outer.getCause();
+        return inner != null && outer.getClass() == KafkaException.class ? cause(inner) : outer;
     }
 
     private static String oneLine(Throwable failure) {
