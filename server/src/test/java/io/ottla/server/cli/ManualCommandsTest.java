@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
-/** The manual needs no script of Kafka's, because Ottla does not ship them. */
+/** The manual's commands exist. It needs no script of Kafka's, because Ottla does not ship them. */
 class ManualCommandsTest {
     private static final Path DOCS = Path.of("../docs");
 
@@ -35,6 +36,27 @@ class ManualCommandsTest {
             }
         }
         assertThat(found).isEmpty();
+    }
+
+    @Test
+    void theTroubleshootingPageNamesOnlyCommandsAndOptionsThatExist() throws IOException {
+        CommandLine root = new OttlaCli(Console.ofProcess()).root();
+        Stream<String> lines = Pattern.compile("`ottla ([^`]+)`")
+                .matcher(Files.readString(DOCS.resolve("troubleshooting.md")))
+                .results()
+                .map(found -> found.group(1));
+
+        assertThat(lines).isNotEmpty().allSatisfy(line -> {
+            CommandLine command = root;
+            for (String word : line.split(" ")) {
+                if (word.startsWith("--")) {
+                    assertThat(command.getCommandSpec().optionsMap()).as(line).containsKey(word);
+                } else if (!command.getSubcommands().isEmpty()) {
+                    assertThat(command.getSubcommands()).as(line).containsKey(word);
+                    command = command.getSubcommands().get(word);
+                }
+            }
+        });
     }
 
     @Test
