@@ -28,7 +28,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
-/** One burden for each share of the heap in docs/limits.md, laid on a node by strangers and by a user without rights. */
+/** One burden for each share of the heap in docs/internals/memory.md, laid on a node by strangers and by a user without rights. */
 final class Burdens {
     private static final String MALLORY =
             "Authorization: " + CrowdedNode.basic("mallory", CrowdedNode.PASSWORD) + "\r\n";
