@@ -159,6 +159,7 @@ class BrokerSettingsTest {
                         "listener.security.protocol.map",
                         "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT"),
                 Map.entry("log.dirs", "/tmp/kraft-combined-logs"),
+                Map.entry("metadata.log.dir", "/tmp/kraft-metadata"),
                 Map.entry("transaction.state.log.replication.factor", "1"),
                 Map.entry("log.retention.hours", "168")));
 

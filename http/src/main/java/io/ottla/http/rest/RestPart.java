@@ -64,7 +64,7 @@ public final class RestPart implements Part {
                             RestSettingsBuilder.HEAP_PERCENT,
                             Range.between(1, 80),
                             MEDIUM,
-                            "The share of the heap for the fetched records and the responses of all instances.")
+                            "The part of the heap for the fetched records and the responses of all instances.")
                     .define(
                             RegistryFormats.ALLOW_NULL,
                             ConfigDef.Type.BOOLEAN,
