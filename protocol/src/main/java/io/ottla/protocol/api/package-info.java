@@ -1,4 +1,4 @@
-/** What the handlers of Kafka's APIs have in common. The handlers are in the packages below, one for each API. */
+/** What the handlers of Kafka's APIs have in common. The handlers are in the packages below, one for each subject. */
 @NullMarked
 package io.ottla.protocol.api;
 
