@@ -49,7 +49,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-mirror-client</artifactId>
-      <!-- The version of the MirrorMaker that flows are compared with, in multi-node-tests/peers/kafka-mirror.xml. -->
+      <!-- The version of the MirrorMaker that flows are compared with, in multi-node-tests/peers/kafka-connect.xml. -->
       <version>4.3.2</version>
       <exclusions>
         <exclusion>

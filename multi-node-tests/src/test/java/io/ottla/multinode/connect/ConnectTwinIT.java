@@ -64,7 +64,7 @@ class ConnectTwinIT {
                 "disabled",
                 "session.timeout.ms",
                 "10000"));
-        ConnectWorker kafka = ConnectWorker.start(peers, NODE.bootstrap(), "twin-worker", 1, settings);
+        ConnectWorker kafka = ConnectWorker.startNewest(peers, NODE.bootstrap(), "twin-worker", settings);
         long seed = Long.getLong("ottla.seed", MINUTES == 0 ? 1 : System.currentTimeMillis() / 1_000);
         Instant end = Instant.now().plus(Duration.ofMinutes(MINUTES));
         ExecutorService beside = Executors.newSingleThreadExecutor();

@@ -27,12 +27,22 @@ public final class ConnectWorker extends ConnectClient {
 
     /** The same with a given session timeout. */
     public static ConnectWorker start(Peers peers, String bootstrap, String name, int replicas, int sessionMs) {
-        return start(peers, bootstrap, name, replicas, Map.of("session.timeout.ms", String.valueOf(sessionMs)));
+        return start(
+                peers,
+                "kafka-connect",
+                bootstrap,
+                name,
+                replicas,
+                Map.of("session.timeout.ms", String.valueOf(sessionMs)));
     }
 
-    /** The same with settings that replace the usual ones. */
-    public static ConnectWorker start(
-            Peers peers, String bootstrap, String name, int replicas, Map<String, String> own) {
+    /** Starts a worker of 4.4, which has no file connectors, with settings that replace the usual ones. */
+    static ConnectWorker startNewest(Peers peers, String bootstrap, String name, Map<String, String> own) {
+        return start(peers, "kafka-connect-4.4", bootstrap, name, 1, own);
+    }
+
+    private static ConnectWorker start(
+            Peers peers, String peer, String bootstrap, String name, int replicas, Map<String, String> own) {
         String address = FreePorts.addresses(1).get(0);
         Path dir = peers.folder(name);
         Path file = dir.resolve("worker.properties");
@@ -56,7 +66,7 @@ public final class ConnectWorker extends ConnectClient {
         settings.putAll(own);
         PropertiesFile.write(file, settings);
         return new ConnectWorker(
-                peers.start(dir, "kafka-connect", "org.apache.kafka.connect.cli.ConnectDistributed", file.toString()),
+                peers.start(dir, peer, "org.apache.kafka.connect.cli.ConnectDistributed", file.toString()),
                 address,
                 file);
     }

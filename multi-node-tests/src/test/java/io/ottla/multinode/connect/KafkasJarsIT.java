@@ -99,7 +99,7 @@ class KafkasJarsIT {
 
     private static void install(OttlaProcess node, Path dir) throws IOException {
         Path plugin = Files.createDirectory(Plugins.of(node).resolve("mirror-maker"));
-        List<Path> jars = Plugins.files("kafka-mirror", ".jar");
+        List<Path> jars = Plugins.files("kafka-connect", ".jar");
         for (Path jar : jars) {
             if (jar.getFileName().toString().startsWith("connect-mirror")) {
                 Files.copy(jar, plugin.resolve(jar.getFileName()));

@@ -24,7 +24,7 @@ public final class Plugins {
 
     /** Installs the file source and the file sink of Apache Kafka. */
     public static void installFileConnectors(Path plugins) throws IOException {
-        Files.copy(kafkaJar("kafka-connect", "connect-file"), plugins.resolve("file.jar"));
+        Files.copy(kafkaJar("connect-file"), plugins.resolve("file.jar"));
     }
 
     static void installPeer(Path plugins, String peer) throws IOException {
@@ -66,11 +66,11 @@ public final class Plugins {
 
     /** Connect's API 4.3. Most plugins were built against an older API than the one that runs them. */
     private static String previousApi() {
-        return kafkaJar("kafka-mirror", "connect-api") + ":" + kafkaJar("kafka-mirror", "kafka-clients");
+        return kafkaJar("connect-api") + ":" + kafkaJar("kafka-clients");
     }
 
-    private static Path kafkaJar(String peer, String name) {
-        return files(peer, ".jar").stream()
+    private static Path kafkaJar(String name) {
+        return files("kafka-connect", ".jar").stream()
                 .filter(jar -> jar.getFileName().toString().startsWith(name))
                 .findFirst()
                 .orElseThrow();

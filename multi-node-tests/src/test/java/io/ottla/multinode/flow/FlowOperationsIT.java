@@ -237,7 +237,7 @@ class FlowOperationsIT {
         Path plugins = peers.folder("plugins");
         String classes = peers.folder("classes").toString();
         String source = Build.peerSources().resolve(peerSource).toString();
-        String mirrorMaker = Clients.requirePeer("kafka-mirror") + "/*";
+        String mirrorMaker = Clients.requirePeer("kafka-connect") + "/*";
         ClientProcess.command(jdkTool("javac"), "-proc:none", "-cp", mirrorMaker, "-d", classes, source)
                 .output();
         ClientProcess.command(jdkTool("jar"), "cf", plugins + "/plugin.jar", "-C", classes, ".")

@@ -20,7 +20,7 @@ final class MirrorMaker {
         Path dir = peers.folder("mirror");
         return peers.start(
                 dir,
-                "kafka-mirror",
+                "kafka-connect",
                 "org.apache.kafka.connect.mirror.MirrorMaker",
                 file(dir, alias, from, to, overrides).toString());
     }
