@@ -25,7 +25,6 @@ import io.ottla.server.folders.OpenDisks;
 import io.ottla.server.health.BrokerHealth;
 import io.ottla.server.health.BrokerlessHealth;
 import io.ottla.server.http.HttpFronts;
-import io.ottla.server.http.NodeHttp;
 import io.ottla.server.http.WaitingFront;
 import io.ottla.server.lifecycle.Awaits;
 import io.ottla.server.lifecycle.NodeResources;

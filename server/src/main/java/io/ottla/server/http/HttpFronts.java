@@ -38,7 +38,7 @@ public final class HttpFronts {
     private final List<CompletionStage<HttpFront>> started = new ArrayList<>();
 
     /** Fronts that serve these to those who have access. */
-    HttpFronts(ActorSystem<?> system, List<RouteSource> sources, FrontAccess access) {
+    public HttpFronts(ActorSystem<?> system, List<RouteSource> sources, FrontAccess access) {
         this.system = system;
         this.access = access;
         this.sources = sources.stream().<RouteSource>map(AskedOnce::new).toList();
@@ -61,7 +61,7 @@ public final class HttpFronts {
      * @param parts what is served beside health and metrics
      * @param partMetrics asked at the first scrape
      */
-    static List<RouteSource> sources(
+    public static List<RouteSource> sources(
             ActorSystem<?> system,
             BrokerNode<NodeCoordinators> node,
             NodeStats stats,
@@ -87,7 +87,7 @@ public final class HttpFronts {
     }
 
     /** The counter of request heads that the servers have refused. */
-    MultiCollector metric() {
+    public MultiCollector metric() {
         return () -> MetricSnapshots.of(CounterSnapshot.builder()
                 .name("ottla_http_refused_heads")
                 .help("HTTP requests refused for the size or the framing of their head or trailers")
@@ -97,7 +97,7 @@ public final class HttpFronts {
                 .build());
     }
 
-    HttpMemory memory() {
+    public HttpMemory memory() {
         return memory;
     }
 

@@ -1,4 +1,4 @@
-package io.ottla.server.http;
+package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
 import io.ottla.actors.config.BrokerSettings;
@@ -18,6 +18,7 @@ import io.ottla.server.address.HostAndPort;
 import io.ottla.server.health.LoginsCheck;
 import io.ottla.server.health.OwnNameCheck;
 import io.ottla.server.health.WarningsCheck;
+import io.ottla.server.http.HttpFronts;
 import io.ottla.server.lifecycle.NodeResources;
 import io.ottla.server.listeners.AdvertisedAddresses;
 import io.ottla.server.listeners.InternalClients;
@@ -25,7 +26,6 @@ import io.ottla.server.listeners.InternalListener;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.server.options.NodeSettings;
 import io.ottla.server.options.Roles;
-import io.ottla.server.parts.ClusterPeers;
 import io.ottla.server.parts.NodeParts;
 import io.ottla.server.parts.NodeTiers;
 import io.ottla.server.security.CertificatesInUse;
@@ -53,7 +53,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Starts the node's parts and serves them, with health and metrics, on the HTTP port. */
-public final class NodeHttp {
+final class NodeHttp {
     private static final long STOP_TIMEOUT_SECONDS = 60;
 
     private final NodeOptions options;
@@ -67,7 +67,7 @@ public final class NodeHttp {
      *
      * @param advertised where clients reach its Kafka port
      */
-    public NodeHttp(
+    NodeHttp(
             NodeOptions options,
             NodeSettings settings,
             AdvertisedAddresses advertised,
@@ -85,14 +85,14 @@ public final class NodeHttp {
      *
      * @param front where the node's own HTTP port listens, when all of them do
      */
-    public record Started(CompletionStage<HostAndPort> front, SecurityWarnings warnings, List<HealthCheck> logins) {}
+    record Started(CompletionStage<HostAndPort> front, SecurityWarnings warnings, List<HealthCheck> logins) {}
 
     /**
      * Starts it on every address it has.
      *
      * @param resources gets what is to be closed before the broker stops
      */
-    public Started start(
+    Started start(
             ActorSystem<?> system,
             BrokerNode<NodeCoordinators> broker,
             PortSecurity security,

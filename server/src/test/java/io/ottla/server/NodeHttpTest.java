@@ -1,4 +1,4 @@
-package io.ottla.server.http;
+package io.ottla.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.ottla.server.parts;
+package io.ottla.server;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -37,8 +37,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node that checks its callers also tells the key for calls to it. That key is never stored, so a copy of the journal cannot
  * sign a call. The cluster's secret signs calls only to and from open nodes and nodes of earlier releases.
+ *
+ * <p>The names of its messages are on the wire, so this class stays in its package.
  */
-public final class ClusterPeers implements PeerNodes {
+final class ClusterPeers implements PeerNodes {
     private static final String ACTOR = "ottla-http";
     private static final Pattern LOOPBACK_URL =
             Pattern.compile("(?i)https?://(localhost|127(\\.\\d+){3}|\\[[0:]*:1])(:\\d+)?");
@@ -90,7 +92,7 @@ public final class ClusterPeers implements PeerNodes {
      *
      * @param url where they reach this node's HTTP port, once it listens
      */
-    public static ClusterPeers start(ActorSystem<?> system, Broker broker, CompletionStage<String> url) {
+    static ClusterPeers start(ActorSystem<?> system, Broker broker, CompletionStage<String> url) {
         ClusterPeers peers = new ClusterPeers(system, broker, url);
         system.systemActorOf(peers.answering(), ACTOR, Props.empty());
         return peers;
@@ -182,7 +184,7 @@ public final class ClusterPeers implements PeerNodes {
     }
 
     /** Runs the tasks of {@link #onNewKey}. Blocks. */
-    public void signAgain() {
+    void signAgain() {
         signers.forEach(Runnable::run);
     }
 }

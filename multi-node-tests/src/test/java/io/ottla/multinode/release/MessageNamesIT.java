@@ -1,0 +1,56 @@
+package io.ottla.multinode.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.multinode.harness.Version;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A message between nodes travels under its class's name, so a class that moves is lost to the nodes of a release. */
+@Tag("system")
+@Tag("part:release")
+class MessageNamesIT {
+    @Test
+    void everyMessageOfEachReleaseKeepsItsName() throws Exception {
+        List<String> today = messages(Version.TODAY);
+
+        for (Version release : List.of(Version.FIRST_RELEASE, Version.SECOND_RELEASE, Version.THIRD_RELEASE)) {
+            assertThat(messages(release))
+                    .as("the messages of %s", release)
+                    .hasSizeGreaterThan(20)
+                    .isSubsetOf(today);
+        }
+    }
+
+    private static List<String> messages(Version version) throws IOException, ClassNotFoundException {
+        Path file = version.home().resolve("server/target/ottla.jar");
+        try (JarFile jar = new JarFile(file.toFile());
+                URLClassLoader loader =
+                        new URLClassLoader(new URL[] {file.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
+            Class<?> message = loader.loadClass("io.ottla.actors.remote.ControlMessage");
+            return jar.stream()
+                    .map(JarEntry::getName)
+                    .filter(name ->
+                            name.startsWith("io/ottla/") && name.endsWith(".class") && !name.contains("$$Lambda"))
+                    .map(name -> load(loader, name.replaceFirst("\\.class$", "").replace('/', '.')))
+                    .filter(type -> type.isRecord() && message.isAssignableFrom(type))
+                    .map(Class::getName)
+                    .toList();
+        }
+    }
+
+    private static Class<?> load(ClassLoader loader, String name) {
+        try {
+            return loader.loadClass(name);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("the jar lists " + name + ", but cannot load it", e);
+        }
+    }
+}
