@@ -79,7 +79,7 @@ public final class HttpFronts {
     }
 
     /** Starts one; it fails when the address is in use. */
-    synchronized CompletionStage<HttpFront> start(HostAndPort address) {
+    public synchronized CompletionStage<HttpFront> start(HostAndPort address) {
         CompletionStage<HttpFront> front =
                 HttpFront.start(system, address.host(), address.port(), sources, HttpLimits.defaults(), access, memory);
         started.add(front);
@@ -102,7 +102,7 @@ public final class HttpFronts {
     }
 
     /** Stops them all; one that never started is stopped already. */
-    synchronized CompletionStage<Void> stop() {
+    public synchronized CompletionStage<Void> stop() {
         return CompletableFuture.allOf(started.stream()
                 .map(starting -> stopped(starting).toCompletableFuture())
                 .toArray(CompletableFuture[]::new));
