@@ -141,11 +141,12 @@ class MigrationIT {
         try (var consumer = JavaClients.consumer(
                 bootstrap, Map.of("group.id", GROUP, "isolation.level", "read_committed", "max.poll.records", 1))) {
             consumer.subscribe(List.of(ORDERS.topic()));
-            while (billed.size() < wanted) {
-                var records = consumer.poll(Duration.ofSeconds(60));
-                assertThat(records).as("records after " + billed.size()).isNotEmpty();
-                records.forEach(record -> billed.add(Integer.valueOf(record.key())));
+            // A poll that only passes a transaction's marker returns at once, without records.
+            long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+            while (billed.size() < wanted && System.nanoTime() < deadline) {
+                consumer.poll(Duration.ofSeconds(1)).forEach(record -> billed.add(Integer.valueOf(record.key())));
             }
+            assertThat(billed.size()).as("billed records").isEqualTo(wanted);
             consumer.commitSync();
         }
     }
