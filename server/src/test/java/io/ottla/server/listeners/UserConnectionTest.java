@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.keys.ReloadingEngines;
 import io.ottla.keys.UsedCertificates;
+import io.ottla.parts.plugin.ApiLoader;
+import io.ottla.protocol.outbound.connection.ClusterEngines;
 import io.ottla.protocol.tls.Pem;
 import io.ottla.server.certificates.CertificateAuthority;
 import io.ottla.server.parts.NodeParts;
@@ -21,6 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UserConnectionTest {
+    @Test
+    void pluginsSeeTheTlsEnginesThatTheNodeNamesInTheSettingsOfTheirClients() throws ClassNotFoundException {
+        for (Class<?> engines : List.of(ReloadingEngines.class, ClusterEngines.class)) {
+            assertThat(new ApiLoader().loadClass(engines.getName())).isEqualTo(engines);
+        }
+    }
+
     @Test
     void aUserTakesTheSecuredListenerBesideAPlaintextOne() {
         BrokerSettings settings = BrokerSettings.of(Map.of(

@@ -21,7 +21,7 @@ public final class ApiLoader extends ClassLoader {
             + "|jakarta[./]ws[./]rs|org[./]apache[./]maven[./]artifact)[./].*"
             + "|kafka/kafka-version\\.properties"
             // The node names these classes in the settings of a task's clients.
-            + "|io\\.ottla\\.(keys\\.ReloadingEngines|protocol\\.outbound\\.ClusterEngines)");
+            + "|io\\.ottla\\.(keys\\.ReloadingEngines|protocol\\.outbound\\.connection\\.ClusterEngines)");
 
     static {
         registerAsParallelCapable();
