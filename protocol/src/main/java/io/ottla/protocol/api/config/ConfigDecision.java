@@ -30,11 +30,13 @@ final class ConfigDecision {
             return fault.get();
         }
         ConfigResource resource = ConfigNames.stored(asked.resource());
-        return withinRules(
-                resource,
-                image,
-                settings,
-                ConfigAlteration.incremental(resource, image.config(resource), operations(asked.changes()), settings));
+        List<ConfigOperation> operations = operations(asked.changes());
+        Map<String, Optional<String>> named = new HashMap<>();
+        operations.stream()
+                .filter(one -> one.kind() == ConfigOperation.Kind.SET || one.kind() == ConfigOperation.Kind.DELETE)
+                .forEach(one -> named.put(one.name(), one.value()));
+        AlterationResult result = ConfigAlteration.incremental(resource, image.config(resource), operations, settings);
+        return withUnchanged(withinRules(resource, image, settings, result), named);
     }
 
     /** Decides on values that replace all there are (AlterConfigs). */
@@ -45,11 +47,8 @@ final class ConfigDecision {
         Map<String, Optional<String>> wanted = new HashMap<>();
         asked.changes().forEach(change -> wanted.put(change.name(), Optional.ofNullable(change.value())));
         ConfigResource resource = ConfigNames.stored(asked.resource());
-        return withinRules(
-                resource,
-                image,
-                settings,
-                ConfigAlteration.replacing(resource, image.config(resource), wanted, settings));
+        AlterationResult result = ConfigAlteration.replacing(resource, image.config(resource), wanted, settings);
+        return withUnchanged(withinRules(resource, image, settings, result), wanted);
     }
 
     /** Decides on log levels. */
@@ -76,6 +75,20 @@ final class ConfigDecision {
                     .orElse(result);
         }
         return result;
+    }
+
+    /**
+     * Adds the named values that this broker believes to be set already. Its metadata may be behind, so only the controller knows.
+     * A request with security settings stays as it is, because an unchanged one asks a listener to reload its files.
+     */
+    private static AlterationResult withUnchanged(AlterationResult result, Map<String, Optional<String>> named) {
+        if (!(result instanceof AlterationResult.Accepted valid)
+                || named.keySet().stream().anyMatch(BrokerSettings::isSecuritySetting)) {
+            return result;
+        }
+        Map<String, Optional<String>> changes = new HashMap<>(named);
+        changes.putAll(valid.changes());
+        return new AlterationResult.Accepted(changes);
     }
 
     private static Optional<AlterationResult> unknownOperation(List<Change> changes) {

@@ -11,6 +11,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
@@ -27,6 +28,27 @@ class ConfigDecisionTest {
 
     private static MetadataImage atLevel(int level) {
         return MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.FeatureChanged("ottla.version", level));
+    }
+
+    @Test
+    void aValueThatThisBrokerBelievesToBeSetStillGoesToTheController() {
+        String throttle = "ottla.move.bytes.per.second";
+        MetadataImage image = MetadataReplay.replay(
+                atLevel(3),
+                new MetadataEvent.ConfigChanged(
+                        ConfigNames.stored(new ConfigResource(ConfigResource.Type.BROKER, "")),
+                        throttle,
+                        Optional.of("1024")));
+        ConfigAsked.Change again = new ConfigAsked.Change(throttle, AlterConfigOp.OpType.SET.id(), "1024");
+        ConfigAsked.Change absent = new ConfigAsked.Change("log.retention.ms", AlterConfigOp.OpType.DELETE.id(), "");
+
+        assertThat(ConfigDecision.change(
+                        new ConfigAsked(ConfigResource.Type.BROKER.id(), "", List.of(again, absent)), image, BROKER))
+                .isEqualTo(new AlterationResult.Accepted(
+                        Map.of(throttle, Optional.of("1024"), "log.retention.ms", Optional.empty())));
+        assertThat(ConfigDecision.replace(
+                        new ConfigAsked(ConfigResource.Type.BROKER.id(), "", List.of(again)), image, BROKER))
+                .isEqualTo(new AlterationResult.Accepted(Map.of(throttle, Optional.of("1024"))));
     }
 
     @Test
