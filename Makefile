@@ -5,7 +5,7 @@
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
 VERIFY = mvn -B -Dquick -Dmaven.compiler.useIncrementalCompilation=false verify
 # Chosen tests, which run as long as their caller asks.
-SOME = mvn -B -Dquick verify -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest.timeout=7d
+SOME = mvn -B -Dquick verify -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest.timeout=7d -DexcludedGroups=none
 PROCESSES = $(SOME) -pl multi-node-tests -Dtest=NoUnitTests
 TARGETS = */target platform/*/target
 

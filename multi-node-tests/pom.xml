@@ -157,6 +157,10 @@
           </properties>
           <argLine>${test.jit} -Xmx2g -XX:+UseSerialGC</argLine>
           <trimStackTrace>false</trimStackTrace>
+          <!-- The tests' processes end before the optimising compiler pays off. -->
+          <environmentVariables>
+            <OTTLA_OPTS>-XX:TieredStopAtLevel=1</OTTLA_OPTS>
+          </environmentVariables>
           <systemPropertyVariables>
             <ottla.home>${ottla.home}</ottla.home>
             <ottla.build.version>${project.version}</ottla.build.version>

@@ -11,7 +11,7 @@
   <name>Ottla :: storage</name>
   <description>The log on one disk.</description>
   <properties>
-    <test.jit>-XX:+TieredCompilation</test.jit>
+    <test.jit>${test.jit.simulations}</test.jit>
     <test.forks>2</test.forks>
   </properties>
 

@@ -23,13 +23,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A compacted log against the list of everything that was ever appended; {@code -Dseed=} replays one run. */
-@Tag("seeded")
-@Tag("part:broker")
 class CompactionProperties {
     private static final long HORIZON_MS = 1_000;
     private static final int SEEDS = 60;

@@ -1,12 +1,9 @@
 package io.ottla.storage;
 
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever happens to a log in whatever order: it holds what it must. {@code -Dottla.seeds=n} runs more lives, {@code -Dottla.seed=s} one again. */
-@Tag("seeded")
-@Tag("part:broker")
 class SequencesProperties {
     private static final int USUALLY = 2_000 * Integer.getInteger("ottla.seeds.percent", 100) / 100;
     private static final int STEPS = 60;

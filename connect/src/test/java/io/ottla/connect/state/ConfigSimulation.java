@@ -9,12 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random changes to a connector, read by one node as they happen and by another after compaction. */
-@Tag("seeded")
-@Tag("part:connect")
 class ConfigSimulation {
     private static final String NAME = "a-1";
 

@@ -6,12 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes stall with outdated views of the placement topic, while their tasks write whenever the lease allows it. */
-@Tag("seeded")
-@Tag("part:connect")
 class FencingSimulation {
     private static final int ROUND_MS = 250;
     private static final int SESSION_MS = 2_000;

@@ -10,12 +10,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three nodes that stall and write outdated decisions to one log. */
-@Tag("seeded")
-@Tag("part:connect")
 class PlacementSimulation {
     private final List<Entry> log = new ArrayList<>();
     private final List<Unit> units = new ArrayList<>(

@@ -43,12 +43,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's tasks on three nodes, by command and by the console's endpoints. Nodes 1 and 2 share a rack. Bob has no rights. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("system")
+@Tag("part:cli")
 class AdministrationTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String THROTTLE = "ottla.move.bytes.per.second";

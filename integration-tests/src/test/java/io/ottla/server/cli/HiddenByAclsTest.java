@@ -29,9 +29,12 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands of an operator who may do everything with the cluster, but may not describe all that is in it (R12). */
+@Tag("system")
+@Tag("part:cli")
 class HiddenByAclsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

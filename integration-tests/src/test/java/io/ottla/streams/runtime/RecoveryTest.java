@@ -45,9 +45,12 @@ import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.HostInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Injects failures into single calls of the real clients. */
+@Tag("system")
+@Tag("part:streams")
 class RecoveryTest extends OnCluster {
     private final AtomicInteger calls = new AtomicInteger();
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's own tools for what concerns the cluster as a whole: leaders, places, quorum, features. */
-@Tag("system")
+@Tag("long")
 @Tag("part:clients")
 class ClusterToolsIT {
     @RegisterExtension

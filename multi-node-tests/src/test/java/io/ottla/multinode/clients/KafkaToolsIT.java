@@ -110,6 +110,7 @@ class KafkaToolsIT {
     }
 
     @Test
+    @Tag("long")
     void tellsOffsets() {
         JavaClients.createTopic(NODE.bootstrap(), "offsets", 2, Map.of());
         JavaClients.produce(NODE.bootstrap(), "offsets", 0, 7);
@@ -122,6 +123,7 @@ class KafkaToolsIT {
     }
 
     @Test
+    @Tag("long")
     void deletesRecords(@TempDir Path dir) throws IOException {
         JavaClients.createTopic(NODE.bootstrap(), "cut", 1, Map.of());
         JavaClients.produce(NODE.bootstrap(), "cut", 0, 10);
@@ -133,6 +135,7 @@ class KafkaToolsIT {
     }
 
     @Test
+    @Tag("long")
     void looksIntoLogDirs() {
         JavaClients.createTopic(NODE.bootstrap(), "dirs", 1, Map.of());
         JavaClients.produce(NODE.bootstrap(), "dirs", 0, 1);
@@ -184,6 +187,7 @@ class KafkaToolsIT {
     }
 
     @Test
+    @Tag("long")
     void measuresProducersAndConsumers() {
         JavaClients.createTopic(NODE.bootstrap(), "performance", 2, Map.of());
         assertThat(tool(
@@ -209,6 +213,7 @@ class KafkaToolsIT {
     }
 
     @Test
+    @Tag("long")
     void listsGroupsOfEveryKind() {
         JavaClients.createTopic(NODE.bootstrap(), "grouped", 1, Map.of());
         try (GroupMember member = GroupMember.join(NODE.bootstrap(), "grouped", "some-group", Map.of())) {

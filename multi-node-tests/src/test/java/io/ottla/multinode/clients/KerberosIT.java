@@ -157,6 +157,7 @@ class KerberosIT {
     }
 
     @Test
+    @Tag("long")
     void aLinkOutlivesItsTicketsOnANodeThatStartedWithAJaasFileAndWithoutTheKdc() throws IOException {
         kdc.add("link", "-maxlife 5s");
         // The HTTP port needs a user with a password.

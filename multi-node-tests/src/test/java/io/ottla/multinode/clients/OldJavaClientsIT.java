@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications with client libraries of years ago, which nobody wants to touch. */
-@Tag("system")
+@Tag("long")
 @Tag("part:clients")
 class OldJavaClientsIT {
     @RegisterExtension

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Members of one group, one of each protocol, copy records in transactions while nodes fail: the group changes its protocol to and fro,
  * and whoever reads committed records finds each of them once and in order.
  */
-@Tag("faults")
+@Tag("long")
 @Tag("part:broker")
 class ExactlyOnceIT {
     /** So many are written before each fault, and so many of them copied when it comes. */

@@ -31,6 +31,7 @@ abstract class Faults {
     }
 
     @Test
+    @Tag("long")
     void aKilledLeaderIsReplaced() {
         under("killed-leader", workload -> killAndRestart(workload, cluster.leader("killed-leader", 0)));
     }

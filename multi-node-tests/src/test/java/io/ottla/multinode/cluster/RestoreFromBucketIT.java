@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Destroys all nodes of a cluster, and restores it from MinIO. The long form has three nodes. */
-@Tag("system")
+@Tag("long")
 @Tag("part:tier")
 class RestoreFromBucketIT {
     private static final boolean LONG = Boolean.getBoolean("ottla.long");

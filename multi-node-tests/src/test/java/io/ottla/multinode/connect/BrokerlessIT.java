@@ -104,6 +104,7 @@ class BrokerlessIT {
     }
 
     @Test
+    @Tag("long")
     void aSecuredOneIsUnreadyWithoutBrokersAndLeavesTheControllerToAYoungerNode() {
         Ottla.run("cluster", "certificates", "--dir", dir.toString(), "n,127.0.0.1")
                 .output();
@@ -136,6 +137,7 @@ class BrokerlessIT {
     }
 
     @Test
+    @Tag("long")
     void oneWithoutTheBrokersSecuritySettingsIsNotReady() {
         NodeSettings secured = NodeSettings.named("brokerless-mismatch")
                 .with("listeners", "SASL_PLAINTEXT://127.0.0.1:0")

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One scripted plugin meets the same faults in Kafka's worker and in Ottla's. Ottla loses nothing, and doubles no more. */
-@Tag("system")
+@Tag("long")
 @Tag("part:connect")
 class ConnectTwinIT {
     private static final int MINUTES = Integer.getInteger("ottla.twin.minutes", 0);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debezium's source and sink on three nodes. */
-@Tag("faults")
+@Tag("long")
 @Tag("part:connect")
 class DebeziumIT {
     @RegisterExtension

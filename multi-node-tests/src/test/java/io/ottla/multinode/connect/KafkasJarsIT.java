@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What installations bring along from Kafka: a login class in its {@code libs} folder, and MirrorMaker's connectors as a plugin. */
-@Tag("system")
+@Tag("long")
 @Tag("part:connect")
 class KafkasJarsIT {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A node is killed again and again while clients write, read and commit. {@code -Dottla.crash.rounds=n} runs more rounds,
  * {@code -Dottla.seed=n} the same instants again.
  */
-@Tag("system")
+@Tag("long")
 @Tag("part:broker")
 class KillIT {
     private static final int ROUNDS = Integer.getInteger("ottla.crash.rounds", Form.of(3, 6));

@@ -18,6 +18,7 @@ final class ClassArchive {
             ClientProcess.command(version.launcher().toString(), "--version")
                     .environment("OTTLA_BUILD", "off")
                     .environment("OTTLA_ARCHIVE", "now")
+                    .environment("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1")
                     .within(WITHIN)
                     .run();
         }

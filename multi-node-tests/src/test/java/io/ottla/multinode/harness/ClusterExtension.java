@@ -50,10 +50,7 @@ public final class ClusterExtension implements BeforeAllCallback, AfterTestExecu
     @Override
     public void beforeAll(ExtensionContext context) {
         String name = context.getRequiredTestClass().getSimpleName();
-        String partitions = Form.of("6", "50");
-        NodeSettings settings = NodeSettings.named(name)
-                .with("offsets.topic.num.partitions", partitions)
-                .with("transaction.state.log.num.partitions", partitions);
+        NodeSettings settings = NodeSettings.named(name);
         if (hasStore) {
             store = Optional.of(Folders.fresh(Build.nodes(), name + "-store"));
             settings = settings.with("remote.log.storage.system.enable", "true")

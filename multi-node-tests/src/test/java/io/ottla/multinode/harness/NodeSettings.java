@@ -34,12 +34,19 @@ public record NodeSettings(
         environment = Map.copyOf(environment);
     }
 
-    /** A node with default settings, except that new groups do not wait for further members before they begin. */
+    /** A node with default settings, except that new groups begin at once. In the short forms, the coordinators' topics have few partitions. */
     public static NodeSettings named(String name) {
+        String partitions = Form.of("6", "50");
         return new NodeSettings(
                 name,
                 Optional.empty(),
-                Map.of("group.initial.rebalance.delay.ms", "0"),
+                Map.of(
+                        "group.initial.rebalance.delay.ms",
+                        "0",
+                        "offsets.topic.num.partitions",
+                        partitions,
+                        "transaction.state.log.num.partitions",
+                        partitions),
                 Map.of(),
                 Place.ON_FREE_PORTS,
                 DEV,

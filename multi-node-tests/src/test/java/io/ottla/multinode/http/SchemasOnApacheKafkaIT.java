@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The Schema Registry keeps its schemas in a cluster of Apache Kafka, and records by them go there too. */
-@Tag("system")
+@Tag("long")
 @Tag("part:http")
 class SchemasOnApacheKafkaIT {
     private static final String REGISTRY = "application/vnd.schemaregistry.v1+json";

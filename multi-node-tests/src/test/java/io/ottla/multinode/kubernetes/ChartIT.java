@@ -84,6 +84,7 @@ class ChartIT {
     }
 
     @Test
+    @Tag("long")
     void aSecuredClusterServesOutsidersWhoLogIn() {
         try (Namespace namespace = namespace("secured")) {
             int replicas = Form.of(2, 3);

@@ -75,11 +75,8 @@ record TestLayers(String guide, String makefile, Map<String, String> sources) {
         if (!tags.isEmpty() && (parts.size() != 1 || !guide.contains("| `" + parts.get(0) + "` |"))) {
             problems.add("needs one part as its tag, of those in CONTRIBUTING.md");
         }
-        boolean shortened = has(path, "^ +@Tag\\(\"(system|faults)\"\\)")
-                || has(path, "^import io.ottla.actors.simulation.Seeds;")
-                || has(path, "getInteger\\(\"ottla.seeds.percent\"");
-        if (shortened && (layers.isEmpty() || layers.contains("smoke"))) {
-            problems.add("runs only in part in 'make test': tag the class with \"seeded\"");
+        if (has(path, "^ +@Tag\\(\"(?!long)")) {
+            problems.add("has a method with another tag than \"long\": tag the class");
         }
         return problems;
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Generated applications give the results of Kafka Streams on Ottla's library, through restarts, pauses, kills and swaps of the
  * library. {@code -Dottla.oracle.self=true} disturbs Kafka's library instead, which shows whether the comparison is sound.
  */
-@Tag("faults")
+@Tag("long")
 @Tag("part:streams")
 class StreamsOracleIT {
     private static final boolean SELF_CHECK = Boolean.getBoolean("ottla.oracle.self");

@@ -2,15 +2,17 @@ package io.ottla.multinode.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Version;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What one node of the first release wrote and answered, held against today's build. */
 @Tag("system")
@@ -20,8 +22,13 @@ class FirstReleaseIT {
             .with("log.initial.task.delay.ms", "0")
             .with("log.cleaner.backoff.ms", "200");
 
+    /** The long form also opens a folder that was closed cleanly. */
+    static List<Boolean> killed() {
+        return Form.of(List.of(true), List.of(true, false));
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("killed")
     void itsDataFolderOpensWhole(boolean killed) {
         try (OttlaProcess node = OttlaProcess.start(NODE.running(Version.FIRST_RELEASE))) {
             ReleaseData data = ReleaseData.write(node, 1);

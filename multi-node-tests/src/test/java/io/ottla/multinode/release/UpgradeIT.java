@@ -35,8 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 class UpgradeIT {
     private static final String LEVEL = "ottla.version";
     private static final String TOPIC = "upgrade";
-    private static final long RECORDS = 300;
-    private static final int RECORDS_PER_SECOND = Form.of(400, 2_000);
+    private static final long RECORDS = Form.of(100, 300);
+    private static final int RECORDS_PER_SECOND = Form.of(150, 2_000);
 
     /**
      * A release learns the level only from the cluster. By then it has written its own log, taken the mark of the clean

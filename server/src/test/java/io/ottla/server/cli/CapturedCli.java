@@ -33,7 +33,7 @@ public final class CapturedCli {
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 false);
-        return new OttlaCli(console).execute(arguments);
+        return new OttlaCli(console, arguments.length == 0 ? "" : arguments[0]).execute(arguments);
     }
 
     String out() {

@@ -235,7 +235,7 @@ class RecordsOnNodeTest {
                 new PrintStream(err, true, UTF_8),
                 false);
 
-        assertThat(new OttlaCli(console).execute((line + " -b " + node.kafka()).split(" ")))
+        assertThat(new OttlaCli(console, line.split(" ", 2)[0]).execute((line + " -b " + node.kafka()).split(" ")))
                 .isEqualTo(1);
         assertThat(err.toString(UTF_8)).contains("cannot write to standard output");
     }

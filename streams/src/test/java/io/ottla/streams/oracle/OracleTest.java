@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares generated topologies with Kafka Streams. Set ottla.seeds for a longer run. */
-@Tag("seeded")
-@Tag("part:streams")
 class OracleTest {
     private static final int USUALLY = 2_000 * Integer.getInteger("ottla.seeds.percent", 100) / 100;
 

@@ -18,14 +18,11 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random lives of a cluster keep the invariants; and every invariant is seen to catch a rule that is broken on purpose. */
-@Tag("seeded")
-@Tag("part:cluster")
 class PartitionHistoryProperties {
     /** Other events than those that were decided. */
     private interface Sabotage extends BiFunction<MetadataImage, List<MetadataEvent>, List<MetadataEvent>> {}

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,8 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Nodes that begin a cluster in every order, over a network that loses, delays and repeats, and crash at every moment, also
  * between a decision and its disk: there is never a second cluster (C6), and when all is well again there is one.
  */
-@Tag("seeded")
-@Tag("part:cluster")
 class BootstrapSimulation {
     private static final int SEEDS = 400;
     private static final int STEPS = 1_500;

@@ -15,7 +15,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,8 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that grants bind for (M1), whatever the network does; and over a network that delivers, nobody ever begins beside a member
  * that is up, and all are members in the end.
  */
-@Tag("seeded")
-@Tag("part:cluster")
 class JoiningSimulation {
     private static final int SEEDS = 60;
     private static final int STEP_MS = 50;

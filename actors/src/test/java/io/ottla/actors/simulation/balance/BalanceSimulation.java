@@ -25,8 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Clusters that grow, fill and fail while the balancer works. {@code make simulate SEEDS=n} runs more, {@code -Dottla.seed=s} one again. */
-@Tag("seeded")
-@Tag("part:cluster")
 class BalanceSimulation {
     private static final int USUALLY = 100;
     private static final int SEEDS_TO_NOTICE = 300;
@@ -48,7 +46,7 @@ class BalanceSimulation {
 
     @ParameterizedTest
     @EnumSource(BalanceRule.class)
-    @Tag("system")
+    @Tag("long")
     void aBrokenRuleIsNoticed(BalanceRule rule) {
         Set<BalanceRule> others = EnumSet.noneOf(BalanceRule.class);
         for (long seed = 0; seed < SEEDS_TO_NOTICE; seed++) {

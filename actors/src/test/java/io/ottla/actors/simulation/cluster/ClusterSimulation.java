@@ -29,7 +29,7 @@ class ClusterSimulation {
 
     @ParameterizedTest
     @EnumSource(Rule.class)
-    @Tag("system")
+    @Tag("long")
     void aBrokenRuleIsNoticed(Rule rule) {
         Set<Invariant> others = EnumSet.noneOf(Invariant.class);
         for (long seed = 0; seed < SEEDS_TO_NOTICE; seed++) {

@@ -7,11 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("seeded")
-@Tag("part:connect")
 class OffsetsSimulation {
     @Test
     void sourceCommitsExactlyTheAcknowledgedPrefix() {

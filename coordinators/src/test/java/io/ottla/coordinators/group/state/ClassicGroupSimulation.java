@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,8 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * refuses writes, all from one seed. After
  * every step the named invariants must hold. Run one seed with {@code -Dseed=}.
  */
-@Tag("seeded")
-@Tag("part:broker")
 class ClassicGroupSimulation {
     private static final int STEPS = 500;
     private static final int QUIET_ROUNDS = 300;

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,8 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * coordinator that fails over and a log that refuses writes, all from one seed. After every step the named invariants must hold. Run
  * one seed with {@code -Dseed=}.
  */
-@Tag("seeded")
-@Tag("part:broker")
 class ConsumerGroupSimulation {
     private static final int STEPS = 300;
     private static final int QUIET_ROUNDS = 60;

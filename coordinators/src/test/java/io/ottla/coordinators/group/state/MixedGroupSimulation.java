@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,8 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Consumers of both protocols come to one group and go, so that it changes from one kind to the other and back, with crashes, a
  * coordinator that fails over and a log that refuses writes. Run one seed with {@code -Dseed=}.
  */
-@Tag("seeded")
-@Tag("part:broker")
 class MixedGroupSimulation {
     private static final int STEPS = 300;
     private static final int QUIET_ROUNDS = 150;

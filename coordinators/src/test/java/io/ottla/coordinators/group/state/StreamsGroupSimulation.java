@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,8 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Threads of several processes join, leave, crash, lose answers and take their time, while the coordinator fails over, the log refuses
  * writes and settings change, all from one seed. Run one seed with {@code -Dseed=}.
  */
-@Tag("seeded")
-@Tag("part:streams")
 class StreamsGroupSimulation {
     private static final int STEPS = 600;
     private static final int PROCESSES = 4;

@@ -28,7 +28,7 @@ class QueuesOnClusterSimulation {
 
     @ParameterizedTest
     @EnumSource(QueueRule.class)
-    @Tag("system")
+    @Tag("long")
     void aBrokenRuleIsNoticed(QueueRule rule) {
         String invariant = switch (rule) {
             case ONE_HOLDER -> "Q1";

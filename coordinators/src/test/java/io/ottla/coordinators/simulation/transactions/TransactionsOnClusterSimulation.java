@@ -32,7 +32,7 @@ class TransactionsOnClusterSimulation {
 
     @ParameterizedTest
     @EnumSource(Rule.class)
-    @Tag("system")
+    @Tag("long")
     void aBrokenRuleIsNoticed(Rule rule) {
         for (long seed = 0; seed < SEEDS_TO_NOTICE; seed++) {
             try {

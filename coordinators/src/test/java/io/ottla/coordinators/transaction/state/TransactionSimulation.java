@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,8 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>Whatever happens: what a transaction wrote is committed in all partitions or in none; nothing is committed that its producer did
  * not ask for; what was acknowledged is kept; nothing stays open for ever.
  */
-@Tag("seeded")
-@Tag("part:broker")
 class TransactionSimulation {
     private static final int STEPS = 3_000;
 
