@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A flow beside MirrorMaker 2. With {@code -Dottla.twin.minutes} it runs one round for each seed from {@code -Dottla.seed} on.
  * Otherwise {@code -Dottla.twin.naming} and {@code -Dottla.twin.acts} can choose its only round.
  */
-@Tag("system")
+@Tag("long")
 @Tag("part:mirror")
 class FlowTwinIT {
     @RegisterExtension

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Signs in to the console through an issuer in Chromium, and then manages access and a transaction. The script holds the checks. */
-@Tag("faults")
+@Tag("long")
 @Tag("part:http")
 class ConsoleAccessIT {
     @Test

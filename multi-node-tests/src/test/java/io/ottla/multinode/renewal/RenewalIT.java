@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes with mutual TLS on every port and with ACLs, a connector and a REST consumer. */
-@Tag("faults")
+@Tag("long")
 @Tag("part:security")
 class RenewalIT {
     private static final String TOPIC = "orders";

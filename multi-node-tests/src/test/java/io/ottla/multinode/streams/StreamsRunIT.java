@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code ottla streams} with an application compiled against Kafka's library, in three kinds of jar. */
-@Tag("system")
+@Tag("long")
 @Tag("part:streams")
 class StreamsRunIT {
     private static final String MAIN = "KeyCount";
