@@ -27,9 +27,12 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links from east to west and back, through the HTTP API and Kafka clients. */
+@Tag("system")
+@Tag("part:mirror")
 class LinkTest {
     private static final Side EAST = new Side();
     private static final Side WEST = new Side();

@@ -31,9 +31,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Poison records, workers that die, fall silent, send nonsense or come in crowds, and topics that vanish under them. The other workers go on. */
+@Tag("system")
+@Tag("part:queues")
 class BadWorkersTest extends QueueNode {
     private static final String LONG_LOCK = "share.record.lock.duration.ms=60000";
 

@@ -15,12 +15,15 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that want to see a certificate of every caller, and let the pages of one site call. */
 @Timeout(300)
+@Tag("system")
+@Tag("part:security")
 class CertifiedHttpTest {
     private static final String SITE = "https://console.example.com";
 

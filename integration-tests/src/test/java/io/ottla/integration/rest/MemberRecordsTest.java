@@ -21,11 +21,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the records about members can make a node do, and what a node tells another when it passes a call on. */
 @Timeout(300)
+@Tag("system")
+@Tag("part:http")
 class MemberRecordsTest {
     private static final String SECRET = "Basic YWxpY2U6d29uZGVy";
     private static final String V2 = "application/vnd.kafka.v2+json";

@@ -30,12 +30,15 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tiered topics on one node with a directory as its store, as Kafka's clients see them. */
+@Tag("system")
+@Tag("part:tier")
 class TieredTopicsTest {
     private static final long T0 = 1_700_000_000_000L;
 

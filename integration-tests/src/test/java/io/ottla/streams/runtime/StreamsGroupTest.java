@@ -23,9 +23,12 @@ import org.apache.kafka.streams.StreamsMetadata;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Repartitioned;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The library with {@code group.protocol=streams}, against the broker's streams groups. */
+@Tag("system")
+@Tag("part:streams")
 class StreamsGroupTest extends OnCluster {
     private static final String[] WORDS = {"a", "b", "c", "d", "e", "f", "g", "h"};
 

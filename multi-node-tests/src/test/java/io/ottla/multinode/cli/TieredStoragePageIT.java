@@ -48,6 +48,7 @@ class TieredStoragePageIT {
     private Path folder;
 
     @Test
+    @Tag("long")
     void doesWhatItSays() throws IOException {
         follow(page());
     }

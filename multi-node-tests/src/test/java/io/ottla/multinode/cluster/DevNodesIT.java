@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code ottla dev --nodes 3}: one command starts a cluster whose nodes may be killed, and tells how. */
-@Tag("smoke")
+@Tag("faults")
 @Tag("part:cluster")
 class DevNodesIT {
     private static final Pattern NODE =

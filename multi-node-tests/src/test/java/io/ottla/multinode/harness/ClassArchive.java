@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** The class archive of the jar under test. It is made before the first node starts, which would wait for it and be timed meanwhile. */
 final class ClassArchive {
-    private static final Duration WITHIN = Duration.ofMinutes(5);
+    private static final Duration WITHIN = Duration.ofMinutes(10);
 
     private static final Set<Version> MADE = EnumSet.noneOf(Version.class);
 

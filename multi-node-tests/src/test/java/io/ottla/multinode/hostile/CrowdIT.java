@@ -159,6 +159,7 @@ class CrowdIT {
     /** The burdens stay until the end, so the shares are full together. */
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("long")
     void servesAUserWhileCallersWithoutRightsFillEveryShareOfTheHeap(long seed) throws Exception {
         int strangers = Math.min(Form.of(600, 6_000), openFilesMax() / 4);
         Requirement.require(strangers >= 600, "too few open files are allowed (ulimit -n)");

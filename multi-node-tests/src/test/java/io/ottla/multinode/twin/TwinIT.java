@@ -2,7 +2,6 @@ package io.ottla.multinode.twin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.Peers;
 import java.time.Duration;
 import java.util.Comparator;
@@ -18,13 +17,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Ottla answers generated sequences as Apache Kafka 4.4.0 does. The short form runs the same few seeds every time.
  * {@code -Dottla.twin.minutes=n} goes on with rounds of new seeds for so long, and {@code -Dottla.seed=n} chooses the first seed.
  */
-@Tag("system")
+@Tag("long")
 @Tag("part:broker")
 class TwinIT {
     private static final int MINUTES = Integer.getInteger("ottla.twin.minutes", 0);
     private static final long FIRST_SEED = Long.getLong("ottla.seed", MINUTES == 0 ? 1 : System.currentTimeMillis());
-    private static final int SEEDS_ONCE = Form.of(2, 3);
-    private static final int SEEDS_OF_A_ROUND = Integer.getInteger("ottla.twin.seeds", MINUTES == 0 ? SEEDS_ONCE : 18);
+    private static final int SEEDS_OF_A_ROUND = Integer.getInteger("ottla.twin.seeds", MINUTES == 0 ? 3 : 18);
     private static final Duration KAFKA_SESSION = Duration.ofSeconds(MINUTES == 0 ? 4 : 12);
     private static final Duration SHRINKING = Duration.ofMinutes(Integer.getInteger("ottla.twin.shrink.minutes", 3));
 

@@ -40,12 +40,15 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A controller with brokers and clients on other nodes: actor systems of their own, over real connections. */
+@Tag("system")
+@Tag("part:cluster")
 class ControllerOverNodesTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans for 100 brokers with 200,000 partitions of three replicas. */
-@Tag("system")
+@Tag("long")
 @Tag("part:cluster")
 class LargeClusterTest {
     private static final int BROKERS = 100;
