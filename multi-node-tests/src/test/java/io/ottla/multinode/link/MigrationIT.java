@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows docs/migrate-from-kafka.md from a real Apache Kafka with a Connect worker to Ottla, and back. */
-@Tag("long")
+@Tag("system")
 @Tag("part:mirror")
 class MigrationIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
