@@ -157,13 +157,14 @@ final class Leadership {
             return;
         }
         FollowerFetch fetch = fetched.fetch();
-        if (state.fetched(fetch, Uptime.ms())) {
+        long nowMs = Uptime.ms();
+        if (state.fetched(fetch, nowMs)) {
             progressed();
         }
         if (!deletions.isEmpty()) {
             deletions.complete(lowWatermark());
         }
-        if (state.isReadyToJoin(fetch.replica()) || !fetch.hasRoom() || state.isHandingOver()) {
+        if (state.isReadyToJoin(fetch.replica(), nowMs) || !fetch.hasRoom() || state.isHandingOver()) {
             propose();
         }
     }

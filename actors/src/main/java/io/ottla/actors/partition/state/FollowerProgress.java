@@ -68,6 +68,11 @@ final class FollowerProgress {
         left |= itsSession >= session;
     }
 
+    /** It has left the ISR. Unless it has the leader's whole log, only a new fetch shows that it keeps up. */
+    void dropped() {
+        caughtUpMs = Long.MIN_VALUE;
+    }
+
     /** Whether it has stopped fetching, and not begun again: its disk may have failed, though its broker serves. */
     boolean hasLeft() {
         return left;

@@ -105,6 +105,11 @@ public final class LeaderState {
         if (decided.partitionEpoch() <= partition.partitionEpoch()) {
             return false;
         }
+        for (FollowerProgress follower : followers) {
+            if (partition.isr().contains(follower.id()) && !decided.isr().contains(follower.id())) {
+                follower.dropped();
+            }
+        }
         partition = decided;
         proposed = null;
         assign(nowMs);
@@ -188,7 +193,7 @@ public final class LeaderState {
         wanted.add(new IsrChange.InSync(nodeId, -1));
         for (FollowerProgress follower : followers) {
             boolean isIn = partition.isr().contains(follower.id());
-            boolean shallBeIn = isIn ? mayStay(follower, nowMs) : mayJoin(follower);
+            boolean shallBeIn = isIn ? mayStay(follower, nowMs) : mayJoin(follower, nowMs);
             differs |= isIn != shallBeIn;
             if (shallBeIn) {
                 wanted.add(new IsrChange.InSync(follower.id(), follower.brokerEpoch()));
@@ -215,13 +220,13 @@ public final class LeaderState {
     }
 
     /** Whether this follower has caught up and should be proposed. */
-    public boolean isReadyToJoin(int replica) {
+    public boolean isReadyToJoin(int replica, long nowMs) {
         if (proposed != null || partition.isr().contains(replica)) {
             return false;
         }
         for (FollowerProgress follower : followers) {
             if (follower.id() == replica) {
-                return mayJoin(follower);
+                return mayJoin(follower, nowMs);
             }
         }
         return false;
@@ -270,10 +275,14 @@ public final class LeaderState {
                 : !hasRoom && follower.end() >= own.endOffset();
     }
 
-    /** Rule R1: it has all that is committed and all of earlier epochs, goes on fetching, and its broker may be in sync. */
-    private boolean mayJoin(FollowerProgress follower) {
+    /**
+     * Rule R1: it has all that is committed and all of earlier epochs, goes on fetching, and its broker may be in sync. A watermark that
+     * stands says nothing of a follower's fetching, so one that would be dropped for its lag does not join.
+     */
+    private boolean mayJoin(FollowerProgress follower, long nowMs) {
         return !follower.hasLeft()
                 && follower.hasRoom()
+                && follower.keepsUp(own.endOffset(), nowMs, rules.maxLagMs())
                 && follower.end() >= highWatermark
                 && follower.end() >= epochStart
                 && brokers.mayBeInSync(follower.id(), follower.brokerEpoch());

@@ -94,7 +94,7 @@ class LeaderStateProperties {
             // What it was sent the last time is in its log now.
             ends.merge(id, end - random.nextInt(3), (had, has) -> Math.max(had, Math.min(end, has)));
             leader.fetched(new FollowerFetch(id, 1, 0, ends.get(id), 0, end), nowMs);
-            if (leader.isReadyToJoin(id)) {
+            if (leader.isReadyToJoin(id, nowMs)) {
                 send(leader.propose(nowMs));
             }
         }

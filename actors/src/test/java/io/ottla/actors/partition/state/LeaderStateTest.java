@@ -89,7 +89,7 @@ class LeaderStateTest {
     void replicaProposedForTheIsrCountsImmediately() {
         LeaderState leader = elected(List.of(1), 1, 0);
         fetch(leader, 2, 0);
-        assertThat(leader.isReadyToJoin(2)).isTrue();
+        assertThat(leader.isReadyToJoin(2, nowMs)).isTrue();
         assertThat(members(leader.propose(nowMs))).containsExactly(1, 2);
 
         leader.appended(10, 10, nowMs);
@@ -138,16 +138,46 @@ class LeaderStateTest {
         assertThat(leader.propose(nowMs)).isEmpty();
     }
 
+    /** Below the minimum the watermark stands, so the follower still has all that is committed. */
+    @Test
+    void aFollowerThatWasDroppedForItsLagIsProposedOnlyAfterItHasCaughtUp() {
+        LeaderState leader = elected(List.of(1, 2), 2, 0);
+        fetch(leader, 2, 0);
+        leader.appended(10, 10, nowMs);
+        nowMs += MAX_LAG_MS + 1;
+        assertThat(members(leader.propose(nowMs))).containsExactly(1);
+        leader.decided(Images.of(1, 1, 2, ALL, List.of(1)), nowMs);
+
+        assertThat(leader.propose(nowMs)).isEmpty();
+        fetch(leader, 2, 5);
+        assertThat(leader.propose(nowMs)).isEmpty();
+        fetch(leader, 2, 10);
+        assertThat(members(leader.propose(nowMs))).containsExactly(1, 2);
+    }
+
+    @Test
+    void aFollowerThatTheControllerDroppedIsNeitherProposedNorWaitedForUntilItFetches() {
+        LeaderState leader = elected(List.of(1, 2), 1, 0);
+        fetch(leader, 2, 0);
+        leader.appended(10, 10, nowMs);
+        leader.decided(Images.of(1, 1, 2, ALL, List.of(1)), nowMs);
+
+        assertThat(leader.highWatermark()).isEqualTo(10);
+        assertThat(leader.propose(nowMs)).isEmpty();
+        fetch(leader, 2, 10);
+        assertThat(members(leader.propose(nowMs))).containsExactly(1, 2);
+    }
+
     @Test
     void aFollowerBehindTheStartOfTheEpochIsNotProposed() {
         LeaderState leader =
                 new LeaderState(1, image(ALL, List.of(1, 3)), rules(1), new LogEnd(10, 10), 5, brokers(), nowMs);
 
         fetch(leader, 2, 9);
-        assertThat(leader.isReadyToJoin(2)).isFalse();
+        assertThat(leader.isReadyToJoin(2, nowMs)).isFalse();
         fetch(leader, 2, 10);
 
-        assertThat(leader.isReadyToJoin(2)).isTrue();
+        assertThat(leader.isReadyToJoin(2, nowMs)).isTrue();
     }
 
     @Test
