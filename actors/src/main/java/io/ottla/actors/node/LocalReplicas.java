@@ -2,7 +2,6 @@ package io.ottla.actors.node;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.controller.BrokerLink.ReplicaDirectory;
@@ -374,7 +373,7 @@ final class LocalReplicas {
         ActorRef<Partition.Command> actor = context.spawn(
                 replica,
                 "partition-" + topic.id() + "-" + number + "-" + spawned,
-                DispatcherSelector.fromConfig(place.dispatcher()));
+                PartitionActor.on(place.dispatcher()));
         context.watchWith(actor, new NodeActor.ReplicaStopped(handle));
         handle.bind(actor);
         if (!absent) {

@@ -6,7 +6,7 @@ import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.PartitionView;
-import io.ottla.actors.partition.StalledFollower;
+import io.ottla.actors.partition.state.StalledFollower;
 import java.util.function.Consumer;
 
 /** Finds the replicas of this node that are offline or damaged, do not get further as followers, or fail in a background job. */

@@ -1,6 +1,5 @@
 package io.ottla.actors.partition;
 
-import akka.actor.typed.javadsl.ActorContext;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.protocol.Errors;
@@ -17,14 +16,14 @@ final class Deletions {
     record Overdue(long number) implements Partition.Internal {}
 
     /** Waits until no replica has anything below the offset, for as long as the deletion may take. */
-    void await(ActorContext<Partition.Command> context, Partition.DeleteRecords deletion) {
+    void await(ReplicaHost host, Partition.DeleteRecords deletion) {
         if (waiting.size() >= MAX_WAITING) {
             answer(deletion, Errors.REQUEST_TIMED_OUT, -1);
             return;
         }
         lastNumber++;
         waiting.put(lastNumber, deletion);
-        context.scheduleOnce(deletion.patience(), context.getSelf(), new Overdue(lastNumber));
+        host.tellAfter(deletion.patience().toMillis(), new Overdue(lastNumber));
     }
 
     /** Answers those that are done everywhere: no replica has anything below the low watermark. */

@@ -1,5 +1,7 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.partition.state.FetchTrouble;
+import io.ottla.actors.partition.state.StalledFollower;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;

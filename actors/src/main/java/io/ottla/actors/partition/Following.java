@@ -1,24 +1,22 @@
 package io.ottla.actors.partition;
 
-import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.ReceiveBuilder;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.partition.state.FetchTrouble;
 import io.ottla.actors.partition.state.FollowerLogView;
 import io.ottla.actors.partition.state.FollowerState;
 import io.ottla.actors.partition.state.FollowerState.Remedy;
 import io.ottla.actors.partition.state.TierAlignment;
 import io.ottla.actors.partition.state.TierAlignment.Need;
-import io.ottla.actors.time.Uptime;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogView;
 import io.ottla.storage.append.AppendResult;
 import java.util.Objects;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A follower replica. It copies the leader's log byte for byte.
@@ -27,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * On a full disk it fetches without records, so that it still learns the watermark and the log start, by which its own segments are deleted.
  */
 final class Following extends OnlineReplica {
+    private static final Logger LOG = LoggerFactory.getLogger(Following.class);
+
     private int leaderEpoch;
     private LeaderFeed feed = LeaderFeed.NONE;
 
@@ -41,37 +41,45 @@ final class Following extends OnlineReplica {
     /** Why the last that the leader sent could not be appended, or null; that is logged once. */
     private @Nullable String rejection;
 
-    Following(ActorContext<Partition.Command> context, Replica replica, ReplicaLog log, int leaderEpoch) {
-        super(context, replica, log);
+    Following(Replica replica, ReplicaLog log, int leaderEpoch) {
+        super(replica, log);
         this.leaderEpoch = leaderEpoch;
         publish();
     }
 
     @Override
-    public Receive<Partition.Command> createReceive() {
-        ReceiveBuilder<Partition.Command> role = newReceiveBuilder()
-                .onMessage(Partition.FromLeader.class, this::onFromLeader)
-                .onMessage(Partition.Lead.class, this::onLead)
-                .onMessage(Partition.Follow.class, this::onFollow)
-                .onMessage(Partition.RoomChanged.class, changed -> guarded(this::fetchOnceSafe))
-                .onMessage(Partition.Configure.class, this::onConfigure)
-                .onMessage(Partition.Maintain.class, this::onMaintain)
-                .onMessage(ReplicaMove.Arrived.class, this::onArrived)
-                .onMessage(ReplicaLog.Forced.class, this::onForced);
-        return offlineOnFailure(withLogCommands(role).onAnyMessage(this::refuseAsFollower));
+    Role handle(Partition.Command command) {
+        if (command instanceof Partition.FromLeader answer) {
+            return onFromLeader(answer);
+        } else if (command instanceof Flushes.Forced forced) {
+            return onForced(forced);
+        } else if (command instanceof Partition.Lead lead) {
+            return onLead(lead);
+        } else if (command instanceof Partition.Follow follow) {
+            return onFollow(follow);
+        } else if (command instanceof Partition.RoomChanged) {
+            return guarded(this::fetchOnceSafe);
+        } else if (command instanceof Partition.Configure configure) {
+            return onConfigure(configure);
+        } else if (command instanceof Partition.Maintain maintain) {
+            return onMaintain(maintain);
+        } else if (command instanceof ReplicaMove.Arrived arrived) {
+            return onArrived(arrived);
+        }
+        return onLogCommand(command);
     }
 
     /** Leads from now on, if the epoch is new. */
-    Behavior<Partition.Command> onLead(Partition.Lead lead) {
+    Role onLead(Partition.Lead lead) {
         if (lead.partition().leaderEpoch() <= leaderEpoch) {
             return this;
         }
         closeFeed();
-        return LeaderRole.start(getContext(), replica, log, lead);
+        return LeaderRole.start(replica, log, lead);
     }
 
     /** Follows another leader from now on, or the same one in another epoch. */
-    Behavior<Partition.Command> onFollow(Partition.Follow follow) {
+    Role onFollow(Partition.Follow follow) {
         PartitionImage partition = follow.partition();
         if (partition.leaderEpoch() <= leaderEpoch) {
             return this;
@@ -79,17 +87,17 @@ final class Following extends OnlineReplica {
         closeFeed();
         leaderEpoch = partition.leaderEpoch();
         // Before the first fetch of this epoch, so that no leader has proposed the replica for the ISR.
-        Behavior<Partition.Command> after = guarded(() -> log.giveUpDamage(partition));
+        Role after = guarded(() -> log.giveUpDamage(partition));
         if (after != this) {
             return after;
         }
         return partition.hasLeader() && log.isTiered()
-                ? Rebuilding.beforeFollowing(getContext(), replica, log, follow, Rebuilding.UNTOLD)
+                ? Rebuilding.beforeFollowing(replica, log, follow, Rebuilding.UNTOLD)
                 : fetchFrom(follow);
     }
 
     /** Opens the feed from the leader of the present epoch, if there is one. */
-    Behavior<Partition.Command> fetchFrom(Partition.Follow follow) {
+    Role fetchFrom(Partition.Follow follow) {
         PartitionImage partition = follow.partition();
         publish();
         if (partition.hasLeader()) {
@@ -102,10 +110,10 @@ final class Following extends OnlineReplica {
         return this;
     }
 
-    private Behavior<Partition.Command> rebuild(long toldLeast) {
+    private Role rebuild(long toldLeast) {
         Partition.Follow follow = Objects.requireNonNull(role, "only a follower with a feed rebuilds");
         closeFeed();
-        return Rebuilding.beforeFollowing(getContext(), replica, log, follow, toldLeast);
+        return Rebuilding.beforeFollowing(replica, log, follow, toldLeast);
     }
 
     private void closeFeed() {
@@ -117,7 +125,7 @@ final class Following extends OnlineReplica {
         owesFetch = false;
     }
 
-    private Behavior<Partition.Command> onFromLeader(Partition.FromLeader answer) {
+    private Role onFromLeader(Partition.FromLeader answer) {
         if (answer.feed() != feed) {
             return this;
         }
@@ -142,19 +150,15 @@ final class Following extends OnlineReplica {
     private void compareStart(long leaderStart) {
         comparesStart = false;
         if (TierAlignment.lacksStart(log.view(), log.tier(), leaderStart)) {
-            getContext()
-                    .getLog()
-                    .info(
-                            "{}: copying the log again from offset {}",
-                            replica.handle().id(),
-                            leaderStart);
+            LOG.info(
+                    "{}: copying the log again from offset {}", replica.handle().id(), leaderStart);
             log.copyAgainFrom(leaderStart);
             publish();
         }
         fetchOnceSafe();
     }
 
-    private Behavior<Partition.Command> onMoved(long leaderLocalStart) {
+    private Role onMoved(long leaderLocalStart) {
         TierPointer tier = log.tier();
         if (tier.hasRecords() && tier.end() >= leaderLocalStart) {
             return rebuild(leaderLocalStart);
@@ -165,7 +169,7 @@ final class Following extends OnlineReplica {
         return this;
     }
 
-    private Behavior<Partition.Command> align(Remedy remedy) {
+    private Role align(Remedy remedy) {
         return TierAlignment.replaces(remedy, log.view(), log.tier())
                 ? rebuild(log.tier().end())
                 : guarded(() -> heal(remedy));
@@ -180,14 +184,12 @@ final class Following extends OnlineReplica {
             log.restartAt(restart.offset());
         }
         publish();
-        getContext()
-                .getLog()
-                .info(
-                        "{}: aligned the log with the leader of epoch {}: end offset was {}, is now {}",
-                        replica.handle().id(),
-                        leaderEpoch,
-                        endBefore,
-                        log.view().logEndOffset());
+        LOG.info(
+                "{}: aligned the log with the leader of epoch {}: end offset was {}, is now {}",
+                replica.handle().id(),
+                leaderEpoch,
+                endBefore,
+                log.view().logEndOffset());
         if (remedy instanceof Remedy.Nothing) {
             noteTrouble("cannot align the log with the leader's");
             feed.fetchLater(position());
@@ -202,7 +204,7 @@ final class Following extends OnlineReplica {
         FollowerStatus before = replica.handle().followerStatus();
         if (before != null && (reason != null || before.trouble() != null)) {
             FetchTrouble trouble =
-                    reason == null ? null : FetchTrouble.continuing(before.trouble(), Uptime.ms(), reason);
+                    reason == null ? null : FetchTrouble.continuing(before.trouble(), replica.uptimeMs(), reason);
             replica.handle().setFollowerStatus(new FollowerStatus(before.leader(), feed, trouble));
         }
     }
@@ -237,21 +239,19 @@ final class Following extends OnlineReplica {
         long endBefore = log.view().logEndOffset();
         AppendResult result = log.appendFromLeader(answer.records(), leaderEpoch);
         if (result instanceof AppendResult.Rejected rejected && rejection == null) {
-            getContext()
-                    .getLog()
-                    .warn(
-                            "{}: cannot append records from the leader of epoch {}: {}",
-                            replica.handle().id(),
-                            leaderEpoch,
-                            rejected.message());
+            LOG.warn(
+                    "{}: cannot append records from the leader of epoch {}: {}",
+                    replica.handle().id(),
+                    leaderEpoch,
+                    rejected.message());
         }
         rejection = result instanceof AppendResult.Rejected rejected ? rejected.message() : null;
         return log.view().logEndOffset() > endBefore;
     }
 
     private void fetchOnceSafe() {
-        log.forceIfDue(getContext());
-        owesFetch = !log.isSafe();
+        log.flushes().startIfDue();
+        owesFetch = !log.flushes().isSafe();
         if (owesFetch) {
             feed.waitForDisk();
         } else {
@@ -259,9 +259,9 @@ final class Following extends OnlineReplica {
         }
     }
 
-    private Behavior<Partition.Command> onForced(ReplicaLog.Forced forced) {
+    private Role onForced(Flushes.Forced forced) {
         return guarded(() -> {
-            log.forced(forced);
+            log.flushes().ended(forced);
             if (owesFetch) {
                 fetchOnceSafe();
             }
@@ -277,10 +277,10 @@ final class Following extends OnlineReplica {
         return new FollowerLogView(log.view());
     }
 
-    private Behavior<Partition.Command> onConfigure(Partition.Configure configure) {
+    private Role onConfigure(Partition.Configure configure) {
         long startBefore = log.view().logStartOffset();
         log.configure(configure.settings());
-        Need need = log.needToFollow();
+        Need need = log.tiered().needToFollow();
         if (role != null && need != Need.NOTHING && need != Need.SHORTCUT) {
             return rebuild(Rebuilding.UNTOLD);
         }
@@ -289,19 +289,19 @@ final class Following extends OnlineReplica {
         return owesFetch || log.view().logStartOffset() != startBefore ? guarded(this::fetchOnceSafe) : this;
     }
 
-    private Behavior<Partition.Command> onMaintain(Partition.Maintain maintain) {
+    private Role onMaintain(Partition.Maintain maintain) {
         return guarded(() -> {
             if (log.maintain(maintain.nowMs())) {
                 publish();
             }
-            log.forceIfDue(getContext());
+            log.flushes().startIfDue();
             replica.handle().forgetFinishedWaiters();
         });
     }
 
-    private Behavior<Partition.Command> onArrived(ReplicaMove.Arrived arrived) {
+    private Role onArrived(ReplicaMove.Arrived arrived) {
         return guarded(() -> {
-            if (log.arrived(arrived)) {
+            if (log.relocation().arrived(arrived)) {
                 publish();
                 fetchOnceSafe();
             }
@@ -309,7 +309,7 @@ final class Following extends OnlineReplica {
     }
 
     @Override
-    void resign(Errors why) {
+    public void resign(Errors why) {
         closeFeed();
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.actors.partition;
 
 import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.partition.state.FetchTrouble;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,25 +1,26 @@
 package io.ottla.actors.partition;
 
-import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.state.FollowerFetch;
 import io.ottla.actors.partition.state.IsrChange;
 import io.ottla.actors.partition.state.LeaderState;
 import io.ottla.actors.partition.state.LogEnd;
-import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogView;
 import io.ottla.storage.append.AppendResult;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One term as leader: follower progress, and the requests that wait for records to be committed. Every
  * change ends in {@link #progressed}, which publishes the view before it answers them.
  */
 final class Leadership {
+    private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
+
     private static final short ACKS_ALL = -1;
 
-    private final ActorContext<Partition.Command> context;
     private final Replica replica;
     private final ReplicaLog log;
     private final PendingReplies pending = new PendingReplies();
@@ -31,10 +32,9 @@ final class Leadership {
     private long electedAtOffset;
     private boolean warnedOfRefusal;
 
-    Leadership(ActorContext<Partition.Command> context, Replica replica, ReplicaLog log, Partition.Lead lead) {
+    Leadership(Replica replica, ReplicaLog log, Partition.Lead lead) {
         PartitionImage partition = lead.partition();
         this.mirrored = lead.mirrored();
-        this.context = context;
         this.replica = replica;
         this.log = log;
         this.leaderEpoch = partition.leaderEpoch();
@@ -55,10 +55,10 @@ final class Leadership {
                 replica.nodeId(),
                 partition,
                 log.rules(),
-                new LogEnd(view.logEndOffset(), log.safeEnd()),
+                new LogEnd(view.logEndOffset(), log.flushes().safeEnd()),
                 view.highWatermark(),
                 replica.replication().brokers(),
-                Uptime.ms());
+                replica.uptimeMs());
         elected.setRoom(replica.hasRoom());
         return elected;
     }
@@ -83,14 +83,14 @@ final class Leadership {
             state = elected(partition);
             replica.events().leading(replica.handle(), leaderEpoch);
         } else if (partition.leaderEpoch() == leaderEpoch) {
-            state.decided(partition, Uptime.ms());
+            state.decided(partition, replica.uptimeMs());
         }
         inSyncChanged();
     }
 
     /** The log has new settings, or a new pointer into tiered storage. */
     void configured() {
-        state.configured(log.rules(), Uptime.ms());
+        state.configured(log.rules(), replica.uptimeMs());
         inSyncChanged();
         deletions.complete(lowWatermark());
     }
@@ -102,7 +102,7 @@ final class Leadership {
 
     /** While too few replicas are in sync, answers the appends that have timed out. Returns whether others may yet time out. */
     boolean expireIfBlocked() {
-        return !state.enoughInSync() && pending.expire(Uptime.ms());
+        return !state.enoughInSync() && pending.expire(replica.uptimeMs());
     }
 
     /** How many appends are or were answered from here: one that fails after that must not be answered twice. */
@@ -112,8 +112,8 @@ final class Leadership {
 
     /** Something was appended. */
     void appended(Partition.Append append, AppendResult.Appended appended) {
-        log.forceIfDue(context);
-        state.appended(log.view().logEndOffset(), log.safeEnd(), Uptime.ms());
+        log.flushes().startIfDue();
+        state.appended(log.view().logEndOffset(), log.flushes().safeEnd(), replica.uptimeMs());
         answerOnceSafe(
                 append,
                 appended.lastOffset(),
@@ -142,10 +142,10 @@ final class Leadership {
     }
 
     /** The disk has everything up to here. */
-    void forced(ReplicaLog.Forced forced) {
-        log.forced(forced);
-        log.forceIfDue(context);
-        boolean moved = state.appended(log.view().logEndOffset(), log.safeEnd(), Uptime.ms());
+    void forced(Flushes.Forced forced) {
+        log.flushes().ended(forced);
+        log.flushes().startIfDue();
+        boolean moved = state.appended(log.view().logEndOffset(), log.flushes().safeEnd(), replica.uptimeMs());
         if (moved || !pending.isEmpty()) {
             progressed();
         }
@@ -157,7 +157,7 @@ final class Leadership {
             return;
         }
         FollowerFetch fetch = fetched.fetch();
-        long nowMs = Uptime.ms();
+        long nowMs = replica.uptimeMs();
         if (state.fetched(fetch, nowMs)) {
             progressed();
         }
@@ -171,14 +171,14 @@ final class Leadership {
 
     /** The log has moved to another directory, or a mirror has appended to it. */
     void logChanged() {
-        log.forceIfDue(context);
-        state.appended(log.view().logEndOffset(), log.safeEnd(), Uptime.ms());
+        log.flushes().startIfDue();
+        state.appended(log.view().logEndOffset(), log.flushes().safeEnd(), replica.uptimeMs());
         progressed();
     }
 
     /** A follower has ended its fetching. */
     void left(Partition.FollowerLeft left) {
-        if (state.left(left.replica(), left.session(), Uptime.ms())) {
+        if (state.left(left.replica(), left.session(), replica.uptimeMs())) {
             progressed();
         }
     }
@@ -186,9 +186,9 @@ final class Leadership {
     /** Time has gone by, brokers have come or gone, or the disk has filled up or has room again. */
     void check() {
         state.setRoom(replica.hasRoom());
-        pending.expire(Uptime.ms());
+        pending.expire(replica.uptimeMs());
         if (state.hasFollowers()) {
-            if (state.elapsed(Uptime.ms())) {
+            if (state.elapsed(replica.uptimeMs())) {
                 progressed();
             }
             deletions.complete(lowWatermark());
@@ -198,26 +198,25 @@ final class Leadership {
 
     /** The controller has answered. */
     void answered(Partition.IsrAnswered answered) {
-        if (state.answered(answered.change(), answered.error(), Uptime.ms())) {
+        if (state.answered(answered.change(), answered.error(), replica.uptimeMs())) {
             progressed();
         }
         if (answered.error() == Errors.INVALID_REQUEST
                 && !answered.change().includes(replica.nodeId())
                 && !warnedOfRefusal) {
             warnedOfRefusal = true;
-            context.getLog()
-                    .warn(
-                            "{}: the disk is full, but the controller is too old to take the leadership away;"
-                                    + " writes fail until there is room or its node is upgraded",
-                            replica.handle().id());
+            LOG.warn(
+                    "{}: the disk is full, but the controller is too old to take the leadership away;"
+                            + " writes fail until there is room or its node is upgraded",
+                    replica.handle().id());
         }
         if (answered.error() != Errors.NONE) {
-            propose(state.proposeInsteadOf(answered.change(), Uptime.ms()));
+            propose(state.proposeInsteadOf(answered.change(), replica.uptimeMs()));
         }
     }
 
     private void propose() {
-        propose(state.propose(Uptime.ms()));
+        propose(state.propose(replica.uptimeMs()));
     }
 
     private void propose(Optional<IsrChange> due) {
@@ -237,7 +236,7 @@ final class Leadership {
         if (lowWatermark() >= before) {
             delete.reply().complete(new Partition.RecordsDeleted(Errors.NONE, lowWatermark()));
         } else {
-            deletions.await(context, new Partition.DeleteRecords(before, delete.patience(), delete.reply()));
+            deletions.await(replica.host(), new Partition.DeleteRecords(before, delete.patience(), delete.reply()));
         }
     }
 

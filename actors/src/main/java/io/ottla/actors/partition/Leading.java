@@ -1,9 +1,5 @@
 package io.ottla.actors.partition;
 
-import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.ReceiveBuilder;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.partition.state.FirstSequences;
 import io.ottla.actors.partition.state.RefusedBatches;
@@ -40,42 +36,48 @@ final class Leading extends LeaderRole {
     private final FirstSequences firstSequences = new FirstSequences();
     private Partition.Lead current;
 
-    /** The next behaviour, if a callback changed the state. */
-    private @Nullable Behavior<Partition.Command> next;
+    /** The next role, if a callback has ended this one. */
+    private @Nullable Role next;
 
-    Leading(ActorContext<Partition.Command> context, Replica replica, ReplicaLog log, Partition.Lead lead) {
-        super(context, replica, log, lead);
-        this.gate = new TransactionGate(check -> check.verify()
-                .accept(error -> context.getSelf().tell(new Partition.TransactionVerified(check, error))));
+    Leading(Replica replica, ReplicaLog log, Partition.Lead lead) {
+        super(replica, log, lead);
+        this.gate = new TransactionGate(check ->
+                check.verify().accept(error -> replica.host().tell(new Partition.TransactionVerified(check, error))));
         this.current = lead;
         if (lead.mirror().isPresent()) {
-            context.getSelf().tell(new Retry());
+            replica.host().tell(new Retry());
         }
     }
 
     @Override
-    public Receive<Partition.Command> createReceive() {
-        ReceiveBuilder<Partition.Command> role = newReceiveBuilder()
-                .onMessage(Partition.Append.class, this::onAppend)
-                .onMessage(Partition.FollowerFetched.class, this::onFollowerFetched)
-                .onMessage(Partition.VerifyTransaction.class, this::onVerifyTransaction)
-                .onMessage(Partition.TransactionVerified.class, this::onTransactionVerified)
-                .onMessage(Partition.DeleteRecords.class, this::onDeleteRecords)
-                .onMessage(Deletions.Overdue.class, this::onOverdue);
-        return offlineOnFailure(withLeaderCommands(role));
+    Role handle(Partition.Command command) {
+        if (command instanceof Partition.Append append) {
+            return onAppend(append);
+        } else if (command instanceof Partition.FollowerFetched fetched) {
+            return onFollowerFetched(fetched);
+        } else if (command instanceof Partition.VerifyTransaction verify) {
+            return onVerifyTransaction(verify);
+        } else if (command instanceof Partition.TransactionVerified verified) {
+            return onTransactionVerified(verified);
+        } else if (command instanceof Partition.DeleteRecords delete) {
+            return onDeleteRecords(delete);
+        } else if (command instanceof Deletions.Overdue overdue) {
+            return onOverdue(overdue);
+        }
+        return onLeaderCommand(command);
     }
 
-    private Behavior<Partition.Command> onVerifyTransaction(Partition.VerifyTransaction verify) {
+    private Role onVerifyTransaction(Partition.VerifyTransaction verify) {
         gate.pass(verify.check(), log::inTransaction, verify.reply()::complete);
         return this;
     }
 
-    private Behavior<Partition.Command> onTransactionVerified(Partition.TransactionVerified verified) {
+    private Role onTransactionVerified(Partition.TransactionVerified verified) {
         gate.answered(verified.check(), verified.error());
         return next == null ? this : next;
     }
 
-    private Behavior<Partition.Command> onAppend(Partition.Append append) {
+    private Role onAppend(Partition.Append append) {
         TransactionCheck check = append.check();
         if (check == null || frozen().isPresent()) {
             return appendNow(append);
@@ -99,7 +101,7 @@ final class Leading extends LeaderRole {
             append.reply().complete(AppendReply.Refused.of(refusal));
             return;
         }
-        Behavior<Partition.Command> after = appendNow(append);
+        Role after = appendNow(append);
         if (log.knowsProducer(check.producerId())) {
             firstSequences.forget(check.producerId());
         }
@@ -108,7 +110,7 @@ final class Leading extends LeaderRole {
         }
     }
 
-    private Behavior<Partition.Command> appendNow(Partition.Append append) {
+    private Role appendNow(Partition.Append append) {
         Optional<String> frozen = frozen();
         if (frozen.isPresent() && append.origin() == AppendOrigin.CLIENT) {
             append.reply().complete(readOnly(frozen.get()));
@@ -152,10 +154,9 @@ final class Leading extends LeaderRole {
                 && log.view().logEndOffset() < ahead.end();
     }
 
-    private Behavior<Partition.Command> write(
-            Partition.Append append, Optional<RecordBatch> transactional, boolean behindRefused) {
+    private Role write(Partition.Append append, Optional<RecordBatch> transactional, boolean behindRefused) {
         long takenBefore = leadership.taken();
-        Behavior<Partition.Command> after = Offline.ifDiskFails(getContext(), replica, log, () -> {
+        Role after = Offline.ifDiskFails(replica, log, () -> {
             AppendResult result = log.append(append, leadership.leaderEpoch());
             if (result instanceof AppendResult.Appended appended) {
                 transactional.filter(RecordBatch::isControlBatch).ifPresent(end -> gate.ended(end.producerId()));
@@ -206,12 +207,12 @@ final class Leading extends LeaderRole {
                 log.view().logStartOffset());
     }
 
-    private Behavior<Partition.Command> onFollowerFetched(Partition.FollowerFetched fetched) {
+    private Role onFollowerFetched(Partition.FollowerFetched fetched) {
         leadership.fetched(fetched);
         return this;
     }
 
-    private Behavior<Partition.Command> onDeleteRecords(Partition.DeleteRecords delete) {
+    private Role onDeleteRecords(Partition.DeleteRecords delete) {
         if (frozen().isPresent()) {
             ErrorReplies.refuse(delete, Errors.POLICY_VIOLATION);
             return this;
@@ -219,7 +220,7 @@ final class Leading extends LeaderRole {
         return guarded(() -> leadership.deleteRecords(delete));
     }
 
-    private Behavior<Partition.Command> onOverdue(Deletions.Overdue overdue) {
+    private Role onOverdue(Deletions.Overdue overdue) {
         leadership.overdue(overdue);
         return this;
     }
@@ -255,7 +256,7 @@ final class Leading extends LeaderRole {
     }
 
     @Override
-    void resign(Errors why) {
+    public void resign(Errors why) {
         gate.refuse(why);
         leadership.resign(why);
     }

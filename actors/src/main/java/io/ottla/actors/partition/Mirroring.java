@@ -1,9 +1,5 @@
 package io.ottla.actors.partition;
 
-import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.ReceiveBuilder;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.MirrorImage.State;
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
@@ -26,13 +22,8 @@ final class Mirroring extends LeaderRole {
     private final String refusal;
     private final Optional<SourceFeed> feed;
 
-    private Mirroring(
-            ActorContext<Partition.Command> context,
-            Replica replica,
-            ReplicaLog log,
-            Partition.Lead lead,
-            MirrorLeader mirror) {
-        super(context, replica, log, lead);
+    private Mirroring(Replica replica, ReplicaLog log, Partition.Lead lead, MirrorLeader mirror) {
+        super(replica, log, lead);
         MirrorImage image = lead.mirror().orElseThrow();
         this.mirror = mirror;
         this.refusal = image.writeRefusal(replica.handle().id().topic()).orElseThrow();
@@ -42,8 +33,7 @@ final class Mirroring extends LeaderRole {
     }
 
     /** Makes a pending cut before the leadership begins (safety rule L5). */
-    static Mirroring begin(
-            ActorContext<Partition.Command> context, Replica replica, ReplicaLog log, Partition.Lead lead) {
+    static Mirroring begin(Replica replica, ReplicaLog log, Partition.Lead lead) {
         TopicIdPartition id = replica.handle().id();
         long endBefore = log.view().logEndOffset();
         MirrorLeader mirror = new MirrorLeader(
@@ -56,20 +46,23 @@ final class Mirroring extends LeaderRole {
         if (end != endBefore && endBefore > 0) {
             LOG.warn("{}: aligned the mirror with its source: end offset was {}, is now {}", id, endBefore, end);
         }
-        context.getSelf().tell(new Retry());
-        return new Mirroring(context, replica, log, lead, mirror);
+        replica.host().tell(new Retry());
+        return new Mirroring(replica, log, lead, mirror);
     }
 
     @Override
-    public Receive<Partition.Command> createReceive() {
-        ReceiveBuilder<Partition.Command> role = newReceiveBuilder()
-                .onMessage(Partition.FromSource.class, this::onFromSource)
-                .onMessage(Partition.FollowerFetched.class, this::onFollowerFetched)
-                .onMessage(Partition.Append.class, this::onAppend);
-        return offlineOnFailure(withLeaderCommands(role).onAnyMessage(this::onWrite));
+    Role handle(Partition.Command command) {
+        if (command instanceof Partition.FromSource from) {
+            return onFromSource(from);
+        } else if (command instanceof Partition.FollowerFetched fetched) {
+            return onFollowerFetched(fetched);
+        } else if (command instanceof Partition.Append append) {
+            return onAppend(append);
+        }
+        return onLeaderCommand(command);
     }
 
-    private Behavior<Partition.Command> onFromSource(Partition.FromSource from) {
+    private Role onFromSource(Partition.FromSource from) {
         if (!feed.equals(Optional.of(from.feed()))) {
             return this;
         }
@@ -86,7 +79,7 @@ final class Mirroring extends LeaderRole {
         });
     }
 
-    private Behavior<Partition.Command> onFollowerFetched(Partition.FollowerFetched fetched) {
+    private Role onFollowerFetched(Partition.FollowerFetched fetched) {
         if (fetched.leaderEpoch() == leadership.leaderEpoch()) {
             mirror.followerFetched(fetched.fetch().replica());
         }
@@ -97,16 +90,11 @@ final class Mirroring extends LeaderRole {
      * A marker belongs to a local transaction from before the topic was reversed. The source ends that transaction in
      * this log, so the marker is dropped. A refusal would make its coordinator retry forever.
      */
-    private Behavior<Partition.Command> onAppend(Partition.Append append) {
+    private Role onAppend(Partition.Append append) {
         AppendReply reply = append.origin() == AppendOrigin.CLIENT
                 ? readOnly(refusal)
                 : new AppendReply.Accepted(-1, -1, -1, log.view().logStartOffset());
         append.reply().complete(reply);
-        return this;
-    }
-
-    private Behavior<Partition.Command> onWrite(Partition.Command command) {
-        ErrorReplies.refuse(command, Errors.POLICY_VIOLATION);
         return this;
     }
 
@@ -139,7 +127,7 @@ final class Mirroring extends LeaderRole {
     }
 
     @Override
-    void resign(Errors why) {
+    public void resign(Errors why) {
         feed.ifPresent(SourceFeed::close);
         replica.handle().setMirrorProgress(null);
         leadership.resign(why);

@@ -1,35 +1,32 @@
 package io.ottla.actors.partition;
 
-import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
-import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Receive;
-import io.ottla.actors.time.Uptime;
 import io.ottla.storage.directory.LogDirectory;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A replica whose disk failed, whose log is damaged, or that broke. It refuses everything with KAFKA_STORAGE_ERROR. Where the disk works, the log is opened
  * again after a pause, through recovery; a disk that failed is left alone until the node is started again.
  */
-final class Offline extends AbstractBehavior<Partition.Command> {
+final class Offline implements Role {
+    private static final Logger LOG = LoggerFactory.getLogger(Offline.class);
+
     private final Replica replica;
     private boolean mayOpenAgain;
 
     /** A replica that was just lost; {@code openAgainMs} is how long it stays so, negative for as long as the node runs. */
-    Offline(ActorContext<Partition.Command> context, Replica replica, Throwable cause, long openAgainMs) {
-        super(context);
+    Offline(Replica replica, Throwable cause, long openAgainMs) {
         this.replica = replica;
         this.mayOpenAgain = openAgainMs >= 0;
         replica.handle().retract();
         replica.handle().markFailed();
         replica.events().diskFailed(replica.handle(), cause);
         if (mayOpenAgain) {
-            context.scheduleOnce(Duration.ofMillis(openAgainMs), context.getSelf(), new OpenAgain());
+            replica.host().tellAfter(openAgainMs, new OpenAgain());
         }
     }
 
@@ -37,73 +34,98 @@ final class Offline extends AbstractBehavior<Partition.Command> {
     record OpenAgain() implements Partition.Internal {}
 
     /** A replica that cannot use its log. Where the disk has failed all others that live on it go with it; a damaged log is its own failure. */
-    static Behavior<Partition.Command> because(
-            ActorContext<Partition.Command> context, Replica replica, Throwable cause) {
+    static Role because(Replica replica, Throwable cause) {
         replica.handle().retract();
         boolean diskFailed = replica.suspect(replica.home().directory(), cause);
-        return new Offline(
-                context, replica, cause, diskFailed ? -1 : replica.wanted().failed(cause, Uptime.ms()));
+        return new Offline(replica, cause, diskFailed ? -1 : replica.wanted().failed(cause, replica.uptimeMs()));
     }
 
     /** Runs what touches the log; what fails takes the replica offline, not the node. */
-    static Behavior<Partition.Command> ifDiskFails(
-            ActorContext<Partition.Command> context, Replica replica, ReplicaLog log, Work work) {
+    static Role ifDiskFails(Replica replica, ReplicaLog log, Work work) {
         try {
             return work.run();
         } catch (RuntimeException failure) {
-            context.getLog()
-                    .error(
-                            "{}: the log failed, the replica is offline",
-                            replica.handle().id(),
-                            failure);
-            return withLog(context, replica, log, failure);
+            LOG.error(
+                    "{}: the log failed, the replica is offline",
+                    replica.handle().id(),
+                    failure);
+            return withLog(replica, log, failure);
         }
     }
 
+    /**
+     * A role has thrown during a command. A stopped actor would leave a stale view published and requests unanswered (safety rule R7).
+     *
+     * @param letGo closes the log, and answers the requests that wait for the role
+     */
+    static Role afterFailed(Partition.Command command, Replica replica, Throwable failure, Runnable letGo) {
+        TopicIdPartition id = replica.handle().id();
+        LOG.error(
+                "{}: handling {} failed, the replica is offline",
+                id,
+                command.getClass().getSimpleName(),
+                failure);
+        Role offline = because(replica, failure);
+        try {
+            letGo.run();
+            ErrorReplies.refuse(command, Errors.KAFKA_STORAGE_ERROR);
+        } catch (RuntimeException again) {
+            LOG.error("{}: cannot release the resources of the failed replica", id, again);
+        }
+        return offline;
+    }
+
     /** Lets go of a log that failed. */
-    static Behavior<Partition.Command> withLog(
-            ActorContext<Partition.Command> context, Replica replica, ReplicaLog log, Throwable cause) {
+    static Role withLog(Replica replica, ReplicaLog log, Throwable cause) {
         log.abandon();
-        return because(context, replica, cause);
+        return because(replica, cause);
     }
 
     /** Something that touches the log. */
     interface Work {
-        Behavior<Partition.Command> run();
+        Role run();
     }
 
     @Override
-    public Receive<Partition.Command> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(OpenAgain.class, this::onOpenAgain)
-                .onMessage(Partition.FailDisk.class, this::onFailDisk)
-                .onMessage(Partition.Close.class, this::onClose)
-                .onMessage(Partition.Delete.class, this::onDelete)
-                .onAnyMessage(this::onAnythingElse)
-                .build();
+    public Role receive(Partition.Command command) {
+        if (command instanceof OpenAgain) {
+            return onOpenAgain();
+        } else if (command instanceof Partition.FailDisk fail) {
+            return onFailDisk(fail);
+        } else if (command instanceof Partition.Close close) {
+            return onClose(close);
+        } else if (command instanceof Partition.Delete delete) {
+            return onDelete(delete);
+        }
+        return onAnythingElse(command);
     }
 
-    private Behavior<Partition.Command> onOpenAgain(OpenAgain again) {
+    @Override
+    public void resign(Errors why) {
+        // No request waits here.
+    }
+
+    private Role onOpenAgain() {
         Optional<PartitionActor.Settings> settings = replica.wanted().settings();
         if (!mayOpenAgain || settings.isEmpty()) {
             return this;
         }
-        getContext().getLog().info("{}: opening the log again", replica.handle().id());
-        return Opening.create(replica, settings.get(), CompletableFuture.completedFuture(true));
+        LOG.info("{}: opening the log again", replica.handle().id());
+        return new Opening(replica, settings.get(), CompletableFuture.completedFuture(true));
     }
 
-    private Behavior<Partition.Command> onFailDisk(Partition.FailDisk fail) {
+    private Role onFailDisk(Partition.FailDisk fail) {
         mayOpenAgain &= fail.directory() != replica.home().directory();
         return this;
     }
 
-    private Behavior<Partition.Command> onClose(Partition.Close close) {
+    private Role onClose(Partition.Close close) {
         ErrorReplies.refuse(close, Errors.NOT_LEADER_OR_FOLLOWER);
-        return new RemovedReplica(getContext(), Errors.NOT_LEADER_OR_FOLLOWER);
+        return new RemovedReplica(replica.host(), Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     /** A log that cannot be used goes all the same: another topic may get its name. */
-    private Behavior<Partition.Command> onDelete(Partition.Delete delete) {
+    private Role onDelete(Partition.Delete delete) {
         boolean deleted = false;
         try {
             LogDirectory directory = replica.home().directory();
@@ -111,26 +133,22 @@ final class Offline extends AbstractBehavior<Partition.Command> {
             if (delete.keepsFiles()) {
                 directory.find(id).ifPresent(log -> directory.strays().setAside(log, replica.nowMs()));
             } else {
-                directory.deleteIfThere(id).ifPresent(replica.disk()::execute);
+                directory.deleteIfThere(id).ifPresent(files -> replica.onDiskThread(0, files));
             }
             deleted = true;
         } catch (RuntimeException failure) {
-            getContext()
-                    .getLog()
-                    .warn("{}: the log cannot be deleted", replica.handle().id(), failure);
+            LOG.warn("{}: the log cannot be deleted", replica.handle().id(), failure);
         }
         delete.done().complete(deleted);
-        return new RemovedReplica(getContext(), Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        return new RemovedReplica(replica.host(), Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
-    private Behavior<Partition.Command> onAnythingElse(Partition.Command command) {
+    private Role onAnythingElse(Partition.Command command) {
         replica.wanted().note(command);
         try {
             ErrorReplies.refuse(command, Errors.KAFKA_STORAGE_ERROR);
         } catch (RuntimeException failure) {
-            getContext()
-                    .getLog()
-                    .error("{}: cannot answer a request", replica.handle().id(), failure);
+            LOG.error("{}: cannot answer a request", replica.handle().id(), failure);
         }
         return this;
     }

@@ -1,67 +1,77 @@
 package io.ottla.actors.partition;
 
-import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
-import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.ReceiveBuilder;
 import io.ottla.actors.reply.Reply;
 import org.apache.kafka.common.protocol.Errors;
 
 /** What leaders and followers have in common: commands that concern only the log, and going offline when its disk fails. */
-abstract class OnlineReplica extends AbstractBehavior<Partition.Command> {
+abstract class OnlineReplica implements Role {
     final Replica replica;
     final ReplicaLog log;
 
-    OnlineReplica(ActorContext<Partition.Command> context, Replica replica, ReplicaLog log) {
-        super(context);
+    OnlineReplica(Replica replica, ReplicaLog log) {
         this.replica = replica;
         this.log = log;
     }
 
-    /** Ends the role, and releases every request that waits for it. */
-    abstract void resign(Errors why);
-
     /** Publishes the log's view after a change. */
     abstract void publish();
 
-    /** Adds the common handlers behind those of the role, which are matched first because they are the frequent ones. */
-    final ReceiveBuilder<Partition.Command> withLogCommands(ReceiveBuilder<Partition.Command> role) {
-        return role.onMessage(Partition.AwaitData.class, this::onAwaitData)
-                .onMessage(Partition.DescribeProducers.class, this::onDescribeProducers)
-                .onMessage(Partition.ExpireProducers.class, this::onExpireProducers)
-                .onMessage(Partition.Compaction.class, this::onCompaction)
-                .onMessage(Partition.Trim.class, this::onTrim)
-                .onMessage(Partition.Move.class, this::onMove)
-                .onMessage(Partition.FailDisk.class, this::onFailDisk)
-                .onMessage(Partition.Delete.class, this::onDelete)
-                .onMessage(Partition.Close.class, this::onClose);
+    /** Carries out the role's own commands, and passes the others to {@link #onLogCommand}. */
+    abstract Role handle(Partition.Command command);
+
+    /** Any exception takes the replica offline. */
+    @Override
+    public final Role receive(Partition.Command command) {
+        replica.wanted().note(command);
+        try {
+            return handle(command);
+        } catch (RuntimeException | AssertionError | StackOverflowError failure) {
+            return Offline.afterFailed(command, replica, failure, () -> {
+                log.abandon();
+                resign(Errors.KAFKA_STORAGE_ERROR);
+            });
+        }
     }
 
-    /** Takes the replica offline if one of these handlers throws. */
-    final Receive<Partition.Command> offlineOnFailure(ReceiveBuilder<Partition.Command> handlers) {
-        return new Guarded(getContext(), replica, true, handlers.build(), () -> {
-            log.abandon();
-            resign(Errors.KAFKA_STORAGE_ERROR);
-        });
+    final Role onLogCommand(Partition.Command command) {
+        if (command instanceof Partition.AwaitData await) {
+            return onAwaitData(await);
+        } else if (command instanceof Partition.DescribeProducers describe) {
+            return onDescribeProducers(describe);
+        } else if (command instanceof Partition.ExpireProducers expire) {
+            return onExpireProducers(expire);
+        } else if (command instanceof Partition.Compaction step) {
+            return onCompaction(step);
+        } else if (command instanceof Partition.Trim trim) {
+            return onTrim(trim);
+        } else if (command instanceof Partition.Move move) {
+            return onMove(move);
+        } else if (command instanceof Partition.FailDisk fail) {
+            return onFailDisk(fail);
+        } else if (command instanceof Partition.Delete delete) {
+            return onDelete(delete);
+        } else if (command instanceof Partition.Close close) {
+            return onClose(close);
+        }
+        return onOther(command);
     }
 
-    private Behavior<Partition.Command> onAwaitData(Partition.AwaitData await) {
+    private Role onAwaitData(Partition.AwaitData await) {
         replica.handle().awaitWithoutTimeout(await);
         return this;
     }
 
-    private Behavior<Partition.Command> onDescribeProducers(Partition.DescribeProducers describe) {
+    private Role onDescribeProducers(Partition.DescribeProducers describe) {
         describe.reply().complete(new Partition.ProducersDescribed(Errors.NONE, log.producers()));
         return this;
     }
 
-    private Behavior<Partition.Command> onExpireProducers(Partition.ExpireProducers expire) {
+    private Role onExpireProducers(Partition.ExpireProducers expire) {
         return guarded(() -> log.expireProducers(expire));
     }
 
-    private Behavior<Partition.Command> onCompaction(Partition.Compaction step) {
-        Behavior<Partition.Command> after = guarded(() -> {
+    private Role onCompaction(Partition.Compaction step) {
+        Role after = guarded(() -> {
             log.compact(step);
             publish();
         });
@@ -71,16 +81,16 @@ abstract class OnlineReplica extends AbstractBehavior<Partition.Command> {
         return after;
     }
 
-    private Behavior<Partition.Command> onTrim(Partition.Trim trim) {
+    private Role onTrim(Partition.Trim trim) {
         return guarded(() -> {
-            log.trim(trim);
+            log.tiered().trim(trim);
             publish();
-            log.forceIfDue(getContext());
+            log.flushes().startIfDue();
         });
     }
 
-    /** Answers a command that only a leader carries out. */
-    final Behavior<Partition.Command> refuseAsFollower(Partition.Command command) {
+    /** Answers a command that this role does not carry out: as a follower does, unless a leader overrides it. */
+    Role onOther(Partition.Command command) {
         if (command instanceof Partition.Append append) {
             log.refuseForNow(append, AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
         } else {
@@ -89,35 +99,35 @@ abstract class OnlineReplica extends AbstractBehavior<Partition.Command> {
         return this;
     }
 
-    private Behavior<Partition.Command> onMove(Partition.Move move) {
-        log.move(move);
+    private Role onMove(Partition.Move move) {
+        log.relocation().begin(move);
         return this;
     }
 
-    private Behavior<Partition.Command> onFailDisk(Partition.FailDisk fail) {
-        if (!log.livesIn(fail.directory())) {
+    private Role onFailDisk(Partition.FailDisk fail) {
+        if (!log.relocation().livesIn(fail.directory())) {
             return this;
         }
         resign(Errors.KAFKA_STORAGE_ERROR);
-        return Offline.withLog(getContext(), replica, log, fail.cause());
+        return Offline.withLog(replica, log, fail.cause());
     }
 
-    private Behavior<Partition.Command> onDelete(Partition.Delete delete) {
+    private Role onDelete(Partition.Delete delete) {
         return leave(() -> log.delete(delete.keepsFiles()), delete.done(), Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
-    private Behavior<Partition.Command> onClose(Partition.Close close) {
+    private Role onClose(Partition.Close close) {
         return leave(log::close, close.done(), Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
-    private Behavior<Partition.Command> leave(Runnable last, Reply<Boolean> done, Errors why) {
+    private Role leave(Runnable last, Reply<Boolean> done, Errors why) {
         replica.handle().retract();
         resign(why);
-        return RemovedReplica.after(last, done, getContext(), replica, log, why);
+        return RemovedReplica.after(last, done, replica, log, why);
     }
 
-    final Behavior<Partition.Command> guarded(Runnable work) {
-        Behavior<Partition.Command> after = Offline.ifDiskFails(getContext(), replica, log, () -> {
+    final Role guarded(Runnable work) {
+        Role after = Offline.ifDiskFails(replica, log, () -> {
             work.run();
             return this;
         });

@@ -1,48 +1,37 @@
 package io.ottla.actors.partition;
 
-import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
-import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.StashBuffer;
+import io.ottla.actors.reply.Stages;
 import io.ottla.storage.PartitionLog;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A replica whose log is being opened or recovered on a disk thread. Commands are queued meanwhile. */
-final class Opening extends AbstractBehavior<Partition.Command> {
-    private static final int STASH_CAPACITY = 8_704;
+final class Opening implements Role {
+    private static final Logger LOG = LoggerFactory.getLogger(Opening.class);
+
+    private static final int MAX_WAITING = 8_704;
 
     /**
      * What clients may send ahead while a new log is opened: many connections with full pipelines. Their bytes are bounded where they
-     * are read. The rest of the stash is for what the node itself says, which must not get lost.
+     * are read. The rest of the queue is for what the node itself says, which must not get lost.
      */
     private static final int DATA_COMMANDS = 8_192;
 
     private final Replica replica;
     private final PartitionActor.Settings settings;
-    private final StashBuffer<Partition.Command> stash;
+    private final Deque<Partition.Command> waiting = new ArrayDeque<>(0);
 
-    private Opening(
-            ActorContext<Partition.Command> context,
-            Replica replica,
-            PartitionActor.Settings settings,
-            CompletionStage<?> folderIsFree,
-            StashBuffer<Partition.Command> stash) {
-        super(context);
+    Opening(Replica replica, PartitionActor.Settings settings, CompletionStage<?> folderIsFree) {
         this.replica = replica;
         this.settings = settings;
-        this.stash = stash;
-        context.pipeToSelf(
-                folderIsFree.thenApplyAsync(free -> replica.open(settings.log()), replica.disk()),
-                (log, failure) -> log != null ? new Opened(log) : new OpenFailed(failure));
-    }
-
-    static Behavior<Partition.Command> create(
-            Replica replica, PartitionActor.Settings settings, CompletionStage<?> folderIsFree) {
-        return Behaviors.setup(context -> Behaviors.withStash(
-                STASH_CAPACITY, stash -> new Opening(context, replica, settings, folderIsFree, stash)));
+        var unused = folderIsFree
+                .thenApplyAsync(free -> replica.open(settings.log()), job -> replica.onDiskThread(0, job))
+                .whenComplete((log, failure) ->
+                        replica.host().tell(log != null ? new Opened(log) : new OpenFailed(Stages.unwrap(failure))));
     }
 
     /** The log is open. */
@@ -52,53 +41,61 @@ final class Opening extends AbstractBehavior<Partition.Command> {
     record OpenFailed(Throwable cause) implements Partition.Internal {}
 
     @Override
-    public Receive<Partition.Command> createReceive() {
-        Receive<Partition.Command> state = newReceiveBuilder()
-                .onMessage(Opened.class, this::onOpened)
-                .onMessage(OpenFailed.class, this::onOpenFailed)
-                .onMessage(Partition.Maintain.class, notNow -> this)
-                .onMessage(Partition.ExpireProducers.class, notNow -> this)
-                .onAnyMessage(this::onAnythingElse)
-                .build();
-        return new Guarded(getContext(), replica, false, state, () -> {
-            stash.forEach(waiting -> ErrorReplies.refuse(waiting, Errors.KAFKA_STORAGE_ERROR));
-        });
+    public Role receive(Partition.Command command) {
+        Role next;
+        try {
+            next = handle(command);
+        } catch (RuntimeException | AssertionError | StackOverflowError failure) {
+            next = Offline.afterFailed(command, replica, failure, () -> {});
+        }
+        while (next != this && !waiting.isEmpty()) {
+            next = next.receive(waiting.remove());
+        }
+        return next;
     }
 
-    private Behavior<Partition.Command> onOpened(Opened opened) {
-        ReplicaLog log = new ReplicaLog(replica, opened.log(), settings);
-        Behavior<Partition.Command> next = goOn(log);
-        replica.events().opened(replica.handle());
-        return stash.unstashAll(next);
+    private Role handle(Partition.Command command) {
+        if (command instanceof Opened opened) {
+            Role next = goOn(new ReplicaLog(replica, opened.log(), settings));
+            replica.events().opened(replica.handle());
+            return next;
+        } else if (command instanceof OpenFailed failed) {
+            LOG.error(
+                    "{}: cannot open the log, the replica is offline",
+                    replica.handle().id(),
+                    failed.cause());
+            return Offline.because(replica, failed.cause());
+        } else if (!(command instanceof Partition.Maintain || command instanceof Partition.ExpireProducers)) {
+            queue(command);
+        }
+        return this;
     }
 
     /** Where the log was open before and failed, the replica follows whom it has to; it never leads again in an epoch that it led in (safety rule R7). */
-    private Behavior<Partition.Command> goOn(ReplicaLog log) {
+    private Role goOn(ReplicaLog log) {
         Partition.Command role = replica.wanted().role().orElse(null);
         if (role instanceof Partition.Follow follow) {
             int epoch = follow.partition().leaderEpoch();
-            return new Following(getContext(), replica, log, epoch - 1).onFollow(follow);
+            return new Following(replica, log, epoch - 1).onFollow(follow);
         }
         int epoch = role instanceof Partition.Lead lead ? lead.partition().leaderEpoch() : -1;
-        return new Following(getContext(), replica, log, epoch);
+        return new Following(replica, log, epoch);
     }
 
-    private Behavior<Partition.Command> onOpenFailed(OpenFailed failed) {
-        getContext()
-                .getLog()
-                .error(
-                        "{}: cannot open the log, the replica is offline",
-                        replica.handle().id(),
-                        failed.cause());
-        return stash.unstashAll(Offline.because(getContext(), replica, failed.cause()));
-    }
-
-    private Behavior<Partition.Command> onAnythingElse(Partition.Command command) {
-        if (stash.size() >= DATA_COMMANDS && ErrorReplies.canRefuse(command)) {
+    private void queue(Partition.Command command) {
+        if (waiting.size() >= DATA_COMMANDS && ErrorReplies.canRefuse(command)) {
             ErrorReplies.notLeader(command);
+        } else if (waiting.size() >= MAX_WAITING) {
+            throw new IllegalStateException(MAX_WAITING + " commands wait for the log to open");
         } else {
-            stash.stash(command);
+            waiting.add(command);
         }
-        return this;
+    }
+
+    @Override
+    public void resign(Errors why) {
+        while (!waiting.isEmpty()) {
+            ErrorReplies.refuse(waiting.remove(), why);
+        }
     }
 }

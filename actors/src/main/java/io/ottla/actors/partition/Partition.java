@@ -60,12 +60,13 @@ public final class Partition {
     sealed interface Internal extends Command
             permits Opening.Opened,
                     Opening.OpenFailed,
-                    ReplicaLog.Forced,
+                    Flushes.Forced,
                     ReplicaMove.Arrived,
                     TransactionVerified,
                     Deletions.Overdue,
                     LeaderRole.Retry,
                     Rebuilding.HandedOver,
+                    Rebuilding.Overdue,
                     Rebuilding.Resume,
                     Offline.OpenAgain,
                     RemovedReplica.Quiet {}

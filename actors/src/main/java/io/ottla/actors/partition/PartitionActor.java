@@ -1,27 +1,33 @@
 package io.ottla.actors.partition;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.MailboxSelector;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.dispatch.Envelope;
+import akka.dispatch.MailboxType;
+import akka.dispatch.MessageQueue;
+import akka.dispatch.NodeMessageQueue;
+import com.typesafe.config.Config;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.ReplicationRules;
+import io.ottla.actors.time.Uptime;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
-import io.ottla.storage.disk.StorageException;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import scala.Option;
 
 /**
- * Makes the actor of one partition replica.
- *
- * <pre>
- *   Opening --log open--> Following &lt;--Follow-- Leading
- *      |  ^                   |  --Lead(higher epoch)-->  |
- *      |  '---after a pause---.                           |
- *      '------error-----> Offline &lt;-------- error --------'
- * </pre>
- *
- * A replica of a tiered topic passes through {@link Rebuilding} on its way to either role.
+ * Makes the actor of one partition replica, which hands each command to a {@link ReplicaMachine}.
  *
  * <p>Runs on its log directory's dispatcher, where appending to the page cache is allowed (safety rule R5). A replica that is moved to another
  * directory stays on its dispatcher until the node starts again: an actor that were made anew would forget what it has proposed as leader.
@@ -54,10 +60,9 @@ public final class PartitionActor {
             Clock clock) {
         ReplicaLocation home = new ReplicaLocation(directory, threads);
         handle.livesIn(directory.path());
-        Replica replica =
-                new Replica(nodeId, handle, new Wanted(), new Replica.CurrentHome(home), replication, events, clock);
-        replica.wanted().configure(settings);
-        return Opening.create(replica, settings, folderIsFree);
+        return hosting(
+                clock,
+                host -> ReplicaMachine.open(nodeId, handle, home, settings, folderIsFree, replication, events, host));
     }
 
     /**
@@ -74,11 +79,99 @@ public final class PartitionActor {
             Replication replication,
             PartitionEvents events,
             Clock clock) {
-        Replica replica =
-                new Replica(nodeId, handle, new Wanted(), new Replica.CurrentHome(any), replication, events, clock);
-        StorageException cause = new StorageException(handle.id()
-                + ": its log is missing; put its folder or volume back and restart, or run an unclean election");
-        return Behaviors.setup(context -> new Offline(context, replica, cause, -1));
+        return hosting(clock, host -> ReplicaMachine.withoutLog(nodeId, handle, any, replication, events, host));
+    }
+
+    /** Runs the actor on this dispatcher, with its {@link Mailbox}. */
+    public static Props on(String dispatcher) {
+        return MailboxSelector.fromConfig("ottla.partition-mailbox").withDispatcherFromConfig(dispatcher);
+    }
+
+    private static Behavior<Partition.Command> hosting(Clock clock, Function<ReplicaHost, ReplicaMachine> start) {
+        return Behaviors.setup(context -> {
+            ReplicaMachine machine = start.apply(new Host(context.getSelf(), context.getSystem(), clock));
+            return Behaviors.receive(
+                    (unused, command) -> machine.receive(command) ? Behaviors.same() : Behaviors.stopped(),
+                    (unused, signal) -> {
+                        if (signal instanceof PostStop) {
+                            machine.stop();
+                        }
+                        return Behaviors.same();
+                    });
+        });
+    }
+
+    private record Host(ActorRef<Partition.Command> self, ActorSystem<?> system, Clock clock) implements ReplicaHost {
+        @Override
+        public long wallMs() {
+            return clock.millis();
+        }
+
+        @Override
+        public long uptimeMs() {
+            return Uptime.ms();
+        }
+
+        @Override
+        public void tell(Partition.Command command) {
+            self.tell(command);
+        }
+
+        @Override
+        public void tellAfter(long delayMs, Partition.Command command) {
+            system.scheduler().scheduleOnce(Duration.ofMillis(delayMs), () -> tell(command), system.executionContext());
+        }
+
+        @Override
+        public void runInBackground(Executor threads, long delayMs, Runnable job) {
+            Executor when =
+                    delayMs == 0 ? threads : CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, threads);
+            when.execute(job);
+        }
+    }
+
+    /** Akka's default mailbox, except that it refuses the commands that are left when the actor stops. Each may hold a request's buffer. */
+    public static final class Mailbox implements MailboxType {
+        /** Called by Akka. */
+        public Mailbox(akka.actor.ActorSystem.Settings settings, Config config) {}
+
+        @Override
+        public MessageQueue create(Option<akka.actor.ActorRef> owner, Option<akka.actor.ActorSystem> system) {
+            return new Commands();
+        }
+    }
+
+    private static final class Commands implements MessageQueue {
+        private final NodeMessageQueue queue = new NodeMessageQueue();
+
+        @Override
+        public void enqueue(akka.actor.ActorRef receiver, Envelope envelope) {
+            queue.enqueue(receiver, envelope);
+        }
+
+        @Override
+        public Envelope dequeue() {
+            return queue.dequeue();
+        }
+
+        @Override
+        public int numberOfMessages() {
+            return queue.numberOfMessages();
+        }
+
+        @Override
+        public boolean hasMessages() {
+            return queue.hasMessages();
+        }
+
+        @Override
+        public void cleanUp(akka.actor.ActorRef owner, MessageQueue deadLetters) {
+            for (Envelope left = dequeue(); left != null; left = dequeue()) {
+                if (left.message() instanceof Partition.Command command) {
+                    ErrorReplies.notLeader(command);
+                }
+            }
+        }
     }
 
     /** The settings of a topic and its brokers, as far as a replica needs them, and the partition's pointer into tiered storage. */

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ public final class PartitionHandle {
     private final TopicIdPartition id;
     private final DataWaiters waiters = new DataWaiters(this::view);
     private final ReplicaWork work = new ReplicaWork();
-    private volatile @Nullable ActorRef<Partition.Command> ref;
+    private volatile @Nullable Consumer<Partition.Command> mailbox;
     private volatile @Nullable PartitionView view;
     private volatile @Nullable PartitionLog log;
     private volatile @Nullable Path directory;
@@ -64,11 +65,11 @@ public final class PartitionHandle {
 
     /** Sends to the partition actor; the order of one sender's commands is kept. */
     public void tell(Partition.Command command) {
-        ActorRef<Partition.Command> target = ref;
+        Consumer<Partition.Command> target = mailbox;
         if (target == null) {
             throw new IllegalStateException("partition " + id + " has no actor yet");
         }
-        target.tell(command);
+        target.accept(command);
     }
 
     /**
@@ -152,7 +153,11 @@ public final class PartitionHandle {
 
     /** Binds the actor; once, before the handle is registered. */
     public void bind(ActorRef<Partition.Command> actor) {
-        ref = actor;
+        deliverTo(actor::tell);
+    }
+
+    void deliverTo(Consumer<Partition.Command> target) {
+        mailbox = target;
     }
 
     /** Has the listener told of every view from now on: the present one may have been seen or not. */

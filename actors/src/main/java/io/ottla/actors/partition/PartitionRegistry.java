@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.partition.state.StalledFollower;
 import io.ottla.actors.time.Uptime;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,9 +1,5 @@
 package io.ottla.actors.partition;
 
-import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.ReceiveBuilder;
 import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
@@ -12,14 +8,14 @@ import io.ottla.actors.partition.state.TierAlignment.Need;
 import io.ottla.actors.reply.Stages;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
-import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -27,6 +23,8 @@ import org.slf4j.event.Level;
  * refused. {@link TierAlignment} makes the decisions.
  */
 final class Rebuilding extends OnlineReplica {
+    private static final Logger LOG = LoggerFactory.getLogger(Rebuilding.class);
+
     private static final long PATIENCE_MS = 30_000;
 
     /** A follower that may as well copy from its leader waits less long for the store. */
@@ -39,6 +37,7 @@ final class Rebuilding extends OnlineReplica {
     private final int leaderEpoch;
     private final long toldLeast;
     private @Nullable CompletableFuture<Answer> request;
+    private int requests;
     private boolean pausing;
 
     /** What the store has told. The difference is null unless the log was compared. */
@@ -50,26 +49,22 @@ final class Rebuilding extends OnlineReplica {
             int history,
             @Nullable Throwable failure) implements Partition.Internal {}
 
+    /** The store has had its time for the request of this number. */
+    record Overdue(Rebuilding asker, int request) implements Partition.Internal {}
+
     /** The pause after a failure is over. */
     record Resume(Rebuilding paused) implements Partition.Internal {}
 
-    private Rebuilding(
-            ActorContext<Partition.Command> context,
-            Replica replica,
-            ReplicaLog log,
-            Partition.Command role,
-            int leaderEpoch,
-            long toldLeast) {
-        super(context, replica, log);
+    private Rebuilding(Replica replica, ReplicaLog log, Partition.Command role, int leaderEpoch, long toldLeast) {
+        super(replica, log);
         this.role = role;
         this.leaderEpoch = leaderEpoch;
         this.toldLeast = toldLeast;
     }
 
     /** Leads as soon as the log continues the store. */
-    static Behavior<Partition.Command> beforeLeading(
-            ActorContext<Partition.Command> context, Replica replica, ReplicaLog log, Partition.Lead lead) {
-        return new Rebuilding(context, replica, log, lead, lead.partition().leaderEpoch(), UNTOLD).proceed();
+    static Role beforeLeading(Replica replica, ReplicaLog log, Partition.Lead lead) {
+        return new Rebuilding(replica, log, lead, lead.partition().leaderEpoch(), UNTOLD).proceed();
     }
 
     /**
@@ -77,41 +72,47 @@ final class Rebuilding extends OnlineReplica {
      *
      * @param toldLeast the lowest offset at which the leader's answer lets the log go on, or {@link #UNTOLD}
      */
-    static Behavior<Partition.Command> beforeFollowing(
-            ActorContext<Partition.Command> context,
-            Replica replica,
-            ReplicaLog log,
-            Partition.Follow follow,
-            long toldLeast) {
-        return new Rebuilding(context, replica, log, follow, follow.partition().leaderEpoch(), toldLeast).proceed();
+    static Role beforeFollowing(Replica replica, ReplicaLog log, Partition.Follow follow, long toldLeast) {
+        return new Rebuilding(replica, log, follow, follow.partition().leaderEpoch(), toldLeast).proceed();
     }
 
     @Override
-    public Receive<Partition.Command> createReceive() {
-        ReceiveBuilder<Partition.Command> own = newReceiveBuilder()
-                .onMessage(HandedOver.class, this::onHandedOver)
-                .onMessage(Resume.class, resume -> resume.paused() == this ? afterPause() : this)
-                .onMessage(Partition.Lead.class, lead -> onRole(lead.partition(), idle -> idle.onLead(lead)))
-                .onMessage(Partition.Follow.class, next -> onRole(next.partition(), idle -> idle.onFollow(next)))
-                .onMessage(Partition.StopLeading.class, this::onStopLeading)
-                .onMessage(Partition.Configure.class, this::onConfigure)
-                .onMessage(Partition.Maintain.class, maintain -> change(() -> log.maintain(maintain.nowMs())))
-                .onMessage(ReplicaMove.Arrived.class, arrived -> change(() -> log.arrived(arrived)))
-                .onMessage(ReplicaLog.Forced.class, forced -> change(() -> log.forced(forced)));
-        return offlineOnFailure(withLogCommands(own).onAnyMessage(this::refuseAsFollower));
+    Role handle(Partition.Command command) {
+        if (command instanceof HandedOver answer) {
+            return onHandedOver(answer);
+        } else if (command instanceof Overdue overdue) {
+            return onOverdue(overdue);
+        } else if (command instanceof Resume resume) {
+            return resume.paused() == this ? afterPause() : this;
+        } else if (command instanceof Partition.Lead lead) {
+            return onRole(lead.partition(), idle -> idle.onLead(lead));
+        } else if (command instanceof Partition.Follow follow) {
+            return onRole(follow.partition(), idle -> idle.onFollow(follow));
+        } else if (command instanceof Partition.StopLeading stop) {
+            return onStopLeading(stop);
+        } else if (command instanceof Partition.Configure configure) {
+            return onConfigure(configure);
+        } else if (command instanceof Partition.Maintain maintain) {
+            return change(() -> log.maintain(maintain.nowMs()));
+        } else if (command instanceof ReplicaMove.Arrived arrived) {
+            return change(() -> log.relocation().arrived(arrived));
+        } else if (command instanceof Flushes.Forced forced) {
+            return change(() -> log.flushes().ended(forced));
+        }
+        return onLogCommand(command);
     }
 
     private Need need() {
         TierPointer tier = log.tier();
         if (role instanceof Partition.Lead lead) {
-            return log.needToLead(lead);
+            return log.tiered().needToLead(lead);
         }
-        Need need = log.needToFollow();
+        Need need = log.tiered().needToFollow();
         boolean told = toldLeast != UNTOLD && tier.hasRecords() && toldLeast <= tier.end();
         return told && (need == Need.NOTHING || need == Need.SHORTCUT) ? Need.REBUILD : need;
     }
 
-    private Behavior<Partition.Command> proceed() {
+    private Role proceed() {
         Need need = need();
         if (need == Need.RESTART) {
             log.restartAt(log.tier().start());
@@ -135,30 +136,40 @@ final class Rebuilding extends OnlineReplica {
                 ? tiering.firstDifference(tier, log.view())
                 : CompletableFuture.completedFuture(OptionalLong.empty());
         CompletableFuture<Answer> asked = handover.thenCombine(
-                        difference, (loaded, found) -> new Answer(loaded, need == Need.COMPARE ? found : null))
-                .orTimeout(need == Need.SHORTCUT ? SHORTCUT_PATIENCE_MS : PATIENCE_MS, TimeUnit.MILLISECONDS);
+                difference, (loaded, found) -> new Answer(loaded, need == Need.COMPARE ? found : null));
+        request = asked;
+        replica.host()
+                .tellAfter(need == Need.SHORTCUT ? SHORTCUT_PATIENCE_MS : PATIENCE_MS, new Overdue(this, ++requests));
         var unused = asked.whenComplete((answer, failure) -> {
             handover.cancel(false);
             difference.cancel(false);
+            replica.host().tell(new HandedOver(asked, tier.history(), failure));
         });
-        request = asked;
-        getContext().pipeToSelf(asked, (answer, failure) -> new HandedOver(asked, tier.history(), failure));
     }
 
-    private Behavior<Partition.Command> onHandedOver(HandedOver answer) {
+    private Role onOverdue(Overdue overdue) {
+        if (request != null && overdue.asker() == this && overdue.request() == requests) {
+            request.completeExceptionally(new TimeoutException("the store does not answer"));
+        }
+        return this;
+    }
+
+    private Role onHandedOver(HandedOver answer) {
         if (answer.request() != request) {
             return this;
         }
         request = null;
         Throwable failure = answer.failure();
         if (failure != null) {
-            return need() == Need.SHORTCUT ? takeRole() : pause(reason(failure));
+            return need() == Need.SHORTCUT
+                    ? takeRole()
+                    : pause(String.valueOf(Stages.unwrap(failure).getMessage()));
         }
         Handover handover = answer.request().join().handover();
         TierPointer tier = log.tier();
         OptionalLong difference = answer.request().join().difference();
         if (difference != null && answer.history() == tier.history()) {
-            log.compared(difference);
+            log.tiered().compared(difference);
         }
         Need need = need();
         boolean leads = role instanceof Partition.Lead;
@@ -173,16 +184,14 @@ final class Rebuilding extends OnlineReplica {
         if (need != Need.MARKERS) {
             rebuild(handover, leads);
         }
-        boolean ended = !(role instanceof Partition.Lead lead) || log.endTieredTransactions(lead, handover);
+        boolean ended = !(role instanceof Partition.Lead lead) || log.tiered().endTransactions(lead, handover);
         return ended ? aligned() : pause(WorkWatch.DISK_FULL);
     }
 
     private void rebuild(Handover handover, boolean leads) {
         long endBefore = log.view().logEndOffset();
-        log.rebuild(handover, leads);
-        getContext()
-                .getLog()
-                .atLevel(leads && endBefore > 0 ? Level.WARN : Level.INFO)
+        log.tiered().rebuild(handover, leads);
+        LOG.atLevel(leads && endBefore > 0 ? Level.WARN : Level.INFO)
                 .log(
                         "{}: rebuilt the log from tiered storage: end offset was {}, is now {}",
                         replica.handle().id(),
@@ -190,71 +199,61 @@ final class Rebuilding extends OnlineReplica {
                         handover.offset());
     }
 
-    private static String reason(Throwable failure) {
-        Throwable cause = Stages.unwrap(failure);
-        return cause instanceof TimeoutException ? "the store does not answer" : String.valueOf(cause.getMessage());
-    }
-
-    private Behavior<Partition.Command> pause(String reason) {
+    private Role pause(String reason) {
         String waiting = role instanceof Partition.Lead ? "cannot lead" : "cannot follow";
         replica.handle().work().rebuild().failed(waiting + " until its log continues tiered storage: " + reason);
         pausing = true;
         publish();
-        getContext()
-                .scheduleOnce(
-                        Duration.ofMillis(replica.wanted().nextRebuildPauseMs()),
-                        getContext().getSelf(),
-                        new Resume(this));
+        replica.host().tellAfter(replica.wanted().nextRebuildPauseMs(), new Resume(this));
         return this;
     }
 
     /** A follower asks its leader again, whose answer may be another by now. */
-    private Behavior<Partition.Command> afterPause() {
+    private Role afterPause() {
         pausing = false;
-        Need own = role instanceof Partition.Follow ? log.needToFollow() : Need.WAIT;
+        Need own = role instanceof Partition.Follow ? log.tiered().needToFollow() : Need.WAIT;
         return own == Need.NOTHING || own == Need.SHORTCUT ? takeRole() : proceed();
     }
 
-    private Behavior<Partition.Command> aligned() {
+    private Role aligned() {
         replica.handle().work().rebuild().succeeded();
         replica.wanted().rebuilt();
         return takeRole();
     }
 
-    private Behavior<Partition.Command> takeRole() {
+    private Role takeRole() {
         giveUpRequest();
-        log.forceIfDue(getContext());
+        log.flushes().startIfDue();
         if (role instanceof Partition.Lead lead) {
-            log.commitTiered();
-            return LeaderRole.startAligned(getContext(), replica, log, lead);
+            log.tiered().commit();
+            return LeaderRole.startAligned(replica, log, lead);
         }
-        return new Following(getContext(), replica, log, leaderEpoch).fetchFrom((Partition.Follow) role);
+        return new Following(replica, log, leaderEpoch).fetchFrom((Partition.Follow) role);
     }
 
     /** A newer role in the same epoch replaces this one too: it may have other replicas in sync. */
-    private Behavior<Partition.Command> onRole(
-            PartitionImage partition, Function<Following, Behavior<Partition.Command>> begin) {
+    private Role onRole(PartitionImage partition, Function<Following, Role> begin) {
         if (partition.leaderEpoch() < leaderEpoch) {
             return this;
         }
         giveUpRequest();
-        return begin.apply(new Following(getContext(), replica, log, leaderEpoch - 1));
+        return begin.apply(new Following(replica, log, leaderEpoch - 1));
     }
 
-    private Behavior<Partition.Command> onStopLeading(Partition.StopLeading stop) {
+    private Role onStopLeading(Partition.StopLeading stop) {
         if (!(role instanceof Partition.Lead) || stop.leaderEpoch() < leaderEpoch) {
             return this;
         }
         giveUpRequest();
-        return new Following(getContext(), replica, log, leaderEpoch);
+        return new Following(replica, log, leaderEpoch);
     }
 
-    private Behavior<Partition.Command> onConfigure(Partition.Configure configure) {
+    private Role onConfigure(Partition.Configure configure) {
         log.configure(configure.settings());
         return proceed();
     }
 
-    private Behavior<Partition.Command> change(Runnable work) {
+    private Role change(Runnable work) {
         return guarded(() -> {
             work.run();
             publish();
@@ -270,7 +269,7 @@ final class Rebuilding extends OnlineReplica {
     }
 
     @Override
-    void resign(Errors why) {
+    public void resign(Errors why) {
         giveUpRequest();
     }
 

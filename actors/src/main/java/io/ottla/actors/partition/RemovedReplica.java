@@ -1,68 +1,70 @@
 package io.ottla.actors.partition;
 
-import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
-import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import io.ottla.actors.reply.Reply;
-import java.time.Duration;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A closed or deleted replica. It answers late commands with an error so that their senders do not hang, and stops
  * after an idle period.
  */
-final class RemovedReplica extends AbstractBehavior<Partition.Command> {
-    private static final Duration QUIET = Duration.ofSeconds(10);
+final class RemovedReplica implements Role {
+    private static final Logger LOG = LoggerFactory.getLogger(RemovedReplica.class);
 
+    private static final long QUIET_MS = 10_000;
+
+    private final ReplicaHost host;
     private final Errors why;
+    private boolean heard;
+    private boolean quiet;
 
-    RemovedReplica(ActorContext<Partition.Command> context, Errors why) {
-        super(context);
+    RemovedReplica(ReplicaHost host, Errors why) {
+        this.host = host;
         this.why = why;
-        context.setReceiveTimeout(QUIET, new Quiet());
+        host.tellAfter(QUIET_MS, new Quiet());
     }
 
     /** Does the last thing with the log and answers, also where it fails: nobody may wait for ever for a replica to close. */
-    static Behavior<Partition.Command> after(
-            Runnable last,
-            Reply<Boolean> done,
-            ActorContext<Partition.Command> context,
-            Replica replica,
-            ReplicaLog log,
-            Errors why) {
+    static Role after(Runnable last, Reply<Boolean> done, Replica replica, ReplicaLog log, Errors why) {
         boolean isDone = false;
         try {
             last.run();
             isDone = true;
         } catch (RuntimeException failure) {
-            context.getLog()
-                    .error(
-                            "{}: cannot close or remove the log",
-                            replica.handle().id(),
-                            failure);
+            LOG.error("{}: cannot close or remove the log", replica.handle().id(), failure);
             log.abandon();
             boolean unused = replica.suspect(replica.home().directory(), failure);
             replica.events().diskFailed(replica.handle(), failure);
         }
         done.complete(isDone);
-        return new RemovedReplica(context, why);
+        return new RemovedReplica(replica.host(), why);
     }
 
-    /** Nobody has sent anything for a while. */
+    /** Another period has passed. */
     record Quiet() implements Partition.Internal {}
 
     @Override
-    public Receive<Partition.Command> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(Quiet.class, quiet -> Behaviors.stopped())
-                .onAnyMessage(this::onAnythingElse)
-                .build();
+    public Role receive(Partition.Command command) {
+        if (!(command instanceof Quiet)) {
+            heard = true;
+            ErrorReplies.refuse(command, why);
+        } else if (heard) {
+            heard = false;
+            host.tellAfter(QUIET_MS, command);
+        } else {
+            quiet = true;
+        }
+        return this;
     }
 
-    private Behavior<Partition.Command> onAnythingElse(Partition.Command command) {
-        ErrorReplies.refuse(command, why);
-        return this;
+    /** Whether a whole period has passed without a command. */
+    boolean isQuiet() {
+        return quiet;
+    }
+
+    @Override
+    public void resign(Errors reason) {
+        // No request waits here.
     }
 }

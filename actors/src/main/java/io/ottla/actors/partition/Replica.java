@@ -1,17 +1,15 @@
 package io.ottla.actors.partition;
 
-import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
-import java.time.Clock;
 import java.util.concurrent.Executor;
 
 /**
- * Data shared by all states of a partition actor.
+ * Data shared by all roles of a replica.
  *
  * @param nodeId the node it is on
  * @param handle what the rest of the node sees of it
@@ -19,7 +17,7 @@ import java.util.concurrent.Executor;
  * @param at where it lives, which changes when it is moved
  * @param replication how it reaches the partition's other replicas
  * @param events told what becomes of the replica
- * @param clock the time
+ * @param host its time, timers and threads
  */
 record Replica(
         int nodeId,
@@ -28,7 +26,7 @@ record Replica(
         CurrentHome at,
         Replication replication,
         PartitionEvents events,
-        Clock clock) {
+        ReplicaHost host) {
 
     /** Where a replica lives now. */
     static final class CurrentHome {
@@ -48,9 +46,9 @@ record Replica(
         handle.livesIn(home.directory().path());
     }
 
-    /** Where recovery, deletion and reads of cold files run. */
-    Executor disk() {
-        return home().threads().disk();
+    /** Runs a recovery or a deletion on the disk's threads, when the delay has passed. */
+    void onDiskThread(long delayMs, Runnable job) {
+        host.runInBackground(home().threads().disk(), delayMs, job);
     }
 
     /** Where files are forced: apart from the others, so that a recovery never delays an acknowledgement. */
@@ -79,18 +77,22 @@ record Replica(
         if (disks != null
                 && result instanceof AppendResult.Rejected rejected
                 && rejected.reason() == Rejection.NO_SPACE) {
-            disks.refused(home(), Uptime.ms());
+            disks.refused(home(), uptimeMs());
         }
         return result;
     }
 
     long nowMs() {
-        return clock.millis();
+        return host.wallMs();
+    }
+
+    long uptimeMs() {
+        return host.uptimeMs();
     }
 
     PartitionLog open(LogConfig config) {
         return home().directory()
-                .openLog(handle.id().topicPartition(), handle.id().topicId(), config, clock.millis());
+                .openLog(handle.id().topicPartition(), handle.id().topicId(), config, nowMs());
     }
 
     void publish(PartitionView.Role role, int leaderEpoch, LogView log, long electedAtOffset) {

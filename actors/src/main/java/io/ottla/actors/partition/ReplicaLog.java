@@ -1,76 +1,75 @@
 package io.ottla.actors.partition;
 
-import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.health.WorkWatch;
-import io.ottla.actors.marker.MarkerBatch;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.actors.partition.state.Adoption;
 import io.ottla.actors.partition.state.FollowerLogView;
 import io.ottla.actors.partition.state.FollowerState;
+import io.ottla.actors.partition.state.Losses;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
-import io.ottla.actors.partition.state.TierAlignment;
-import io.ottla.actors.partition.state.TierAlignment.Need;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.mirror.MirrorLog;
-import io.ottla.actors.time.Uptime;
 import io.ottla.storage.Deletion;
-import io.ottla.storage.FlushTicket;
-import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
-import io.ottla.storage.RemoteLog;
-import io.ottla.storage.TieredRange;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.FoundLog;
-import io.ottla.storage.directory.FutureLogs;
-import io.ottla.storage.directory.LogDirectory;
-import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The log of a replica with its settings and its fsyncs, handed from one state of the actor to the next.
- *
- * <p>An fsync never holds the actor: it goes on appending while one runs on another thread, and one fsync serves everything
- * appended before it began (safety rule R5).
- */
+/** The log of a replica with its settings, handed from one role to the next. */
 final class ReplicaLog implements MirrorLog {
     private final Replica replica;
     private final RefusedBatches refused = new RefusedBatches();
+    private final TieredLog tiered;
+    private final Relocation relocation;
     private PartitionLog log;
+    private Flushes flushes;
     private PartitionActor.Settings settings;
-    private Adoption adoption = Adoption.NONE;
-    private boolean forcing;
+
     /** Whether the log is the one that the last compaction began in, not moved or copied since. */
     private boolean compacting;
-
-    private @Nullable ReplicaMove move;
 
     ReplicaLog(Replica replica, PartitionLog log, PartitionActor.Settings settings) {
         this.replica = replica;
         this.log = log;
         this.settings = settings;
+        this.flushes = new Flushes(replica, log);
+        this.tiered = new TieredLog(replica, this);
+        this.relocation = new Relocation(replica, this);
         replica.handle().offerForCompaction(log);
-        attachTier();
+        tiered.attach();
     }
 
-    /** An fsync has ended, of the log as it was in this place. */
-    record Forced(
-            PartitionLog log, FlushTicket ticket, @Nullable Throwable failure) implements Partition.Internal {}
+    /** The log on the disk. A move to another directory replaces it. */
+    PartitionLog files() {
+        return log;
+    }
+
+    Flushes flushes() {
+        return flushes;
+    }
+
+    TieredLog tiered() {
+        return tiered;
+    }
+
+    Relocation relocation() {
+        return relocation;
+    }
+
+    /** The copy in another directory is the log from now on. */
+    void switchTo(PartitionLog moved) {
+        log = moved;
+        flushes = new Flushes(replica, moved);
+        tiered.attach();
+    }
 
     @Override
     public LogView view() {
@@ -93,7 +92,7 @@ final class ReplicaLog implements MirrorLog {
     }
 
     AppendResult append(Partition.Append append, int leaderEpoch) {
-        long now = replica.clock().millis();
+        long now = replica.nowMs();
         TransactionCheck check = append.check();
         boolean version2 = check != null && check.addsPartition();
         AppendOrigin origin = version2 ? AppendOrigin.TRANSACTION_2_CLIENT : append.origin();
@@ -102,7 +101,7 @@ final class ReplicaLog implements MirrorLog {
 
     /** Refuses an append with a retriable error, and remembers that for the batch behind it. */
     void refuseForNow(Partition.Append append, AppendReply.Refused refusal) {
-        sequenced(append).ifPresent(batch -> refused.refused(batch, Uptime.ms()));
+        sequenced(append).ifPresent(batch -> refused.refused(batch, replica.uptimeMs()));
         append.reply().complete(refusal);
     }
 
@@ -123,11 +122,6 @@ final class ReplicaLog implements MirrorLog {
         return replica.checkSpace(log.appendAsFollower(records, leaderEpoch, replica.nowMs()));
     }
 
-    /** Whether everything in the log is as safe here as the topic asks for. */
-    boolean isSafe() {
-        return safeEnd() >= log.view().logEndOffset();
-    }
-
     @Override
     public void truncateTo(long offset) {
         log.cuts().truncateTo(offset, committedTo(), replica.nowMs());
@@ -137,12 +131,12 @@ final class ReplicaLog implements MirrorLog {
     @Override
     public void restartAt(long offset) {
         log.cuts().restartAt(offset, committedTo(), replica.nowMs());
-        adoption = Adoption.NONE;
+        tiered.emptied();
         cutCopy();
     }
 
     /** Up to where the log may have committed records, which no cut destroys (safety rule R12). */
-    private long committedTo() {
+    long committedTo() {
         FollowerLogView own = new FollowerLogView(log.view());
         return replica.wanted().role().orElse(null) instanceof Partition.Follow follow
                 ? FollowerState.committedTo(
@@ -153,7 +147,7 @@ final class ReplicaLog implements MirrorLog {
     /** Deletes the log, of which the leader has all and more, to copy it from this offset on. */
     void copyAgainFrom(long offset) {
         log.truncateFullyAndStartAt(offset);
-        adoption = Adoption.NONE;
+        tiered.emptied();
         cutCopy();
     }
 
@@ -162,64 +156,17 @@ final class ReplicaLog implements MirrorLog {
         if (log.view().holes().isEmpty()) {
             return;
         }
-        if (partition.replicas().size() == 1) {
+        Losses.OfDamage loss = Losses.ofDamage(partition, replica.nodeId());
+        if (loss == Losses.OfDamage.LOST_START) {
             log.cuts().giveUpLostStart();
-        } else if (partition.isToBeCopied(replica.nodeId())) {
+        } else if (loss == Losses.OfDamage.FROM_THE_DAMAGE_ON) {
             log.cuts().cutDamage(replica.nowMs());
             cutCopy();
         }
     }
 
     private void cutCopy() {
-        ReplicaMove under = move;
-        if (under != null) {
-            under.cutTo(log.view().logEndOffset());
-        }
-    }
-
-    /** Where the records end that are as safe here as the topic asks for: on disk, or in the page cache. */
-    long safeEnd() {
-        return settings.log().flushMessages() == 1
-                ? log.flushedOffset()
-                : log.view().logEndOffset();
-    }
-
-    /** Starts an fsync if none is running and one is due. After a failed one the next is always due, so that an idle log loses its warning. */
-    void forceIfDue(ActorContext<Partition.Command> context) {
-        long now = replica.clock().millis();
-        WorkWatch watch = replica.handle().work().flush();
-        if (forcing || !(watch.isFailing() || log.isFlushDue(now))) {
-            return;
-        }
-        forcing = true;
-        FlushTicket ticket = watch.step(() -> watch.isFailing() ? log.prepareFlush(now) : log.prepareDueFlush(now));
-        PartitionLog forced = log;
-        LogDirectory directory = replica.home().directory();
-        Executor thread = replica.flushes(settings.log().flushMessages() == 1);
-        context.pipeToSelf(CompletableFuture.runAsync(() -> watch.run(ticket::force), thread), (done, failure) -> {
-            if (failure != null) {
-                // Whatever has become of the replica meanwhile, the disk may have failed.
-                boolean unused = replica.suspect(directory, failure);
-            }
-            return new Forced(forced, ticket, failure);
-        });
-    }
-
-    /**
-     * Takes note of an fsync.
-     *
-     * @throws StorageException if it failed: any error of an fsync makes the disk unusable (safety rule R7)
-     */
-    void forced(Forced forced) {
-        if (forced.log() != log) {
-            // The log was moved to another directory, or failed and was opened again.
-            return;
-        }
-        forcing = false;
-        if (forced.failure() != null) {
-            throw new StorageException(replica.handle().id() + ": forcing the log failed", forced.failure());
-        }
-        log.flushed(forced.ticket());
+        relocation.cutTo(log.view().logEndOffset());
     }
 
     @Override
@@ -256,74 +203,6 @@ final class ReplicaLog implements MirrorLog {
         return settings.tier();
     }
 
-    private void attachTier() {
-        TierPointer tier = tier();
-        RemoteLog records = isTiered()
-                ? replica.replication().tiering().records(replica.handle().id(), tier)
-                : null;
-        log.tiering()
-                .attach(records == null ? null : new TieredRange(tier.start(), tier.end(), tier.lastEpoch(), records));
-        if (!log.view().holes().isEmpty() && !adoption.holdsRecords()) {
-            discard(log.tiering().trimStoredHoles());
-        }
-    }
-
-    Need needToLead(Partition.Lead lead) {
-        boolean endsTransactions = isTiered() && endsTransactions(lead);
-        return adoption.need(TierAlignment.ofLeader(log.view(), tier(), endsTransactions ? producers() : List.of()));
-    }
-
-    Need needToFollow() {
-        return adoption.need(TierAlignment.ofFollower(
-                log.view(),
-                tier(),
-                isTiered() && replica.replication().tiering().skipsToTail()));
-    }
-
-    /** A mirror gets its markers from its source, until it fails over. */
-    private static boolean endsTransactions(Partition.Lead lead) {
-        return lead.mirror().filter(mirror -> mirror.state().linked()).isEmpty();
-    }
-
-    void compared(OptionalLong difference) {
-        adoption = adoption.compared(difference);
-    }
-
-    /** Sets aside what the store lacks, unless that lies above a follower's watermark (safety rule R12). */
-    void rebuild(Handover handover, boolean leads) {
-        LogView view = log.view();
-        long lostFrom = Math.min(adoption.lostFrom(), TierAlignment.firstUnstored(view, tier(), handover));
-        boolean keeps = leads || lostFrom < committedTo();
-        log.tiering().rebuild(handover, keeps ? lostFrom : Adoption.NOTHING_LOST, replica.nowMs());
-        adoption = Adoption.NONE;
-        ReplicaMove under = move;
-        if (under != null) {
-            under.cutTo(0);
-        }
-    }
-
-    /** Appends the markers that the store knows of and the log has lost. Returns false if the disk is full. */
-    boolean endTieredTransactions(Partition.Lead lead, Handover atEnd) {
-        int epoch = lead.partition().leaderEpoch();
-        return !endsTransactions(lead)
-                || TierAlignment.markers(producers(), atEnd).stream()
-                        .allMatch(end -> appendMarker(MarkerBatch.of(end, replica.nowMs()), epoch)
-                                instanceof AppendResult.Appended);
-    }
-
-    /** Raises a new leader's high watermark, and so its log start, to what the pointer shows as committed. */
-    void commitTiered() {
-        log.updateHighWatermark(tier().next());
-        attachTier();
-    }
-
-    void trim(Partition.Trim trim) {
-        if (!adoption.holdsRecords()) {
-            discard(log.tiering().trim(trim.belowOffset()));
-        }
-        log.tiering().roll(trim.rollAt(), replica.nowMs());
-    }
-
     boolean inTransaction(long producerId, short epoch) {
         return log.inTransaction(producerId, epoch);
     }
@@ -335,10 +214,10 @@ final class ReplicaLog implements MirrorLog {
 
     void configure(PartitionActor.Settings changed) {
         boolean advanced = changed.tier().start() > tier().start();
-        adoption = adoption.moved(tier(), changed.tier(), log.view());
+        tiered.pointerMoves(changed.tier());
         settings = changed;
         log.updateConfig(changed.log());
-        attachTier();
+        tiered.attach();
         if (advanced) {
             maintain(replica.nowMs());
         }
@@ -346,7 +225,7 @@ final class ReplicaLog implements MirrorLog {
 
     /** Rolls and deletes what is due. Returns whether the view has changed. */
     boolean maintain(long nowMs) {
-        if (adoption.holdsRecords()) {
+        if (tiered.holdsRecords()) {
             return false;
         }
         LogView before = log.view();
@@ -367,20 +246,15 @@ final class ReplicaLog implements MirrorLog {
 
     void expireProducers(Partition.ExpireProducers expire) {
         log.expireProducers(expire.nowMs(), expire.silenceMs());
-        refused.expire(Uptime.ms());
+        refused.expire(replica.uptimeMs());
     }
 
     /** Does one step of a compaction, and answers. One that began before a move of the log is void. */
     void compact(Partition.Compaction step) {
-        boolean valid = compacting && move == null;
+        boolean valid = compacting && !relocation.isUnderWay();
         if (step instanceof Partition.StartCompaction start) {
-            compacting = move == null;
-            start.reply()
-                    .complete(
-                            compacting
-                                    ? Optional.of(
-                                            log.startCompaction(replica.clock().millis()))
-                                    : Optional.empty());
+            compacting = !relocation.isUnderWay();
+            start.reply().complete(compacting ? Optional.of(log.startCompaction(replica.nowMs())) : Optional.empty());
         } else if (step instanceof Partition.ReplaceSegments replace) {
             Optional<Deletion> deletion = valid ? log.replaceSegments(replace.compacted()) : Optional.empty();
             deletion.ifPresent(files -> discard(List.of(files)));
@@ -395,110 +269,16 @@ final class ReplicaLog implements MirrorLog {
         }
     }
 
-    /** Begins a move to another directory, or ends one where the replica lives there already. */
-    void move(Partition.Move wanted) {
-        ReplicaMove under = move;
-        ReplicaLocation target = wanted.target();
-        if (under != null && under.target().directory() != target.directory()) {
-            cancelMove();
-        }
-        if (target.directory() == replica.home().directory()) {
-            cancelMove();
-        } else if (move == null) {
-            beginMove(wanted);
-        }
-        wanted.reply().complete(Errors.NONE);
-    }
-
-    private void beginMove(Partition.Move wanted) {
-        FutureLogs futures = wanted.target().directory().futures();
-        TopicIdPartition id = replica.handle().id();
-        LogConfig config = settings.log();
-        ReplicaMove begun = new ReplicaMove(
-                replica,
-                wanted.target(),
-                wanted.pace(),
-                source -> wanted.found()
-                        .map(left -> futures.resume(left, id.topicPartition(), config, source, replica.nowMs()))
-                        .orElseGet(() ->
-                                futures.create(id.topicPartition(), id.topicId(), config, source, replica.nowMs())));
-        move = begun;
+    /** Voids a compaction that is under way. None begins until the log is offered again. */
+    void stopCompacting() {
         compacting = false;
-        // What is compacted away while it is copied could come back: a key whose tombstone went before it was reached.
         replica.handle().withdrawFromCompaction();
-        replica.handle()
-                .movesTo(new PartitionHandle.Future(wanted.target().directory().path(), begun::copied));
-        begun.goOn();
-    }
-
-    /** The copy has come close. Returns whether the replica lives in the other directory now. */
-    boolean arrived(ReplicaMove.Arrived arrived) {
-        if (arrived.move() != move) {
-            arrived.move().goOn();
-            return false;
-        }
-        Optional<PartitionLog> moved = arrived.move().arrive(arrived.copy(), log);
-        if (moved.isPresent()) {
-            switchTo(arrived.move().target(), moved.get());
-            return true;
-        }
-        if (arrived.move().isOver()) {
-            moveEnded();
-        } else {
-            arrived.move().goOn();
-        }
-        return false;
-    }
-
-    private void switchTo(ReplicaLocation target, PartitionLog moved) {
-        PartitionLog old = log;
-        ReplicaLocation from = replica.home();
-        log = moved;
-        attachTier();
-        forcing = false;
-        replica.moveTo(target);
-        moveEnded();
-        replica.events().moved(replica.handle(), target.directory());
-        try {
-            Deletion deletion = from.directory().deleteLog(old);
-            from.threads().disk().execute(deletion);
-            target.threads().disk().execute(() -> {
-                target.directory().checkpoint();
-                target.directory().futures().settle(replica.handle().id().topicPartition());
-            });
-        } catch (StorageException failure) {
-            boolean unused = replica.suspect(from.directory(), failure);
-        }
-    }
-
-    /** Whether this is the directory that the replica lives in; a move to a directory that has failed ends. */
-    boolean livesIn(LogDirectory failed) {
-        ReplicaMove under = move;
-        if (under != null && under.target().directory() == failed) {
-            under.suspend();
-            moveEnded();
-        }
-        return replica.home().directory() == failed;
-    }
-
-    private void cancelMove() {
-        ReplicaMove under = move;
-        if (under != null) {
-            under.cancel();
-            moveEnded();
-        }
-    }
-
-    private void moveEnded() {
-        move = null;
-        replica.handle().movesTo(null);
-        replica.handle().offerForCompaction(log);
     }
 
     /** Takes the log's folder out of sight at once, and deletes its files on a disk thread unless they are kept for a while. */
     void delete(boolean keepsFiles) {
-        cancelMove();
-        replica.handle().withdrawFromCompaction();
+        relocation.cancel();
+        stopCompacting();
         if (keepsFiles) {
             log.close();
             replica.home()
@@ -507,32 +287,24 @@ final class ReplicaLog implements MirrorLog {
                     .setAside(new FoundLog(log.partition(), log.topicId(), log.directory()), replica.nowMs());
             return;
         }
-        Deletion deletion = replica.home().directory().deleteLog(log);
-        replica.disk().execute(deletion);
+        replica.onDiskThread(0, replica.home().directory().deleteLog(log));
     }
 
     void close() {
-        ReplicaMove under = move;
-        if (under != null) {
-            under.suspend();
-            moveEnded();
-        }
-        replica.handle().withdrawFromCompaction();
+        relocation.suspend();
+        stopCompacting();
         log.close();
     }
 
     /** Lets go of a log whose disk failed. */
     void abandon() {
-        cancelMove();
-        replica.handle().withdrawFromCompaction();
+        relocation.cancel();
+        stopCompacting();
         log.abandon();
     }
 
-    private void discard(List<Deletion> deletions) {
-        for (Deletion deletion : deletions) {
-            Executor later =
-                    CompletableFuture.delayedExecutor(deletion.delayMs(), TimeUnit.MILLISECONDS, replica.disk());
-            later.execute(deletion);
-        }
+    /** Deletes the files on a disk thread, each after its delay. */
+    void discard(List<Deletion> deletions) {
+        deletions.forEach(deletion -> replica.onDiskThread(deletion.delayMs(), deletion));
     }
 }

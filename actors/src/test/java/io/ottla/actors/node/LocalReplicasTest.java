@@ -60,6 +60,7 @@ class LocalReplicasTest {
 
     private final ActorTestKit kit = ActorTestKit.create(
             ConfigFactory.parseString("ottla.log-dir-dispatcher-0 { type = Dispatcher, executor = fork-join-executor }")
+                    .withFallback(ConfigFactory.parseResources("ottla.conf").withOnlyPath("ottla.partition-mailbox"))
                     .withFallback(ConfigFactory.load()));
     private final PartitionRegistry partitions = new PartitionRegistry();
     private final Set<String> failed = ConcurrentHashMap.newKeySet();

@@ -2,7 +2,11 @@ package io.ottla.actors.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.InternalActorRef;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
+import com.typesafe.config.ConfigFactory;
 import io.ottla.actors.partition.state.Brokers;
 import io.ottla.actors.partition.state.FollowerFetch;
 import io.ottla.actors.partition.state.IsrChange;
@@ -36,22 +40,33 @@ final class ReplicaRig implements AutoCloseable {
     final PartitionHandle handle = new PartitionHandle(new TopicIdPartition(Uuid.randomUuid(), 0, "orders"));
     final BlockingQueue<IsrChange> proposals = new LinkedBlockingQueue<>();
 
-    private final ActorTestKit kit = ActorTestKit.create();
+    private final ActorTestKit kit =
+            ActorTestKit.create(ConfigFactory.parseResources("ottla.conf").withOnlyPath("ottla.partition-mailbox"));
     private final LogDirectory directory = LogDirectory.open(disk, Path.of("/logs"), LogDirectoryOptions.DEFAULT);
+    private final ActorRef<Partition.Command> actor;
     private int partitionEpoch;
 
     ReplicaRig(int minInSync) {
-        handle.bind(kit.spawn(PartitionActor.create(
-                1,
-                handle,
-                directory,
-                new PartitionActor.Settings(LogConfig.DEFAULT, new ReplicationRules(minInSync, 3_600_000)),
-                CompletableFuture.completedFuture(true),
-                new PartitionActor.DiskThreads(ForkJoinPool.commonPool(), ForkJoinPool.commonPool()),
-                new Replication(LeaderFeeds.NONE, (partition, change) -> proposals.add(change), new Everybody()),
-                new PartitionEvents() {},
-                Clock.systemUTC())));
+        actor = kit.spawn(
+                PartitionActor.create(
+                        1,
+                        handle,
+                        directory,
+                        new PartitionActor.Settings(LogConfig.DEFAULT, new ReplicationRules(minInSync, 3_600_000)),
+                        CompletableFuture.completedFuture(true),
+                        new PartitionActor.DiskThreads(ForkJoinPool.commonPool(), ForkJoinPool.commonPool()),
+                        new Replication(
+                                LeaderFeeds.NONE, (partition, change) -> proposals.add(change), new Everybody()),
+                        new PartitionEvents() {},
+                        Clock.systemUTC()),
+                PartitionActor.on("akka.actor.default-dispatcher"));
+        handle.bind(actor);
         registry.add(handle);
+    }
+
+    /** Stops the actor before its next command, as the end of its actor system does. */
+    void stopActor() {
+        ((InternalActorRef) Adapter.toClassic(actor)).stop();
     }
 
     void lead(int leaderEpoch, List<Integer> isr) {

@@ -1,10 +1,10 @@
 package io.ottla.protocol.outbound;
 
-import io.ottla.actors.partition.FetchTrouble;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.partition.state.FetchTrouble;
 import io.ottla.actors.time.Backoff;
 import io.ottla.protocol.outbound.connection.Frame;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.ottla.actors.partition;
+package io.ottla.actors.partition.state;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,7 @@
-package io.ottla.actors.partition;
+package io.ottla.actors.controller;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.Controller.MirrorReport;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.ottla.actors.partition;
+package io.ottla.actors.partition.state;
 
 import java.time.Duration;
 import org.apache.kafka.common.TopicPartition;

@@ -1,0 +1,106 @@
+package io.ottla.actors.partition;
+
+import io.ottla.actors.marker.MarkerBatch;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.partition.state.Adoption;
+import io.ottla.actors.partition.state.Losses;
+import io.ottla.actors.partition.state.TierAlignment;
+import io.ottla.actors.partition.state.TierAlignment.Need;
+import io.ottla.storage.Handover;
+import io.ottla.storage.RemoteLog;
+import io.ottla.storage.TieredRange;
+import io.ottla.storage.append.AppendResult;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** The changes by which a replica's log continues tiered storage (safety rules T5 to T9). {@link TierAlignment} makes the decisions. */
+final class TieredLog {
+    private final Replica replica;
+    private final ReplicaLog log;
+    private Adoption adoption = Adoption.NONE;
+
+    TieredLog(Replica replica, ReplicaLog log) {
+        this.replica = replica;
+        this.log = log;
+    }
+
+    /** Shows the log which of its records the store has. */
+    void attach() {
+        TierPointer tier = log.tier();
+        RemoteLog records = log.isTiered()
+                ? replica.replication().tiering().records(replica.handle().id(), tier)
+                : null;
+        log.files()
+                .tiering()
+                .attach(records == null ? null : new TieredRange(tier.start(), tier.end(), tier.lastEpoch(), records));
+        if (!log.view().holes().isEmpty() && !holdsRecords()) {
+            log.discard(log.files().tiering().trimStoredHoles());
+        }
+    }
+
+    /** The pointer is about to become this one. */
+    void pointerMoves(TierPointer next) {
+        adoption = adoption.moved(log.tier(), next, log.view());
+    }
+
+    /** The log has no records left that could differ from the store's. */
+    void emptied() {
+        adoption = Adoption.NONE;
+    }
+
+    /** Whether neither retention nor a trim may take records yet. */
+    boolean holdsRecords() {
+        return adoption.holdsRecords();
+    }
+
+    Need needToLead(Partition.Lead lead) {
+        boolean endsTransactions = log.isTiered() && endsOwnTransactions(lead);
+        return adoption.need(
+                TierAlignment.ofLeader(log.view(), log.tier(), endsTransactions ? log.producers() : List.of()));
+    }
+
+    Need needToFollow() {
+        boolean skipsToTail = log.isTiered() && replica.replication().tiering().skipsToTail();
+        return adoption.need(TierAlignment.ofFollower(log.view(), log.tier(), skipsToTail));
+    }
+
+    /** A mirror gets its markers from its source, until it fails over. */
+    private static boolean endsOwnTransactions(Partition.Lead lead) {
+        return lead.mirror().filter(mirror -> mirror.state().linked()).isEmpty();
+    }
+
+    void compared(OptionalLong difference) {
+        adoption = adoption.compared(difference);
+    }
+
+    /** Replaces the log by an empty one at the handover. */
+    void rebuild(Handover handover, boolean leads) {
+        long lostFrom = Math.min(adoption.lostFrom(), TierAlignment.firstUnstored(log.view(), log.tier(), handover));
+        long keptFrom = Losses.keptByRebuild(lostFrom, log.committedTo(), leads);
+        log.files().tiering().rebuild(handover, keptFrom, replica.nowMs());
+        emptied();
+        log.relocation().cutTo(0);
+    }
+
+    /** Appends the markers that the store knows of and the log has lost. Returns false if the disk is full. */
+    boolean endTransactions(Partition.Lead lead, Handover atEnd) {
+        int epoch = lead.partition().leaderEpoch();
+        return !endsOwnTransactions(lead)
+                || TierAlignment.markers(log.producers(), atEnd).stream()
+                        .allMatch(end -> log.appendMarker(MarkerBatch.of(end, replica.nowMs()), epoch)
+                                instanceof AppendResult.Appended);
+    }
+
+    /** Raises a new leader's high watermark, and so its log start, to what the pointer shows as committed. */
+    void commit() {
+        log.updateHighWatermark(log.tier().next());
+        attach();
+    }
+
+    void trim(Partition.Trim trim) {
+        if (!holdsRecords()) {
+            log.discard(log.files().tiering().trim(trim.belowOffset()));
+        }
+        log.files().tiering().roll(trim.rollAt(), replica.nowMs());
+    }
+}

@@ -1,0 +1,36 @@
+package io.ottla.actors.partition.state;
+
+import io.ottla.actors.metadata.PartitionImage;
+
+/** Decides which records a replica gives up, and which of those it sets aside (safety rules R11 and R12). Pure, and without memory. */
+public final class Losses {
+    private Losses() {}
+
+    /** What becomes of a damaged log when a leader epoch begins. */
+    public enum OfDamage {
+        /** It may hold the last copy of a record, so it stays as it is. */
+        NOTHING,
+        /** There is no other replica. If the oldest segments are gone, the log starts at the next one. */
+        LOST_START,
+        /** An intact replica leads. The log is cut before the damage and copied again. */
+        FROM_THE_DAMAGE_ON
+    }
+
+    /** How much of this node's damaged log the controller's decision gives up. */
+    public static OfDamage ofDamage(PartitionImage partition, int nodeId) {
+        if (partition.replicas().size() == 1) {
+            return OfDamage.LOST_START;
+        }
+        return partition.isToBeCopied(nodeId) ? OfDamage.FROM_THE_DAMAGE_ON : OfDamage.NOTHING;
+    }
+
+    /**
+     * From which offset on a rebuild sets records aside, or {@link Adoption#NOTHING_LOST}. A follower's uncommitted records go at once.
+     *
+     * @param lostFrom the first offset of the log that the store lacks
+     * @param committedTo up to where the log may have committed records
+     */
+    public static long keptByRebuild(long lostFrom, long committedTo, boolean leads) {
+        return leads || lostFrom < committedTo ? lostFrom : Adoption.NOTHING_LOST;
+    }
+}
