@@ -115,7 +115,7 @@ final class LogLoader {
         long endOffset = from;
         boolean intact = true;
         int index = first;
-        for (; index < segments.size() && intact && follows(segments.get(index), endOffset, flushedTo); index++) {
+        for (; index < segments.size() && intact && follows(segments, index, endOffset, flushedTo); index++) {
             if (index > first && config.tier().enabled()) {
                 keepProducers(producers, segments.get(index).baseOffset());
             }
@@ -164,10 +164,13 @@ final class LogLoader {
     /**
      * Whether the segment continues the log. Rolls, truncations and compactions leave no gap between segments, so a gap means that a power failure
      * took the tail of the previous one. That cannot happen to flushed data: there a gap comes from an older version or from Kafka, and is accepted.
+     * So is a gap that was too wide for a follower's segment, which {@link SealedSegments} has noted.
      */
-    private static boolean follows(Segment segment, long endOffset, long flushedTo) {
-        return segment.baseOffset() == endOffset
-                || (segment.baseOffset() > endOffset && segment.baseOffset() <= flushedTo);
+    private boolean follows(SegmentList segments, int index, long endOffset, long flushedTo) throws IOException {
+        long base = segments.get(index).baseOffset();
+        return base == endOffset
+                || (base > endOffset
+                        && (base <= flushedTo || sealed.isGapBetween(segments.get(index - 1), segments.get(index))));
     }
 
     /** The first segment that cannot be believed: by the recovery point, or because its indexes are missing. */

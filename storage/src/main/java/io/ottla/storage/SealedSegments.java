@@ -110,8 +110,23 @@ final class SealedSegments {
     /** The next segment is about to begin at this offset, past the log's end. */
     void allowGapBefore(long nextOffset, SegmentList segments) throws IOException {
         gaps.add(nextOffset);
-        file.write(content(segments, 0));
+        Content content = content(segments, 0);
+        Set<Whole> whole = new HashSet<>(content.whole());
+        whole.add(ending(segments.active(), nextOffset));
+        file.write(new Content(content.start(), whole, content.gaps()));
         noted = segments.sealedViews();
+    }
+
+    /** Whether a gap was allowed between these segments, and the first has lost nothing since. For recovery. */
+    boolean isGapBetween(Segment before, Segment next) throws IOException {
+        return file.read()
+                .filter(known -> known.gaps().contains(next.baseOffset())
+                        && known.whole().contains(ending(before, next.baseOffset())))
+                .isPresent();
+    }
+
+    private static Whole ending(Segment segment, long nextOffset) {
+        return new Whole(segment.baseOffset(), segment.size(), nextOffset);
     }
 
     /** A segment was sealed. Later ones are noted by {@link #note}, because replacing a file makes the next append wait. */
@@ -158,7 +173,7 @@ final class SealedSegments {
             Segment segment = segments.get(index);
             long next = segments.get(index + 1).baseOffset();
             if (!behindHoles.contains(next)) {
-                whole.add(new Whole(segment.baseOffset(), segment.size(), next));
+                whole.add(ending(segment, next));
             }
         }
         long firstOffset = segments.get(first).baseOffset();

@@ -63,12 +63,24 @@ class UncheckedRecordsTest extends LogFixture {
         long far = 1L << 40;
         follow(at(first, 1, Fixture.batch("a")), at(far, 1, Fixture.batch("b")));
         follow(at(far + 1, 1, Fixture.batch("c")));
-        Fixture.flush(log);
-        directory.checkpoint();
 
         reopen();
 
         assertThat(Fixture.read(log.view(), 0)).containsExactly(first + "=a", far + "=b", far + 1 + "=c");
+        restart();
+        assertThat(Fixture.read(log.view(), 0)).hasSize(3);
+    }
+
+    @Test
+    void aTailThatIsLostBeforeSuchAGapEndsTheLog() {
+        follow(at(0, 1, Fixture.batch("a")));
+        byte[] withoutTheTail = disk.content(LOG);
+        follow(at(1, 1, Fixture.batch("b")), at(1L << 40, 1, Fixture.batch("c")));
+        disk.setContent(LOG, withoutTheTail);
+
+        reopen();
+
+        assertThat(log.view().logEndOffset()).isEqualTo(1);
     }
 
     /** The payload claims the largest size that a varint can. */
