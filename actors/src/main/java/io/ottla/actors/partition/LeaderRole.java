@@ -56,7 +56,7 @@ abstract class LeaderRole extends OnlineReplica {
         } else if (command instanceof Partition.Configure configure) {
             return onConfigure(configure);
         } else if (command instanceof Retry) {
-            return step(() -> retryScheduled = false);
+            return step(this::retry);
         } else if (command instanceof Partition.Lead lead) {
             return onLead(lead);
         } else if (command instanceof Partition.Follow follow) {
@@ -83,7 +83,20 @@ abstract class LeaderRole extends OnlineReplica {
         return guarded(() -> {
             work.run();
             advance();
+            watchOutsiders();
         });
+    }
+
+    /** Producers that wait send nothing more, so only a timer ends the wait for a follower that hangs before it joins the ISR. */
+    final void watchOutsiders() {
+        if (leadership.awaitsOutsider()) {
+            advanceLater();
+        }
+    }
+
+    private void retry() {
+        retryScheduled = false;
+        leadership.elapsed();
     }
 
     final void advanceLater() {

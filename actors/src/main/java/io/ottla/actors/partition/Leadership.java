@@ -188,11 +188,21 @@ final class Leadership {
         state.setRoom(replica.hasRoom());
         pending.expire(replica.uptimeMs());
         if (state.hasFollowers()) {
-            if (state.elapsed(replica.uptimeMs())) {
-                progressed();
-            }
+            elapsed();
             deletions.complete(lowWatermark());
             propose();
+        }
+    }
+
+    /** Whether the watermark waits for a follower outside the ISR. */
+    boolean awaitsOutsider() {
+        return state.awaitsOutsider();
+    }
+
+    /** Lets the watermark pass a follower outside the ISR that has had its time. */
+    void elapsed() {
+        if (state.elapsed(replica.uptimeMs())) {
+            progressed();
         }
     }
 

@@ -162,6 +162,7 @@ final class Leading extends LeaderRole {
                 transactional.filter(RecordBatch::isControlBatch).ifPresent(end -> gate.ended(end.producerId()));
                 transactional.ifPresent(batch -> firstSequences.forget(batch.producerId()));
                 leadership.appended(append, appended);
+                watchOutsiders();
             } else if (result instanceof AppendResult.Repeated repeated) {
                 leadership.repeated(append, repeated);
             } else if (result instanceof AppendResult.Rejected rejected) {
@@ -209,6 +210,7 @@ final class Leading extends LeaderRole {
 
     private Role onFollowerFetched(Partition.FollowerFetched fetched) {
         leadership.fetched(fetched);
+        watchOutsiders();
         return this;
     }
 

@@ -37,6 +37,19 @@ class ShrinkingIsrTest {
         assertThat(error(inTheLog)).isEqualTo(Errors.NONE);
     }
 
+    /** The rig's followers may lag for an hour, and nothing tells its leader to check them. */
+    @Test
+    void anAppendWaitsOnlyBrieflyForAFollowerThatHangsOutsideTheIsr() throws Exception {
+        try (ReplicaRig lenient = new ReplicaRig(1)) {
+            lenient.lead(0, ALONE);
+            lenient.fetched(0, 0);
+            lenient.handle.tell(new Partition.IsrAnswered(lenient.nextProposal(), Errors.INELIGIBLE_REPLICA));
+
+            assertThat(error(lenient.append(0, -1, Partition.Append.NO_DEADLINE)))
+                    .isEqualTo(Errors.NONE);
+        }
+    }
+
     @Test
     void anAppendInTheLogTimesOutWithItsRequest() throws Exception {
         rig.lead(0, BOTH);

@@ -24,6 +24,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Pure: time comes as argument. Owned by the leading partition actor. An append where there is no follower allocates nothing.
  */
 public final class LeaderState {
+    /** A follower outside the ISR holds the watermark for at most so long after it had caught up. */
+    private static final long OUTSIDER_PATIENCE_MS = 2_000;
+
+    /** After a refusal, fetches lead to no proposal for so long. */
+    private static final long REFUSAL_PAUSE_MS = 1_000;
+
     private final int nodeId;
     private final Brokers brokers;
     private final long epochStart;
@@ -36,6 +42,8 @@ public final class LeaderState {
     private long highWatermark;
     private boolean hasRoom = true;
     private boolean handOverRefused;
+    private boolean awaitsOutsider;
+    private long pausedUntilMs = Long.MIN_VALUE;
 
     /**
      * A leader's knowledge at its election.
@@ -214,6 +222,7 @@ public final class LeaderState {
             return false;
         }
         handOverRefused |= !change.includes(nodeId);
+        pausedUntilMs = nowMs + REFUSAL_PAUSE_MS;
         proposed = null;
         maximalIsr = maximalIsr();
         return advance(nowMs);
@@ -221,7 +230,7 @@ public final class LeaderState {
 
     /** Whether this follower has caught up and should be proposed. */
     public boolean isReadyToJoin(int replica, long nowMs) {
-        if (proposed != null || partition.isr().contains(replica)) {
+        if (proposed != null || nowMs < pausedUntilMs || partition.isr().contains(replica)) {
             return false;
         }
         for (FollowerProgress follower : followers) {
@@ -235,6 +244,11 @@ public final class LeaderState {
     /** Everything below this offset is on every replica in sync. */
     public long highWatermark() {
         return highWatermark;
+    }
+
+    /** Whether the watermark waits for a follower outside the ISR, so that time alone may move it. */
+    public boolean awaitsOutsider() {
+        return awaitsOutsider;
     }
 
     /** How far the leader's own log is safe. */
@@ -320,13 +334,19 @@ public final class LeaderState {
 
     /** Rules R1 and R2; one of the eligible leader replicas may yet be elected, so it must not fall behind the watermark. */
     private boolean advance(long nowMs) {
+        awaitsOutsider = false;
         if (!enoughInSync() || !partition.elr().isEmpty()) {
             return false;
         }
         long lowest = own.safeEnd();
         for (FollowerProgress follower : followers) {
-            if (follower.end() < lowest && holdsWatermark(follower, nowMs)) {
-                lowest = follower.end();
+            if (follower.end() >= own.safeEnd()) {
+                continue;
+            }
+            boolean inSync = maximalIsr.contains(follower.id());
+            if (inSync || isAboutToJoin(follower, nowMs)) {
+                awaitsOutsider |= !inSync;
+                lowest = Math.min(lowest, follower.end());
             }
         }
         if (lowest <= highWatermark) {
@@ -336,13 +356,12 @@ public final class LeaderState {
         return true;
     }
 
-    /** Besides the maximal ISR: one that had caught up a moment ago is waited for, or under load it would never get into the ISR. */
-    private boolean holdsWatermark(FollowerProgress follower, long nowMs) {
-        return maximalIsr.contains(follower.id())
-                || (!follower.hasLeft()
-                        && follower.hasRoom()
-                        && follower.end() >= 0
-                        && follower.keepsUp(own.endOffset(), nowMs, rules.maxLagMs())
-                        && brokers.mayBeInSync(follower.id(), follower.brokerEpoch()));
+    /** One that had caught up a moment ago is waited for, or under load it would never get into the ISR. */
+    private boolean isAboutToJoin(FollowerProgress follower, long nowMs) {
+        return !follower.hasLeft()
+                && follower.hasRoom()
+                && follower.end() >= 0
+                && follower.keepsUp(own.endOffset(), nowMs, Math.min(rules.maxLagMs(), OUTSIDER_PATIENCE_MS))
+                && brokers.mayBeInSync(follower.id(), follower.brokerEpoch());
     }
 }

@@ -169,6 +169,16 @@ class LeaderStateTest {
     }
 
     @Test
+    void fetchesLeadToNoProposalForASecondAfterARefusal() {
+        LeaderState leader = elected(List.of(1), 1, 0);
+        fetch(leader, 2, 0);
+        leader.answered(leader.propose(nowMs).orElseThrow(), Errors.INELIGIBLE_REPLICA, nowMs);
+
+        assertThat(leader.isReadyToJoin(2, nowMs + 999)).isFalse();
+        assertThat(leader.isReadyToJoin(2, nowMs + 1_000)).isTrue();
+    }
+
+    @Test
     void aFollowerBehindTheStartOfTheEpochIsNotProposed() {
         LeaderState leader =
                 new LeaderState(1, image(ALL, List.of(1, 3)), rules(1), new LogEnd(10, 10), 5, brokers(), nowMs);
