@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test lint test-system long coverage compile jars peers simulate oracle streams-oracle multi-node operator starve soak twin connect-twin flow-twin fuzz scale bench format run dist outdated
+.PHONY: help build install test lint test-system long coverage compile jars peers simulate oracle streams-oracle multi-node faults operator starve soak twin connect-twin flow-twin fuzz scale bench format run dist outdated
 .NOTPARALLEL:
 
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
@@ -54,8 +54,11 @@ streams-oracle:  ## the same on brokers, through restarts, pauses, kills and swa
 multi-node:      ## the process tests of `make long`, IT=Name for some of them, ROUNDS=n for more rounds
 	$(PROCESSES) -Dottla.long=true $(if $(IT),-Dit.test='$(IT)') $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS))
 
-operator:        ## an operator's mistakes on three nodes under load: ROUNDS=n, SEED=n, ACTS=pause,move-all
-	$(PROCESSES) -Dottla.long=true -Dit.test=OperatorIT $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS)) $(if $(SEED),-Dottla.seed=$(SEED)) $(if $(ACTS),-Dottla.acts=$(ACTS))
+faults:          ## seeded faults of processes, networks and disks under load: ROUNDS=n, SEED=n, NODES=5, ACTS=pause,move-all, LOADS=queue, SECURED=true
+	$(PROCESSES) -Dit.test=FaultRunIT -Dottla.long=$(or $(LONG),true) -Dottla.secured=$(or $(SECURED),false) $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS)) \
+	  $(if $(SEED),-Dottla.seed=$(SEED)) $(if $(NODES),-Dottla.nodes=$(NODES)) $(if $(ACTS),-Dottla.acts=$(ACTS)) $(if $(LOADS),-Dottla.loads=$(LOADS))
+
+operator: faults
 
 starve:          ## MINUTES=n of three nodes beside 15 CPU hogs a core: only the controller's node may restart
 	$(PROCESSES) -Dottla.long=true -Dit.test=StarvedIT -Dottla.starve.seconds=$$((60 * $(or $(MINUTES),10)))

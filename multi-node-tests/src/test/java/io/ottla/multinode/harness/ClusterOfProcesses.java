@@ -21,7 +21,6 @@ import org.awaitility.Awaitility;
  * started again one by one, through {@link #node}; nodes can be added. Not thread-safe.
  */
 public final class ClusterOfProcesses implements AutoCloseable {
-    private static final int AKKA_PORT = 2551;
     /** So long a cluster on a busy machine may take for what it does by itself. */
     public static final Duration WITHIN = Duration.ofSeconds(90);
 
@@ -44,13 +43,11 @@ public final class ClusterOfProcesses implements AutoCloseable {
         return new ClusterOfProcesses(settings, FreePorts.addresses(count)).begin(difference);
     }
 
-    /** Starts so many nodes, each at its place in a network of the test, and waits until all are ready. */
-    public static ClusterOfProcesses start(int count, NodeSettings settings, NodeNetwork network) {
-        List<String> addresses = IntStream.rangeClosed(1, count)
-                .mapToObj(node -> network.host(node) + ":" + AKKA_PORT)
-                .toList();
-        ClusterOfProcesses cluster = new ClusterOfProcesses(settings, addresses);
-        return cluster.begin((node, same) -> same.at(Place.in(network, node)));
+    /** Starts a node at each site, and waits until all are ready. */
+    public static ClusterOfProcesses start(List<Site> sites, NodeSettings settings, Difference difference) {
+        return new ClusterOfProcesses(settings, sites.stream().map(Site::akka).toList())
+                .begin((node, same) ->
+                        difference.of(node, same.at(sites.get(node - 1).place())));
     }
 
     /** How the n-th node differs from the others. */
@@ -74,11 +71,15 @@ public final class ClusterOfProcesses implements AutoCloseable {
 
     /** Adds a node that is told of one other alone, without its number, and waits until it is ready. */
     public OttlaProcess join(UnaryOperator<NodeSettings> adjustment) {
-        int number = nodes.size() + 1;
-        akka.add(FreePorts.addresses(1).get(0));
-        String address = akka.get(number - 1);
-        OttlaProcess added = OttlaProcess.launch(adjustment.apply(settings.renamed(settings.name() + "-" + number)
-                .inCluster(List.of("--akka", address, "--join", akka.get(0)))));
+        return join(Site.free(), adjustment);
+    }
+
+    /** The same at a site. */
+    public OttlaProcess join(Site site, UnaryOperator<NodeSettings> adjustment) {
+        akka.add(site.akka());
+        OttlaProcess added = OttlaProcess.launch(adjustment.apply(settings.renamed(settings.name() + "-" + akka.size())
+                .at(site.place())
+                .inCluster(List.of("--akka", site.akka(), "--join", akka.get(0)))));
         nodes.add(added);
         added.awaitReady();
         return added;
@@ -92,12 +93,15 @@ public final class ClusterOfProcesses implements AutoCloseable {
 
     /** The addresses of the n-th node. */
     public Site site(int number) {
-        return new Site(node(number).addresses(), akka(number));
+        return new Site(
+                node(number).addresses(),
+                akka(number),
+                node(number).settings().place().inside());
     }
 
     /** Gives the n-th node, which has ended, other addresses. Every node has them in {@code --join} at its next start. */
     public void move(int number, Site site) {
-        node(number).moveTo(site.addresses());
+        node(number).moveTo(site.place());
         akka.set(number - 1, site.akka());
         for (int each = 1; each <= nodes.size(); each++) {
             node(each).reconfigure(node(each).settings().inCluster(options(each)));
@@ -211,13 +215,7 @@ public final class ClusterOfProcesses implements AutoCloseable {
 
     /** Lets go on what was halted, and starts again what has ended; waits until all are one cluster. */
     public void reviveAll() {
-        for (OttlaProcess node : nodes) {
-            if (node.isAlive()) {
-                node.sigcont();
-            } else {
-                node.relaunch();
-            }
-        }
+        nodes.forEach(OttlaProcess::revive);
         nodes.forEach(OttlaProcess::awaitReady);
         awaitAgreement(IntStream.rangeClosed(1, nodes.size()).boxed().toArray(Integer[]::new));
     }

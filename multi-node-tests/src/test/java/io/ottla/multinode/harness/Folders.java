@@ -50,6 +50,15 @@ public final class Folders {
         }
     }
 
+    /** The files under a folder, in the order of their names. A node may be deleting some. */
+    public static List<Path> files(Path dir) {
+        return Stream.ofNullable(dir.toFile().listFiles())
+                .flatMap(Stream::of)
+                .sorted()
+                .flatMap(child -> child.isFile() ? Stream.of(child.toPath()) : files(child.toPath()).stream())
+                .toList();
+    }
+
     /** Gives a file or folder another name. */
     public static void move(Path from, Path to) {
         try {

@@ -14,6 +14,8 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -46,6 +48,11 @@ public final class JavaClients {
         all.put("enable.auto.commit", false);
         all.putAll(settings);
         return new KafkaConsumer<>(all(bootstrap, all), new StringDeserializer(), new StringDeserializer());
+    }
+
+    /** A member of a share group. */
+    public static ShareConsumer<String, String> shareConsumer(String bootstrap, Map<String, ?> settings) {
+        return new KafkaShareConsumer<>(all(bootstrap, settings), new StringDeserializer(), new StringDeserializer());
     }
 
     /** Makes a topic with one copy and waits for it. */

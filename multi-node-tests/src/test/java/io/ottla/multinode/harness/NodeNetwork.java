@@ -1,36 +1,55 @@
 package io.ottla.multinode.harness;
 
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * A network of its own for the nodes of a test: each node lives in a network namespace, all hang on one bridge, and so does the
- * test, which reaches every node whatever is cut between them. Needs Linux and the right to make namespaces.
- *
- * <p>A cut is silent, as a pulled cable is: packets leave for a hardware address that nobody has. Connections stay open and
- * get no answer. Nodes are numbered from 1.
+ * A network of its own for the nodes of a test: each host is a network namespace, all hang on one bridge, and so does the test,
+ * which reaches every host whatever is cut between them. Needs Linux, the right to make namespaces, and nftables for the cuts.
+ * Hosts are numbered from 1.
  */
 public final class NodeNetwork implements AutoCloseable {
-    /** An address that no card has: locally administered. */
-    private static final String NOBODY = "02:00:00:00:00:99";
-
+    private static final int SUBNETS = 250;
     private static final int TEST_HOST = 254;
 
-    private final String name;
-    private final String subnet;
-    private final int nodes;
+    private final int subnet;
+    private final int hosts;
+    private final Set<Integer> cutAt = new HashSet<>();
+    private final Thread cleaner = new Thread(this::remove, "remove-network");
 
-    private NodeNetwork(String name, String subnet, int nodes) {
-        this.name = name;
+    /** Which packets a cut stops, and how. Each is the end of a rule of nftables. */
+    public enum Loss {
+        /** All, in silence. Connections stay open and get no answer. */
+        DROPPED("drop"),
+        /** All, and their sender is told that the host is unreachable. */
+        REJECTED("ip protocol tcp reject with icmp type host-unreachable"),
+        /** Those of connections to the Kafka port, in silence. */
+        KAFKA_PORT("tcp dport " + Site.KAFKA_PORT + " drop"),
+        /** Those of connections to the port of {@code --akka}, in silence. */
+        NODE_PORT("tcp dport " + Site.AKKA_PORT + " drop");
+
+        private final String rule;
+
+        Loss(String rule) {
+            this.rule = rule;
+        }
+    }
+
+    private NodeNetwork(int subnet, int hosts) {
         this.subnet = subnet;
-        this.nodes = nodes;
+        this.hosts = hosts;
     }
 
     /** Makes the network, or skips the test where that is not allowed (with {@code CI=true}: fails it). */
-    public static NodeNetwork create(int nodes) {
-        long process = ProcessHandle.current().pid();
-        NodeNetwork network = new NodeNetwork("ot" + process % 100_000, "10.213." + process % 250, nodes);
+    public static NodeNetwork create(int hosts) {
+        Requirement.program("nft");
+        NodeNetwork network = claimSubnet(hosts);
+        Runtime.getRuntime().addShutdownHook(network.cleaner);
         try {
             network.build();
         } catch (IllegalStateException e) {
@@ -40,89 +59,117 @@ public final class NodeNetwork implements AutoCloseable {
         return network;
     }
 
-    /** The address of a node. */
-    public String host(int node) {
-        return subnet + "." + node;
+    /** Only one test on a machine can make the bridge of a subnet. */
+    private static NodeNetwork claimSubnet(int hosts) {
+        for (int tries = 1; ; tries++) {
+            NodeNetwork network = new NodeNetwork(ThreadLocalRandom.current().nextInt(SUBNETS), hosts);
+            ClientProcess.Result made = ClientProcess.command("ip", "link", "add", network.bridge(), "type", "bridge")
+                    .run();
+            if (made.exitCode() == 0) {
+                return network;
+            }
+            Requirement.require(
+                    made.err().contains("exists") && tries < SUBNETS,
+                    "cannot make a bridge; run the tests as root: " + made.err());
+        }
     }
 
-    /** What to put before a command to run it where this node is. */
-    public List<String> inside(int node) {
-        return List.of("ip", "netns", "exec", namespace(node));
+    /** The address of a host. */
+    public String host(int host) {
+        return "10.213." + subnet + "." + host;
     }
 
-    /** Nothing passes between the two any more, in neither direction. */
-    public void cut(int one, int other) {
-        cutOneWay(one, other);
-        cutOneWay(other, one);
+    /** What to put before a command to run it on a host. */
+    public List<String> inside(int host) {
+        return List.of("ip", "netns", "exec", name(host));
+    }
+
+    /** The number of a site's host. */
+    public int hostOf(Site site) {
+        return IntStream.rangeClosed(1, hosts)
+                .filter(host -> inside(host).equals(site.inside()))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** What the one sends no longer reaches the other; the other way stays open. */
     public void cutOneWay(int from, int to) {
-        in(from, "ip", "neigh", "replace", host(to), "lladdr", NOBODY, "dev", "eth0", "nud", "permanent");
+        cut("cut", from, to, Loss.DROPPED);
     }
 
-    /** Cuts a node from every other node, but not from the test. */
-    public void isolate(int node) {
-        others(node).forEach(other -> cut(node, other));
+    /** Adds to the cut of this name: packets from the one host are lost when they reach the other. */
+    public void cut(String name, int from, int to, Loss loss) {
+        String rules = """
+                add table ip %1$s
+                add chain ip %1$s arriving { type filter hook input priority 0; }
+                add rule ip %1$s arriving ip saddr %2$s %3$s
+                """;
+        nft(to, rules.formatted(name, host(from), loss.rule));
+        cutAt.add(to);
+    }
+
+    /** Ends the cut of this name. */
+    public void heal(String name) {
+        cutAt.forEach(host -> nft(host, "add table ip %1$s\ndelete table ip %1$s\n".formatted(name)));
     }
 
     /** Everything passes again. */
     public void heal() {
-        for (int node = 1; node <= nodes; node++) {
-            in(node, "ip", "neigh", "flush", "dev", "eth0", "nud", "permanent");
-        }
+        cutAt.forEach(host -> nft(host, "flush ruleset\n"));
     }
 
     /** Removes the network; the nodes in it must have ended. */
     @Override
     public void close() {
-        for (int node = 1; node <= nodes; node++) {
-            ClientProcess.command("ip", "netns", "del", namespace(node)).run();
-        }
-        ClientProcess.command("ip", "link", "del", bridge()).run();
+        Runtime.getRuntime().removeShutdownHook(cleaner);
+        remove();
+    }
+
+    /** A namespace with closing sockets outlives its name, and would keep its cable. */
+    private void remove() {
+        String commands = IntStream.rangeClosed(1, hosts)
+                .mapToObj(host -> "link del %1$s\nnetns del %1$s\n".formatted(name(host)))
+                .collect(Collectors.joining("", "", "link del " + bridge() + "\n"));
+        ClientProcess.command("ip", "-force", "-batch", "-").input(commands).run();
     }
 
     private void build() {
-        root("ip", "link", "add", bridge(), "type", "bridge");
-        root("ip", "addr", "add", subnet + "." + TEST_HOST + "/24", "dev", bridge());
-        root("ip", "link", "set", bridge(), "up");
-        for (int node = 1; node <= nodes; node++) {
-            String cable = name + "v" + node;
-            root("ip", "netns", "add", namespace(node));
-            root("ip", "link", "add", cable, "type", "veth", "peer", "name", "eth0", "netns", namespace(node));
-            root("ip", "link", "set", cable, "master", bridge(), "up");
-            in(node, "ip", "addr", "add", host(node) + "/24", "dev", "eth0");
-            in(node, "ip", "link", "set", "eth0", "up");
-            in(node, "ip", "link", "set", "lo", "up");
+        StringBuilder outside =
+                new StringBuilder("addr add %s/24 dev %2$s\nlink set %2$s up\n".formatted(host(TEST_HOST), bridge()));
+        for (int host = 1; host <= hosts; host++) {
+            outside.append("""
+                    netns add %1$s
+                    link add %1$s type veth peer name eth0 netns %1$s
+                    link set %1$s master %2$s up
+                    """.formatted(name(host), bridge()));
+        }
+        run(List.of("ip", "-batch", "-"), outside.toString());
+        for (int host = 1; host <= hosts; host++) {
+            run(
+                    List.of("ip", "-netns", name(host), "-batch", "-"),
+                    "addr add " + host(host) + "/24 dev eth0\nlink set eth0 up\nlink set lo up\n");
         }
     }
 
-    private List<Integer> others(int node) {
-        return IntStream.rangeClosed(1, nodes)
-                .filter(other -> other != node)
-                .boxed()
-                .toList();
-    }
-
     private String bridge() {
-        return name + "br";
+        return "ottla" + subnet;
     }
 
-    private String namespace(int node) {
-        return name + "n" + node;
+    /** Of the host's namespace, and of its cable at the bridge. */
+    private String name(int host) {
+        return bridge() + "h" + host;
     }
 
-    private void in(int node, String... command) {
-        List<String> whole = new ArrayList<>(inside(node));
-        whole.addAll(List.of(command));
-        root(whole.toArray(String[]::new));
+    private void nft(int host, String rules) {
+        run(Stream.concat(inside(host).stream(), Stream.of("nft", "-f", "-")).toList(), rules);
     }
 
-    private static void root(String... command) {
-        ClientProcess.Result result = ClientProcess.command(command).run();
+    private static void run(List<String> command, String input) {
+        ClientProcess.Result result =
+                ClientProcess.command(command).input(input).run();
         if (result.exitCode() != 0) {
             throw new IllegalStateException(
-                    String.join(" ", command) + ": " + result.err().strip());
+                    command + " with " + input + ": " + result.err().strip());
         }
     }
 }

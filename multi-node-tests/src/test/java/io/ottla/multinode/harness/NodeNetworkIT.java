@@ -15,25 +15,20 @@ class NodeNetworkIT {
         try (NodeNetwork network = NodeNetwork.create(3)) {
             assertThat(reaches(network, 1, 2)).isTrue();
 
-            network.cut(1, 2);
-            assertThat(reaches(network, 1, 2)).isFalse();
+            // An answer that does not come back is as good as none.
+            network.cutOneWay(1, 2);
             assertThat(reaches(network, 2, 1)).isFalse();
             assertThat(reaches(network, 1, 3)).isTrue();
-            assertThat(testReaches(network, 1)).isTrue();
-
-            network.heal();
-            assertThat(reaches(network, 1, 2)).isTrue();
-
-            // An answer that does not come back is as good as none.
-            network.cutOneWay(1, 3);
-            assertThat(reaches(network, 3, 1)).isFalse();
-            assertThat(reaches(network, 3, 2)).isTrue();
-
-            network.heal();
-            network.isolate(2);
-            assertThat(reaches(network, 1, 2)).isFalse();
-            assertThat(reaches(network, 3, 2)).isFalse();
             assertThat(testReaches(network, 2)).isTrue();
+
+            network.cut("port", 3, 1, NodeNetwork.Loss.KAFKA_PORT);
+            network.cut("other", 3, 2, NodeNetwork.Loss.NODE_PORT);
+            network.heal("other");
+            assertThat(reaches(network, 3, 1)).isFalse();
+            assertThat(reaches(network, 1, 3)).isTrue();
+
+            network.heal();
+            assertThat(reaches(network, 2, 1)).isTrue();
         }
     }
 
@@ -50,7 +45,7 @@ class NodeNetworkIT {
 
     /** A connect to a port where nobody listens: refused by a host that is there, unanswered by one that is not. */
     private static List<String> connectTo(String host) {
-        return List.of("timeout", "1", "bash", "-c", "exec 3<>/dev/tcp/" + host + "/9");
+        return List.of("timeout", "1", "bash", "-c", "exec 3<>/dev/tcp/" + host + "/" + Site.KAFKA_PORT);
     }
 
     private static boolean isRefused(ClientProcess.Result result) {

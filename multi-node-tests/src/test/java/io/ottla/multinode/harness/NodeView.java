@@ -6,7 +6,9 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -41,15 +43,24 @@ public record NodeView(Set<Integer> brokers, Set<String> topics, Map<TopicPartit
      * The node ids of a partition's replicas.
      *
      * @param leader -1 if it has none
+     * @param epoch the leader's epoch
      * @param assigned all of them
      * @param inSync those in the ISR
      */
-    public record Replicas(int leader, Set<Integer> assigned, Set<Integer> inSync) {}
+    public record Replicas(int leader, int epoch, Set<Integer> assigned, Set<Integer> inSync) {}
 
     /** The leader of a partition; -1 if it has none or is unknown. */
     public int leader(TopicPartition partition) {
         Replicas replicas = partitions.get(partition);
         return replicas == null ? -1 : replicas.leader();
+    }
+
+    /** The partitions with a replica on a node, by name. */
+    public List<TopicPartition> partitionsOn(int node) {
+        return partitions.keySet().stream()
+                .filter(partition -> partitions.get(partition).assigned().contains(node))
+                .sorted(Comparator.comparing(TopicPartition::toString))
+                .toList();
     }
 
     /** Asks the node at {@code host:port}. */
@@ -97,6 +108,7 @@ public record NodeView(Set<Integer> brokers, Set<String> topics, Map<TopicPartit
                         new TopicPartition(topic.name(), partition.partitionIndex()),
                         new Replicas(
                                 partition.leaderId(),
+                                partition.leaderEpoch(),
                                 Set.copyOf(partition.replicaNodes()),
                                 Set.copyOf(partition.isrNodes())));
             }

@@ -17,7 +17,7 @@ import org.awaitility.Awaitility;
 
 /**
  * A node: a process of the real jar, started by the real launcher. It may be killed, stopped and started again on the same
- * data and ports. Its output lies in files, so nothing here has threads of its own. Not thread-safe.
+ * data and ports. Its output lies in files, so nothing here has threads of its own. Other threads may only ask for its health.
  */
 public final class OttlaProcess implements AutoCloseable {
     private static final Duration READY_WITHIN = Duration.ofSeconds(90);
@@ -27,7 +27,7 @@ public final class OttlaProcess implements AutoCloseable {
 
     private NodeSettings settings;
     private final Path dir;
-    private NodeAddresses addresses;
+    private volatile NodeAddresses addresses;
     private Process process;
     private int starts;
 
@@ -172,6 +172,21 @@ public final class OttlaProcess implements AutoCloseable {
     /** Chooses the settings of its next starts. */
     public void reconfigure(NodeSettings other) {
         settings = other;
+    }
+
+    /** Lets it go on if it was halted, and starts it again if it has ended. */
+    public void revive() {
+        if (isAlive()) {
+            sigcont();
+        } else {
+            relaunch();
+        }
+    }
+
+    /** Chooses where it runs, after its end. */
+    public void moveTo(Place other) {
+        moveTo(other.addresses());
+        settings = settings.at(other);
     }
 
     /** Chooses where it listens, after its end. */

@@ -18,7 +18,6 @@ public record Place(NodeAddresses addresses, List<String> inside) {
 
     /** Where a node of a test's own network runs, on the usual ports. */
     public static Place in(NodeNetwork network, int node) {
-        String host = network.host(node);
-        return new Place(new NodeAddresses(host + ":9092", host + ":8080"), network.inside(node));
+        return Site.in(network, node).place();
     }
 }

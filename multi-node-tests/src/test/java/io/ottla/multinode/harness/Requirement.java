@@ -15,6 +15,8 @@ public final class Requirement {
 
     /** Debian's packages for the programs whose package has another name. */
     private static final Map<String, String> PACKAGES = Map.of(
+            "cc",
+            "gcc libc6-dev",
             "chromium",
             "chromium fonts-liberation",
             "dpkg-deb",
@@ -25,6 +27,8 @@ public final class Requirement {
             "krb5-user",
             "mvn",
             "maven",
+            "nft",
+            "nftables",
             "node",
             "nodejs npm");
 

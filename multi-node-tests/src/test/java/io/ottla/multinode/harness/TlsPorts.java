@@ -15,7 +15,12 @@ public final class TlsPorts {
 
     /** Sets the client settings of all nodes of a cluster. An empty map means plaintext again. */
     public static void use(ClusterOfProcesses cluster, Map<String, String> settings) {
-        cluster.nodes().forEach(node -> BY_ADDRESS.put(node.bootstrap(), settings));
+        cluster.nodes().forEach(node -> use(node.bootstrap(), settings));
+    }
+
+    /** The same for the Kafka port at {@code host:port}. */
+    public static void use(String address, Map<String, String> settings) {
+        BY_ADDRESS.put(address, settings);
     }
 
     static Map<String, String> settings(String bootstrap) {

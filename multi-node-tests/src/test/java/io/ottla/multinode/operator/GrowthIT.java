@@ -11,6 +11,7 @@ import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeView;
 import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.OttlaProcess;
+import io.ottla.multinode.harness.Wholeness;
 import io.ottla.multinode.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;

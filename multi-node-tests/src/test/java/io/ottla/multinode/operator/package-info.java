@@ -1,4 +1,4 @@
-/** What operators do to a cluster under load, and their mistakes: {@code OperatorIT} draws {@code Act}s from a seed. */
+/** An operator grows and shrinks a cluster, changes its hosts, and stops a node that is starting. */
 @NullMarked
 package io.ottla.multinode.operator;
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -23,6 +24,7 @@ public final class AssignedReader {
     private final HistoryRecorder history;
     private final Consumer<String, String> consumer;
     private final Thread thread;
+    private final Map<TopicPartition, Long> polled = new ConcurrentHashMap<>();
     private volatile Optional<Map<TopicPartition, Long>> ends = Optional.empty();
     private volatile Optional<RuntimeException> failure = Optional.empty();
 
@@ -32,9 +34,14 @@ public final class AssignedReader {
         this.consumer = JavaClients.consumer(
                 bootstrap,
                 Map.of(
-                        "auto.offset.reset", "none",
-                        "isolation.level", "read_committed",
-                        "reconnect.backoff.max.ms", 200));
+                        "auto.offset.reset",
+                        "none",
+                        "isolation.level",
+                        "read_committed",
+                        "request.timeout.ms",
+                        5_000,
+                        "reconnect.backoff.max.ms",
+                        200));
         this.thread = new Thread(() -> run(partitions), "reader-" + name);
     }
 
@@ -58,6 +65,11 @@ public final class AssignedReader {
         return thread.isAlive()
                 ? Optional.of(new IllegalStateException("reader " + name + " did not get to " + endOffsets))
                 : failure;
+    }
+
+    /** How many records of a partition it has got. */
+    long polled(TopicPartition partition) {
+        return polled.getOrDefault(partition, 0L);
     }
 
     /** What made it give up, if anything. */
@@ -94,5 +106,6 @@ public final class AssignedReader {
                 .orElseThrow(() -> new IllegalStateException(
                         partition + " has at offset " + record.offset() + " what nobody wrote: " + record.value()));
         history.note(new Event.Polled(name, partition, message, record.offset()));
+        polled.merge(partition, 1L, Long::sum);
     }
 }

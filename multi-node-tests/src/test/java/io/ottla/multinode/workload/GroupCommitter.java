@@ -32,11 +32,21 @@ public final class GroupCommitter {
         this.consumer = JavaClients.consumer(
                 bootstrap,
                 Map.of(
-                        "group.id", group,
-                        "session.timeout.ms", 6_000,
-                        "heartbeat.interval.ms", 500,
-                        "default.api.timeout.ms", 5_000,
-                        "reconnect.backoff.max.ms", 200));
+                        "group.id",
+                        group,
+                        "session.timeout.ms",
+                        6_000,
+                        "heartbeat.interval.ms",
+                        500,
+                        "default.api.timeout.ms",
+                        5_000,
+                        "request.timeout.ms",
+                        5_000,
+                        // Also the time for which it waits when it joins at a node that stands still.
+                        "max.poll.interval.ms",
+                        15_000,
+                        "reconnect.backoff.max.ms",
+                        200));
         this.thread = new Thread(() -> run(topic), "committer-" + group);
     }
 

@@ -27,24 +27,23 @@ import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
  * A writer and three workers of a share group with a dead-letter queue, on a topic of three partitions. It checks Q1 to Q4 of
  * {@code docs/invariants.md} by what the workers see.
  */
-public final class QueueWorkload implements AutoCloseable {
+public final class QueueWorkload implements Load {
     private static final int POISON_EVERY = 97;
     private static final int RETRY_EVERY = 13;
+    private static final int ANSWERS_PER_STEP = 100;
     private static final int BACKLOG = 3_000;
 
-    private final ClusterOfProcesses cluster;
+    private final String bootstrap;
     private final String topic;
     private final Admin admin;
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -59,15 +58,15 @@ public final class QueueWorkload implements AutoCloseable {
     private volatile boolean writing = true;
     private volatile boolean working = true;
 
-    /** Creates the topics, and starts. */
-    public QueueWorkload(ClusterOfProcesses cluster, String topic) {
-        this.cluster = cluster;
+    /** Creates the topics, and starts clients with these {@code bootstrap.servers}. */
+    public QueueWorkload(ClusterOfProcesses cluster, String topic, String bootstrap) {
+        this.bootstrap = bootstrap;
         this.topic = topic;
-        this.admin = JavaClients.admin(cluster.bootstrap());
+        this.admin = JavaClients.admin(bootstrap);
         JavaClients.createTopic(
-                cluster.bootstrap(), new NewTopic(topic, 3, (short) 3).configs(Map.of("min.insync.replicas", "2")));
+                bootstrap, new NewTopic(topic, 3, (short) 3).configs(Map.of("min.insync.replicas", "2")));
         JavaClients.createTopic(
-                cluster.bootstrap(),
+                bootstrap,
                 new NewTopic(letters(), 1, (short) 3)
                         .configs(Map.of("min.insync.replicas", "2", "errors.deadletterqueue.group.enable", "true")));
         List<AlterConfigOp> settings = Map.of(
@@ -86,22 +85,22 @@ public final class QueueWorkload implements AutoCloseable {
                 admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, topic), settings))
                         .all());
         // A topic that every node knows proves that every node has the earlier settings.
-        JavaClients.createTopic(cluster.bootstrap(), new NewTopic(topic + "-witness", 3, (short) 3));
+        JavaClients.createTopic(bootstrap, new NewTopic(topic + "-witness", 3, (short) 3));
         cluster.awaitAllInSync(topic + "-witness");
         running.add(threads.submit(this::write));
         IntStream.range(0, 3).forEach(worker -> running.add(threads.submit(this::work)));
     }
 
     /** The topic of the dead letters. */
-    public String letters() {
+    private String letters() {
         return "dlq." + topic;
     }
 
     private void write() {
-        try (Producer<String, String> producer = JavaClients.producer(cluster.bootstrap(), Map.of())) {
+        try (Producer<String, String> producer = JavaClients.producer(bootstrap, Map.of())) {
             for (long next = 0; writing; ) {
                 if (next - accepted.size() - next / POISON_EVERY < BACKLOG) {
-                    for (long end = next + 50; next < end; next++) {
+                    for (long end = next + 10; next < end; next++) {
                         long number = next;
                         producer.send(
                                 new ProducerRecord<>(topic, String.valueOf(number), "x".repeat(200)),
@@ -118,17 +117,9 @@ public final class QueueWorkload implements AutoCloseable {
     }
 
     private void work() {
-        Map<String, Object> settings = Map.of(
-                "bootstrap.servers",
-                cluster.bootstrap(),
-                "group.id",
-                topic,
-                "share.acknowledgement.mode",
-                "explicit",
-                "request.timeout.ms",
-                5_000);
-        try (ShareConsumer<String, String> consumer =
-                new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+        Map<String, Object> settings =
+                Map.of("group.id", topic, "share.acknowledgement.mode", "explicit", "request.timeout.ms", 5_000);
+        try (ShareConsumer<String, String> consumer = JavaClients.shareConsumer(bootstrap, settings)) {
             consumer.subscribe(List.of(topic));
             while (working) {
                 Set<Long> settled = answeredBeforeFault;
@@ -170,30 +161,29 @@ public final class QueueWorkload implements AutoCloseable {
     }
 
     /** Notes what is answered so far. None of it may come again. */
+    @Override
     public void beforeFault() {
         undisturbed = false;
         answeredBeforeFault = Set.copyOf(answered);
     }
 
-    /** Waits until so many more acknowledgements are answered. */
-    public void awaitProgress(int records) {
-        int target = answered.size() + records;
-        await("answered acknowledgements").atMost(ClusterOfProcesses.WITHIN).until(() -> {
-            running.stream().filter(Future::isDone).forEach(JavaClients::get);
-            return answered.size() >= target;
-        });
+    @Override
+    public Map<Client, Long> progress() {
+        running.stream().filter(Future::isDone).forEach(JavaClients::get);
+        return Map.of(new Client(Work.READS, "the workers of " + topic), (long) answered.size() / ANSWERS_PER_STEP);
     }
 
     /** Stops writing, waits until the queue is empty, and checks the invariants. */
+    @Override
     public void finish() {
         writing = false;
         JavaClients.get(running.get(0));
-        Map<TopicPartition, Long> ends = JavaClients.ends(cluster.bootstrap(), topic);
+        Map<TopicPartition, Long> ends = JavaClients.ends(bootstrap, topic);
         await("Q3: the start offsets reach the ends")
                 .atMost(ClusterOfProcesses.WITHIN)
                 .ignoreExceptions()
                 .until(this::startOffsets, ends::equals);
-        Set<Long> dead = JavaClients.readAll(cluster.bootstrap(), letters()).stream()
+        Set<Long> dead = JavaClients.readAll(bootstrap, letters()).stream()
                 .map(letter -> Long.valueOf(letter.key()))
                 .collect(Collectors.toSet());
         assertThat(violations).isEmpty();

@@ -87,13 +87,8 @@ public final class SequencedWriter {
         return writer;
     }
 
-    /** How often the producer sent a batch again. */
-    public double retries() {
-        return producer.metrics().values().stream()
-                .filter(metric -> metric.metricName().name().equals("record-retry-total")
-                        && metric.metricName().group().equals("producer-metrics"))
-                .mapToDouble(metric -> (Double) metric.metricValue())
-                .sum();
+    String name() {
+        return name;
     }
 
     /** How many of its messages each partition has acknowledged. */

@@ -27,7 +27,7 @@ import org.awaitility.Awaitility;
  * through all faults. In the end everything that was acknowledged must be there once and in order, and nobody may have been shown
  * what is not. A test that fails before closes it, so that it does not go on under the tests that follow.
  */
-public final class Workload implements AutoCloseable {
+public final class Workload implements Load {
     private static final String GROUP = "workers";
     private static final Duration PROGRESS_WITHIN = Duration.ofSeconds(90);
     private static final Duration POLL = Duration.ofMillis(20);
@@ -41,6 +41,7 @@ public final class Workload implements AutoCloseable {
     private final Optional<ReplicaLogs> replicas;
     private final AssignedReader reader;
     private final GroupCommitter committer;
+    private boolean tiered;
 
     /**
      * How the clients reach and load the cluster.
@@ -79,7 +80,7 @@ public final class Workload implements AutoCloseable {
     }
 
     /** Like {@link #replicated}, and tiered with rounds all the time. The replicas' files are not compared, because they come and go. */
-    public static Workload tiered(ClusterOfProcesses cluster, String topic, int partitions) {
+    public static Workload tiered(ClusterOfProcesses cluster, String topic, int partitions, Traffic traffic) {
         Map<String, String> settings = Map.of(
                 "min.insync.replicas", "2",
                 "remote.storage.enable", "true",
@@ -87,11 +88,13 @@ public final class Workload implements AutoCloseable {
                 "file.delete.delay.ms", "1000",
                 "ottla.tier.roll.ms", "300");
         JavaClients.createTopic(cluster.bootstrap(), new NewTopic(topic, partitions, (short) 3).configs(settings));
-        return begin(Traffic.usual(cluster.bootstrap()), topic, partitions, Optional.empty());
+        Workload workload = begin(traffic, topic, partitions, Optional.empty());
+        workload.tiered = true;
+        return workload;
     }
 
-    /** Waits until the leaders' disks have none of the records so far. */
-    public void awaitTrimmed() {
+    /** Waits until the leaders' disks have none of the records so far, so that they are read back from the store. */
+    private void awaitTrimmed() {
         Map<TopicPartition, Long> ends = JavaClients.ends(bootstrap, topic);
         Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
         partitions.forEach(partition -> asked.put(partition, OffsetSpec.earliestLocal()));
@@ -134,8 +137,8 @@ public final class Workload implements AutoCloseable {
 
     /** Waits until so many more records are acknowledged, one more commit of offsets is confirmed and one more transaction. */
     public void awaitProgress(long records) {
-        Progress aim = progress().plus(records, 1, 1);
-        awaitUnlessGivenUp(() -> progress().lacking(aim));
+        Progress aim = totals().plus(records, 1, 1);
+        awaitUnlessGivenUp(() -> totals().lacking(aim));
     }
 
     /** Waits until nothing is lacking; fails at once if a client has given up, because nothing comes from it any more. */
@@ -143,21 +146,43 @@ public final class Workload implements AutoCloseable {
         Awaitility.await("clients at work on " + topic)
                 .atMost(PROGRESS_WITHIN)
                 .pollInterval(POLL)
-                .failFast(() -> failure().ifPresent(thrown -> {
-                    throw new AssertionError("a client at work on " + topic + " has given up", thrown);
-                }))
+                .failFast(this::assertNoneHasGivenUp)
                 .untilAsserted(() -> assertThat(lacking.get()).isEmpty());
     }
 
-    private Optional<Exception> failure() {
-        return Stream.concat(
+    private void assertNoneHasGivenUp() {
+        Stream.concat(
                         writers.stream().flatMap(writer -> writer.failures().stream()),
                         Stream.of(transactions.failure(), reader.failure(), committer.failure())
                                 .flatMap(Optional::stream))
-                .findFirst();
+                .findFirst()
+                .ifPresent(thrown -> {
+                    throw new AssertionError("a client at work on " + topic + " has given up", thrown);
+                });
     }
 
-    private Progress progress() {
+    @Override
+    public Map<Client, Long> progress() {
+        assertNoneHasGivenUp();
+        Map<Client, Long> progress = new HashMap<>();
+        for (SequencedWriter writer : writers) {
+            writer.acknowledged()
+                    .forEach((partition, count) -> progress.put(
+                            new Client(Work.RECORDS, "writer " + writer.name() + " of " + partition), count));
+        }
+        progress.put(new Client(Work.TRANSACTIONS, "the transactions on " + topic), transactions.committed());
+        progress.put(new Client(Work.READS, "the group's commits on " + topic), history.commits());
+        partitions.forEach(partition ->
+                progress.put(new Client(Work.READS, "the reader of " + partition), reader.polled(partition)));
+        return progress;
+    }
+
+    @Override
+    public void beforeFault() {
+        lookUpCommits();
+    }
+
+    private Progress totals() {
         return new Progress(history.acknowledged(), history.commits(), transactions.committed());
     }
 
@@ -201,8 +226,8 @@ public final class Workload implements AutoCloseable {
 
     /** Waits until so many more records are acknowledged, whatever becomes of the rest. */
     public void awaitAcknowledged(long records) {
-        Progress aim = progress().plus(records, 0, 0);
-        awaitUnlessGivenUp(() -> progress().lacking(aim));
+        Progress aim = totals().plus(records, 0, 0);
+        awaitUnlessGivenUp(() -> totals().lacking(aim));
     }
 
     /** Notes what the group's committed offsets are now: they may never be below what it was told is committed. */
@@ -220,7 +245,11 @@ public final class Workload implements AutoCloseable {
     }
 
     /** Ends the work and holds what everybody was told against the logs. The faults must be over. */
+    @Override
     public void finish() {
+        if (tiered) {
+            awaitTrimmed();
+        }
         writers.forEach(SequencedWriter::stop);
         assertThat(transactions.stop()).as("failure of the transactions").isEmpty();
         assertThat(committer.stop()).as("failure of the group's member").isEmpty();

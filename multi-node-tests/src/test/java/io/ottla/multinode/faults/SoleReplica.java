@@ -1,4 +1,4 @@
-package io.ottla.multinode.operator;
+package io.ottla.multinode.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 
@@ -28,14 +27,12 @@ final class SoleReplica {
     private SoleReplica(Scene scene, int node) {
         this.scene = scene;
         this.node = node;
-        this.partition = new TopicPartition("sole-" + scene.round(), 0);
+        this.partition = new TopicPartition(scene.createTopic("sole", List.of(node), Map.of()), 0);
     }
 
     /** Creates the topic on this node, and writes to it. */
     static SoleReplica on(Scene scene, int node) {
         SoleReplica sole = new SoleReplica(scene, node);
-        JavaClients.createTopic(sole.bootstrap(), new NewTopic(sole.partition.topic(), Map.of(0, List.of(node))));
-        sole.awaitLeader();
         JavaClients.produce(sole.bootstrap(), sole.partition.topic(), 0, RECORDS);
         return sole;
     }
@@ -58,11 +55,15 @@ final class SoleReplica {
 
     /** Its node has the log again. */
     void assertKept() {
-        awaitLeader();
+        assertReadable();
+        scene.deleteTopic(partition.topic());
+    }
+
+    void assertReadable() {
+        scene.awaitLeader(partition, node);
         assertThat(JavaClients.readAll(bootstrap(), partition.topic()))
                 .as("records of %s", partition)
                 .hasSize(RECORDS);
-        delete();
     }
 
     /** Its log is gone for good. The unclean election of docs/clusters.md lets it begin anew. */
@@ -73,24 +74,10 @@ final class SoleReplica {
             JavaClients.get(
                     admin.electLeaders(ElectionType.UNCLEAN, Set.of(partition)).all());
         }
-        awaitLeader();
+        scene.awaitLeader(partition, node);
         JavaClients.produce(bootstrap(), partition.topic(), 0, 1);
         assertThat(JavaClients.ends(bootstrap(), partition.topic())).containsEntry(partition, 1L);
-        delete();
-    }
-
-    /** Clients may ask any node, so every node must know the leader. */
-    private void awaitLeader() {
-        await("node " + node + " leads " + partition)
-                .ignoreExceptions()
-                .until(() -> Scene.NODES.stream()
-                        .allMatch(asked -> scene.cluster().seenBy(asked).leader(partition) == node));
-    }
-
-    private void delete() {
-        try (Admin admin = JavaClients.admin(bootstrap())) {
-            JavaClients.get(admin.deleteTopics(List.of(partition.topic())).all());
-        }
+        scene.deleteTopic(partition.topic());
     }
 
     private String bootstrap() {

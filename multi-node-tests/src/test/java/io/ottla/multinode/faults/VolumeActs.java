@@ -1,4 +1,4 @@
-package io.ottla.multinode.operator;
+package io.ottla.multinode.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -23,9 +23,9 @@ final class VolumeActs {
     private final SoleReplica sole;
     private final List<Path> unmounted;
 
-    private VolumeActs(Scene scene) {
+    private VolumeActs(Scene scene, int victim) {
         this.scene = scene;
-        victim = scene.anyOf(Scene.NODES);
+        this.victim = victim;
         node = scene.node(victim);
         sole = SoleReplica.on(scene, victim);
         unmounted = scene.random().nextBoolean()
@@ -34,28 +34,28 @@ final class VolumeActs {
     }
 
     /** The operator mounts the volumes and starts the node again. Nothing is lost. */
-    static void mountLate(Scene scene) {
-        VolumeActs act = new VolumeActs(scene);
+    static void mountLate(Scene scene, int victim) {
+        VolumeActs act = new VolumeActs(scene, victim);
         act.startUnmounted();
         scene.note("mount");
         for (Path logDir : act.unmounted) {
             Folders.delete(logDir.getParent());
             Folders.move(act.device(logDir), logDir.getParent());
         }
-        scene.start(act.victim);
+        scene.start(victim);
         act.sole.assertKept();
     }
 
     /** The volumes are gone for good, and the operator confirms that. */
-    static void replace(Scene scene) {
-        VolumeActs act = new VolumeActs(scene);
+    static void replace(Scene scene, int victim) {
+        VolumeActs act = new VolumeActs(scene, victim);
         act.startUnmounted();
         List<String> options = new ArrayList<>();
         for (Path logDir : act.unmounted) {
             Folders.delete(act.device(logDir));
             options.addAll(List.of(FLAG, logDir.toString()));
         }
-        scene.note("start " + act.victim + " with " + FLAG);
+        scene.note("start " + victim + " with " + FLAG);
         act.node.relaunchWith(options);
         act.node.awaitReady();
         act.sole.acceptLoss();
@@ -100,7 +100,7 @@ final class VolumeActs {
         sole.assertOffline();
         await("a warning of node " + victim)
                 .until(() -> !node.readiness().warnings().isEmpty());
-        scene.workload().awaitProgress(Scene.SOME);
+        scene.watch().awaitProgress(Fault.ALL_WORK);
         scene.stop(victim);
         assertThat(Folders.checksums(logDir.getParent()))
                 .as("the mount point of %s", logDir)

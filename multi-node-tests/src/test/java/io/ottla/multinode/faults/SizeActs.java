@@ -1,31 +1,28 @@
-package io.ottla.multinode.operator;
+package io.ottla.multinode.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.Ottla;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Acts that change the number of nodes, with {@code ottla cluster decommission}. Replicas and votes follow (safety rules R6, Q6). */
 final class SizeActs {
-    private static final int ADDED = 4;
-    private static final List<Integer> FOUR = List.of(1, 2, 3, ADDED);
-
     private SizeActs() {}
 
     /** A node gives up its replicas and its vote, and gets both back. */
-    static void decommissionAndUndo(Scene scene) {
-        int victim = scene.anyOf(Scene.NODES);
+    static void decommissionAndUndo(Scene scene, int victim) {
         drain(scene, victim, victim);
         undo(scene, victim);
     }
 
-    /** Three nodes become one, and three again with the same ids. Each of the two returns with its old folders or with empty ones. */
-    static void shrinkAndGrow(Scene scene) {
-        List<Integer> order = scene.shuffled(Scene.NODES);
+    /** Two nodes leave, and join again with the same ids. Each returns with its old folders or with empty ones. */
+    static void shrinkAndGrow(Scene scene, int victim) {
+        List<Integer> order = scene.shuffled(scene.nodes());
         List<Integer> leaving = order.subList(0, 2);
-        List<Integer> left = new ArrayList<>(Scene.NODES);
+        List<Integer> left = new ArrayList<>(scene.nodes());
         for (Integer node : leaving) {
             left.remove(node);
             remove(scene, node, left);
@@ -40,17 +37,18 @@ final class SizeActs {
         scene.start(leaving);
     }
 
-    /** A fourth node joins and takes the replicas and the vote of another. That one is kept after all, and the fourth leaves. */
-    static void growAndShrink(Scene scene) {
-        int relieved = scene.anyOf(Scene.NODES);
-        scene.note("add " + ADDED);
-        // Left to itself the cluster may hand out 5, because its oldest member remembers the 4 of an earlier round.
-        scene.cluster().join(fourth -> fourth.with("node.id", String.valueOf(ADDED)));
-        drain(scene, relieved, ADDED);
-        scene.awaitWhole(FOUR);
-        assertThat(scene.cluster().voters()).contains(ADDED);
+    /** A further node joins and takes the replicas of another. That one is kept after all, and the new one leaves. */
+    static void growAndShrink(Scene scene, int relieved) {
+        int added = scene.nodes().size() + 1;
+        scene.note("add " + added);
+        // Left to itself the cluster may hand out a higher id, because its oldest member remembers that of an earlier
+        // round.
+        scene.cluster().join(scene.stage().vacant().getFirst(), own -> own.with("node.id", String.valueOf(added)));
+        drain(scene, relieved, added);
+        scene.awaitWhole(IntStream.rangeClosed(1, added).boxed().toList());
+        assertThat(scene.cluster().voters()).doesNotContain(relieved);
         undo(scene, relieved);
-        remove(scene, ADDED, Scene.NODES);
+        remove(scene, added, scene.nodes());
         scene.cluster().dismissLast();
     }
 
@@ -67,7 +65,7 @@ final class SizeActs {
     private static void drain(Scene scene, int node, int through) {
         scene.note("decommission " + node);
         assertThat(decommission(scene, through, String.valueOf(node))).contains("is empty: stop its process");
-        scene.workload().awaitProgress(Scene.SOME);
+        scene.watch().awaitProgress(Fault.ALL_WORK);
     }
 
     private static void undo(Scene scene, int node) {

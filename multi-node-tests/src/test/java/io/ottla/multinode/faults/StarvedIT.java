@@ -1,9 +1,14 @@
-package io.ottla.multinode.operator;
+package io.ottla.multinode.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.ClusterExtension;
 import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.CpuHogs;
+import io.ottla.multinode.harness.Wholeness;
 import io.ottla.multinode.workload.Workload;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,6 +23,9 @@ class StarvedIT {
 
     private static final long RECORDS_PER_SECOND_MAX = 1_000;
 
+    private static final int SOME = 100;
+    private static final List<Integer> NODES = List.of(1, 2, 3);
+
     @RegisterExtension
     static final ClusterExtension EXTENSION = ClusterExtension.of(3);
 
@@ -27,19 +35,34 @@ class StarvedIT {
         int rate = (int) Math.min(RECORDS_PER_SECOND_MAX, RECORDS_MAX / LENGTH.toSeconds());
         try (Workload workload =
                 Workload.replicated(cluster, "starved", 3, new Workload.Traffic(cluster.bootstrap(), rate))) {
-            workload.awaitProgress(Scene.SOME);
-            Wholeness.await(cluster, Scene.NODES);
+            workload.awaitProgress(SOME);
+            Wholeness.await(cluster, NODES);
             Restarts restarts = new Restarts(cluster);
 
-            Duration longestWait = ProcessActs.starve(workload, LENGTH);
+            Duration longestWait = starve(workload);
 
-            Wholeness.await(cluster, Scene.NODES);
-            workload.awaitProgress(Scene.SOME);
+            Wholeness.await(cluster, NODES);
+            workload.awaitProgress(SOME);
             workload.finish();
             System.out.printf(
                     "starved for %d s: %d records checked; longest wait for a write: %d ms%n",
                     LENGTH.toSeconds(), workload.acknowledged(), longestWait.toMillis());
             System.out.printf("restarts of the controller's node: %d%n", restarts.assertOnlyOfController());
         }
+    }
+
+    /** Writers must go on beside the CPU hogs. Returns the longest time without an acknowledgement. */
+    private static Duration starve(Workload workload) {
+        long longestNanos = 0;
+        try (CpuHogs hogs = CpuHogs.start()) {
+            long begun = System.nanoTime();
+            while (Scene.since(begun).compareTo(LENGTH) < 0) {
+                long waitBegun = System.nanoTime();
+                workload.awaitAcknowledged(1);
+                longestNanos = Math.max(longestNanos, System.nanoTime() - waitBegun);
+            }
+            assertThat(hogs.areAlive()).as("all %s hogs spin", hogs.count()).isTrue();
+        }
+        return Duration.ofNanos(longestNanos);
     }
 }

@@ -1,21 +1,18 @@
-package io.ottla.multinode.operator;
+package io.ottla.multinode.faults;
 
 import io.ottla.multinode.harness.Folders;
-import java.util.Comparator;
 import org.apache.kafka.common.TopicPartition;
 
 /** Acts that take data from a node. It gets back what the others have, and cuts none of their replicas (safety rule R9). */
-final class DiskActs {
-    private DiskActs() {}
+final class LossActs {
+    private LossActs() {}
 
     /** The folders of a replicated partition, internal or not, and of a sole replica are deleted while their node is down. */
-    static void removeFolder(Scene scene) {
-        int victim = scene.anyOf(Scene.NODES);
-        TopicPartition partition = scene.random().nextBoolean()
-                ? scene.anyOf(scene.workload().partitions())
-                : scene.anyOf(scene.cluster().seenBy(victim).partitions().keySet().stream()
-                        .sorted(Comparator.comparing(TopicPartition::toString))
-                        .toList());
+    static void removeFolder(Scene scene, int victim) {
+        TopicPartition partition = scene.anyOf(
+                scene.random().nextBoolean()
+                        ? scene.partitionsOn(victim)
+                        : scene.viewBefore().partitionsOn(victim));
         SoleReplica sole = SoleReplica.on(scene, victim);
         scene.takeOut(victim);
         remove(scene, victim, partition);
@@ -25,27 +22,26 @@ final class DiskActs {
     }
 
     /** All nodes stop cleanly, the leader last. It is the last in sync, and comes back without the partition's folder. */
-    static void removeFolderOfLastLeader(Scene scene) {
-        TopicPartition partition = scene.anyOf(scene.workload().partitions());
+    static void removeFolderOfLastLeader(Scene scene, int victim) {
+        TopicPartition partition = scene.anyOf(scene.partitionsOn(victim));
         int leader = scene.cluster().seenBy(1).leader(partition);
-        scene.shuffled(Scene.others(leader)).forEach(scene::stop);
+        scene.shuffled(scene.others(leader)).forEach(scene::stop);
         scene.stop(leader);
         remove(scene, leader, partition);
-        scene.start(scene.shuffled(Scene.NODES));
+        scene.start(scene.shuffled(scene.nodes()));
     }
 
     /** A node comes back with empty folders. */
-    static void replaceDisk(Scene scene) {
-        replace(scene, false);
+    static void replaceDisk(Scene scene, int victim) {
+        replace(scene, victim, false);
     }
 
     /** A node comes back with empty folders at other addresses. */
-    static void replaceMachine(Scene scene) {
-        replace(scene, true);
+    static void replaceMachine(Scene scene, int victim) {
+        replace(scene, victim, true);
     }
 
-    private static void replace(Scene scene, boolean elsewhere) {
-        int victim = scene.anyOf(Scene.NODES);
+    private static void replace(Scene scene, int victim, boolean elsewhere) {
         SoleReplica sole = SoleReplica.on(scene, victim);
         scene.takeOut(victim);
         scene.note("wipe " + victim);
@@ -58,8 +54,7 @@ final class DiskActs {
     }
 
     /** A node comes back with its logs, but without {@code DATA/quorum}. */
-    static void loseJournal(Scene scene) {
-        int victim = scene.anyOf(Scene.NODES);
+    static void loseJournal(Scene scene, int victim) {
         SoleReplica sole = SoleReplica.on(scene, victim);
         scene.takeOut(victim);
         scene.note("remove the journal of " + victim);

@@ -1,4 +1,4 @@
-package io.ottla.multinode.operator;
+package io.ottla.multinode.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

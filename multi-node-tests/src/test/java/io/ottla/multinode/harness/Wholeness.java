@@ -1,11 +1,7 @@
-package io.ottla.multinode.operator;
+package io.ottla.multinode.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.multinode.harness.ClusterOfProcesses;
-import io.ottla.multinode.harness.Health;
-import io.ottla.multinode.harness.JavaClients;
-import io.ottla.multinode.harness.NodeView;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,14 +15,14 @@ import org.awaitility.Awaitility;
  * A cluster is whole when it lacks nothing. Every node sees all brokers, and every partition with a leader and all its replicas in
  * sync. Every node is ready without a warning. The journal has all its voters.
  */
-final class Wholeness {
+public final class Wholeness {
     private static final int REPLICAS = 3;
     private static final Duration POLL = Duration.ofMillis(100);
 
     private Wholeness() {}
 
     /** Waits until the cluster of these nodes is whole. The failure names the first thing that it still lacks. */
-    static void await(ClusterOfProcesses cluster, List<Integer> nodes) {
+    public static void await(ClusterOfProcesses cluster, List<Integer> nodes) {
         Awaitility.await("a whole cluster of " + nodes)
                 .atMost(ClusterOfProcesses.WITHIN)
                 .pollDelay(Duration.ZERO)

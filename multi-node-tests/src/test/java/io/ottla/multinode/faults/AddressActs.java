@@ -1,4 +1,4 @@
-package io.ottla.multinode.operator;
+package io.ottla.multinode.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,7 +11,6 @@ import io.ottla.multinode.harness.Site;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /** Acts that change who is at an address. Nodes keep their folders, and so their identities (safety rule M9). */
@@ -23,23 +22,22 @@ final class AddressActs {
     private AddressActs() {}
 
     /** One node comes back at other addresses. */
-    static void moveOne(Scene scene) {
-        int victim = scene.anyOf(Scene.NODES);
+    static void moveOne(Scene scene, int victim) {
         scene.takeOut(victim);
         scene.moveAway(victim);
         scene.start(victim);
     }
 
     /** All nodes end, and come back at other addresses. */
-    static void moveAll(Scene scene) {
-        scene.end(Scene.NODES);
-        scene.shuffled(Scene.NODES).forEach(scene::moveAway);
-        scene.start(Scene.NODES);
+    static void moveAll(Scene scene, int victim) {
+        scene.end(scene.nodes());
+        scene.shuffled(scene.nodes()).forEach(scene::moveAway);
+        scene.start(scene.nodes());
     }
 
-    /** Two nodes end, and each comes back at the addresses of the other. The third keeps running. */
-    static void swapTwo(Scene scene) {
-        List<Integer> two = scene.shuffled(Scene.NODES).subList(0, 2);
+    /** Two nodes end, and each comes back at the addresses of the other. The rest keep running. */
+    static void swapTwo(Scene scene, int victim) {
+        List<Integer> two = List.of(victim, scene.anyOf(scene.others(victim)));
         scene.end(two);
         scene.note("swap " + two);
         Site first = scene.cluster().site(two.get(0));
@@ -52,25 +50,25 @@ final class AddressActs {
      * A cluster of one starts at the {@code --akka} address of a dead node. It has a Kafka port of its own, because a client that
      * bootstraps there would rightly use it. The dead node returns elsewhere meanwhile, or to its address afterwards.
      */
-    static void startStranger(Scene scene) {
-        int dead = scene.anyOf(Scene.NODES);
+    static void startStranger(Scene scene, int dead) {
         boolean returnsElsewhere = scene.random().nextBoolean();
         Restarts restarts = new Restarts(scene.cluster());
         scene.kill(dead);
         String address = scene.cluster().akka(dead);
         scene.note("start another cluster at " + address);
-        try (OttlaProcess stranger =
-                OttlaProcess.start(NodeSettings.named("stranger").inCluster(List.of("--akka", address)))) {
+        try (OttlaProcess stranger = OttlaProcess.start(NodeSettings.named("stranger")
+                .at(scene.cluster().site(dead).besidePlace())
+                .inCluster(List.of("--akka", address)))) {
             await("the stranger warns of the messages that it drops")
                     .until(() -> stranger.log().contains(DROPS));
             scene.goOnWithout(dead);
-            assertBothWork(scene, Scene.others(dead), stranger, "first");
+            assertBothWork(scene, scene.others(dead), stranger, "first");
             restarts.assertOnlyOfController();
             if (returnsElsewhere) {
                 scene.moveAway(dead);
                 scene.start(dead);
                 scene.awaitWhole();
-                assertBothWork(scene, Scene.NODES, stranger, "second");
+                assertBothWork(scene, scene.nodes(), stranger, "second");
             }
             assertThat(stranger.terminate()).isZero();
             stranger.closeAndForget();
@@ -83,23 +81,19 @@ final class AddressActs {
     /** Each cluster changes its metadata and takes records, and neither knows a broker or topic of the other. */
     private static void assertBothWork(Scene scene, List<Integer> running, OttlaProcess stranger, String name) {
         String bootstrap = scene.node(running.get(0)).bootstrap();
-        String ours = "ours-" + scene.round() + "-" + name;
+        String ours = "ours-" + scene.round().number() + "-" + name;
         JavaClients.createTopic(bootstrap, new NewTopic(ours, 1, (short) 2));
         JavaClients.createTopic(stranger.bootstrap(), THEIRS + name, 1, Map.of());
         JavaClients.produce(stranger.bootstrap(), THEIRS + name, 0, 10);
-        scene.workload().awaitProgress(Scene.SOME);
+        scene.watch().awaitProgress(Fault.ALL_WORK);
 
         assertThat(JavaClients.readAll(stranger.bootstrap(), THEIRS + name)).hasSize(10);
         NodeView theirs = NodeView.of(stranger.bootstrap());
         assertThat(theirs.brokers()).isEqualTo(Set.of(1));
-        assertThat(theirs.topics())
-                .contains(THEIRS + name)
-                .doesNotContain(ours, scene.workload().partitions().get(0).topic());
+        assertThat(theirs.topics()).contains(THEIRS + name).doesNotContain(ours, scene.topic());
         for (int node : running) {
             assertThat(scene.cluster().seenBy(node).topics()).noneMatch(topic -> topic.startsWith(THEIRS));
         }
-        try (Admin admin = JavaClients.admin(bootstrap)) {
-            JavaClients.get(admin.deleteTopics(List.of(ours)).all());
-        }
+        scene.deleteTopic(ours);
     }
 }

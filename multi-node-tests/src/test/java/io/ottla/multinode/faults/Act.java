@@ -1,0 +1,131 @@
+package io.ottla.multinode.faults;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+
+/**
+ * One thing that an operator does to a whole cluster, or that happens to it. Most acts are about one node, their victim.
+ *
+ * <p>A <em>lasting</em> act begins a {@link Fault}, which the round ends, so two of them can overlap. A <em>scripted</em> act
+ * takes all its steps itself, and ends with running nodes. Where the cluster cannot go on by itself, it asserts what the cluster
+ * says, and does that.
+ */
+enum Act {
+    KILL(lasting(ProcessActs::kill)),
+    STOP(lasting(ProcessActs::stop)),
+    PAUSE(lasting(ProcessActs::pause)),
+    KILL_TWO(scripted(ProcessActs::killTwo)),
+    KILL_ALL(scripted(ProcessActs::killAll)),
+    PAUSE_ALL(scripted(ProcessActs::pauseAll)),
+    PAUSE_BELOW_MINIMUM(scripted(ProcessActs::pauseBelowMinimum)),
+    ROLL(scripted(ProcessActs::roll)),
+    STORM(scripted(ProcessActs::storm)),
+    STARVE(scripted(ProcessActs::starve)),
+
+    REMOVE_FOLDER(scripted(LossActs::removeFolder)),
+    REMOVE_FOLDER_OF_LAST_LEADER(scripted(LossActs::removeFolderOfLastLeader)),
+    REPLACE_DISK(scripted(LossActs::replaceDisk)),
+    REPLACE_MACHINE(scripted(LossActs::replaceMachine)),
+    LOSE_JOURNAL(scripted(LossActs::loseJournal)),
+    MOUNT_LATE(scripted(VolumeActs::mountLate)),
+    REPLACE_VOLUME(scripted(VolumeActs::replace)),
+
+    MOVE_ONE(scripted(AddressActs::moveOne)),
+    MOVE_ALL(scripted(AddressActs::moveAll)),
+    SWAP_TWO(scripted(AddressActs::swapTwo)),
+    START_STRANGER(scripted(AddressActs::startStranger)),
+    DECOMMISSION_AND_UNDO(scripted(SizeActs::decommissionAndUndo), Need.PLAINTEXT),
+    SHRINK_AND_GROW(scripted(SizeActs::shrinkAndGrow), Need.PLAINTEXT),
+    GROW_AND_SHRINK(scripted(SizeActs::growAndShrink), Need.PLAINTEXT),
+
+    CUT_OFF(lasting(NetworkActs::cutOff), Need.NETWORK),
+    CUT_ONE_WAY(lasting(NetworkActs::cutOneWay), Need.NETWORK),
+    CUT_PAIR(lasting(NetworkActs::cutPair), Need.NETWORK),
+    CUT_FROM_CONTROLLER(lasting(NetworkActs::cutFromController), Need.NETWORK),
+    CUT_KAFKA_PORT(lasting(NetworkActs::cutKafkaPort), Need.NETWORK),
+    CUT_NODE_PORT(lasting(NetworkActs::cutNodePort), Need.NETWORK),
+    BLACK_HOLE(lasting(NetworkActs::blackHole), Need.NETWORK),
+
+    HANG_LOG_DIR(lasting(DiskActs::hangLogDir), Need.DISKS),
+    HANG_DATA(lasting(DiskActs::hangData), Need.DISKS),
+    HANG_SEGMENT(scripted(DiskActs::hangSegment), Need.DISKS),
+    FAIL_WRITES(lasting(DiskActs::failWrites), Need.DISKS),
+    FAIL_READS(lasting(DiskActs::failReads), Need.DISKS),
+    FAIL_SEGMENT(scripted(DiskActs::failSegment), Need.DISKS),
+    FILL_DISK(lasting(DiskActs::fill), Need.DISKS),
+    SLOW_DISK(lasting(DiskActs::slowDown), Need.DISKS),
+    POWER_OFF(lasting(PowerActs::one), Need.DISKS),
+    POWER_OFF_AND_KILL(scripted(PowerActs::oneAndKillOthers), Need.DISKS),
+    POWER_OFF_ALL(scripted(PowerActs::all), Need.DISKS),
+
+    REMOVE_SEGMENT(scripted(DamageActs::removeSegment)),
+    SHORTEN_SEGMENT(scripted(DamageActs::shortenSegment)),
+    FLIP_BIT(scripted(DamageActs::flipBit)),
+    ZERO_BLOCK(scripted(DamageActs::zeroBlock));
+
+    /** Ottla does not pass these yet. A run has them only if they are named. */
+    static final Set<Act> NOT_PASSED = Set.of(
+            CUT_OFF,
+            CUT_ONE_WAY,
+            CUT_FROM_CONTROLLER,
+            CUT_KAFKA_PORT,
+            CUT_NODE_PORT,
+            BLACK_HOLE,
+            HANG_LOG_DIR,
+            HANG_DATA,
+            HANG_SEGMENT,
+            FAIL_READS,
+            FAIL_SEGMENT,
+            FLIP_BIT,
+            ZERO_BLOCK);
+
+    private final Steps steps;
+    private final Set<Need> needs;
+
+    /** What a {@link Stage} may lack. */
+    enum Need {
+        NETWORK,
+        DISKS,
+        /** The act uses the command line, which has no certificate. */
+        PLAINTEXT
+    }
+
+    private record Steps(boolean lasts, BiFunction<Scene, Integer, Optional<Fault>> take) {}
+
+    Act(Steps steps, Need... needs) {
+        this.steps = steps;
+        this.needs = Set.of(needs);
+    }
+
+    private static Steps lasting(BiFunction<Scene, Integer, Fault> begin) {
+        return new Steps(true, begin.andThen(Optional::of));
+    }
+
+    private static Steps scripted(BiConsumer<Scene, Integer> script) {
+        return new Steps(false, (scene, victim) -> {
+            script.accept(scene, victim);
+            return Optional.empty();
+        });
+    }
+
+    boolean lasts() {
+        return steps.lasts();
+    }
+
+    Set<Need> needs() {
+        return needs;
+    }
+
+    /** Returns the fault that lasts, if any. */
+    Optional<Fault> perform(Scene scene, int victim) {
+        return steps.take().apply(scene, victim);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

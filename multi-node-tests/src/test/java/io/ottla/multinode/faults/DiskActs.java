@@ -1,0 +1,180 @@
+package io.ottla.multinode.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.multinode.harness.FaultyDisk;
+import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.NodeView;
+import io.ottla.multinode.harness.OttlaProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** A node's disk hangs, fails, fills up or is slow, while the node runs on (safety rules M11, R7). */
+final class DiskActs {
+    private static final String STALLED = "stalled_directory";
+    private static final String FAILED = "log_directory";
+    private static final Duration SLOW_FOR = Duration.ofSeconds(30);
+
+    private final Scene scene;
+    private final int victim;
+    private final OttlaProcess node;
+    private final FaultyDisk disk;
+
+    private DiskActs(Scene scene, int victim) {
+        this.scene = scene;
+        this.victim = victim;
+        this.node = scene.node(victim);
+        this.disk = scene.stage().disk(victim);
+    }
+
+    /** Writes to one log directory hang. The node gives up what lies there, and takes it back by itself. */
+    static Fault hangLogDir(Scene scene, int victim) {
+        DiskActs act = new DiskActs(scene, victim);
+        Path logDir = act.busyLogDir();
+        act.fail(logDir, FaultyDisk.Fault.WRITES_HANG);
+        return new Fault(() -> act.awaitGivesWay(logDir, STALLED), act.disk::repair);
+    }
+
+    /** All of {@code DATA} hangs: the log directories, the journal and the node's own log. */
+    static Fault hangData(Scene scene, int victim) {
+        DiskActs act = new DiskActs(scene, victim);
+        act.fail(act.node.data(), FaultyDisk.Fault.WRITES_HANG, FaultyDisk.Fault.READS_HANG);
+        return new Fault(() -> act.awaitGivesWay(act.node.data(), STALLED), act.disk::repair);
+    }
+
+    /** Reads of one sealed segment hang. The node answers other requests, and the consumer gets the records elsewhere. */
+    static void hangSegment(Scene scene, int victim) {
+        new DiskActs(scene, victim).readThrough(FaultyDisk.Fault.READS_HANG, STALLED);
+    }
+
+    /** Reads of one sealed segment fail, on a disk that works otherwise. */
+    static void failSegment(Scene scene, int victim) {
+        new DiskActs(scene, victim).readThrough(FaultyDisk.Fault.READS_FAIL, "damaged_replica|offline_replica");
+    }
+
+    static Fault failWrites(Scene scene, int victim) {
+        return new DiskActs(scene, victim).failLogDir(FaultyDisk.Fault.WRITES_FAIL);
+    }
+
+    static Fault failReads(Scene scene, int victim) {
+        return new DiskActs(scene, victim).failLogDir(FaultyDisk.Fault.READS_FAIL);
+    }
+
+    /** The disk with all of {@code DATA} is full. The node serves reads and still deletes. */
+    static Fault fill(Scene scene, int victim) {
+        DiskActs act = new DiskActs(scene, victim);
+        if (!scene.hasOneAct()) {
+            act.fail(act.node.data(), FaultyDisk.Fault.FULL);
+            return new Fault(() -> {}, act.disk::repair);
+        }
+        SoleReplica sole = SoleReplica.on(scene, victim);
+        SealedLog idle = SealedLog.on(scene, victim);
+        long reported = act.timesFull();
+        act.fail(act.node.data(), FaultyDisk.Fault.FULL);
+        // A directory counts as full from its first refused write.
+        idle.append(1);
+        Runnable check = () -> {
+            scene.awaitOutOfSync(
+                    victim, partition -> Set.of(scene.topic(), idle.topic()).contains(partition.topic()));
+            sole.assertReadable();
+            idle.assertFirstSegmentCanBeDeleted();
+            idle.assertPreferredLeaderIsRefused();
+            assertThat(act.timesFull() - reported)
+                    .as("log lines about full directories")
+                    .isBetween(1L, 2L);
+        };
+        return new Fault(check, () -> {
+            act.disk.repair();
+            idle.awaitLeader();
+            scene.deleteTopic(idle.topic());
+            sole.assertKept();
+        });
+    }
+
+    /** Each access to {@code DATA} takes 10 to 100 ms. */
+    static Fault slowDown(Scene scene, int victim) {
+        DiskActs act = new DiskActs(scene, victim);
+        Duration delay = Duration.ofMillis(scene.random().nextInt(10, 101));
+        scene.note("delay each access by " + delay.toMillis() + " ms");
+        act.disk.slowDown(act.node.data(), delay);
+        act.awaitStruck();
+        return new Fault(() -> scene.assertLeadersSettle(() -> scene.hold(SLOW_FOR)), act.disk::repair);
+    }
+
+    /** A failed directory stays offline until the node restarts. */
+    private Fault failLogDir(FaultyDisk.Fault fault) {
+        Path logDir = busyLogDir();
+        fail(logDir, fault);
+        return new Fault(() -> awaitGivesWay(logDir, FAILED), () -> {
+            disk.repair();
+            scene.end(List.of(victim));
+            node.relaunch();
+        });
+    }
+
+    private void readThrough(FaultyDisk.Fault fault, String warning) {
+        SealedLog log = SealedLog.on(scene, victim);
+        // The node takes what it has written itself for cached.
+        scene.stop(victim);
+        scene.start(victim);
+        log.awaitLeader();
+        Path segment = log.anySealedSegment();
+        fail(segment.resolveSibling(segment.getFileName().toString().replace(".log", "")), fault);
+        CompletableFuture<Void> reader =
+                CompletableFuture.runAsync(log::assertReadable, task -> new Thread(task).start());
+        awaitStruck();
+        assertThat(scene.cluster().seenBy(victim).topics()).contains(log.topic());
+        scene.awaitWarning(List.of(victim), warning);
+        scene.watch().awaitProgress(Fault.ALL_WORK);
+        scene.watch().await("the end of the reader", () -> assertThat(reader).isDone());
+        JavaClients.get(reader);
+        scene.note("repair the disk");
+        disk.repair();
+        log.assertWholeAndDelete();
+    }
+
+    private void fail(Path prefix, FaultyDisk.Fault... faults) {
+        scene.note(Arrays.toString(faults) + " at " + node.data().getParent().relativize(prefix));
+        disk.fail(prefix, faults);
+    }
+
+    private void awaitStruck() {
+        scene.watch()
+                .await(
+                        "the fault meets node " + victim,
+                        () -> assertThat(disk.hasStruck()).isTrue());
+    }
+
+    private void awaitGivesWay(Path folder, String warning) {
+        awaitStruck();
+        scene.awaitOutOfSync(
+                victim,
+                partition -> partition.topic().equals(scene.topic())
+                        && node.folderOf(partition)
+                                .filter(log -> log.startsWith(folder))
+                                .isPresent());
+        scene.awaitWarning(List.of(victim), warning);
+    }
+
+    /** That of a partition which the clients write to; if possible of one that the node leads. */
+    private Path busyLogDir() {
+        NodeView view = scene.viewBefore();
+        return scene.shuffled(scene.partitionsOn(victim)).stream()
+                .min(Comparator.comparing(partition -> view.leader(partition) != victim))
+                .flatMap(node::folderOf)
+                .orElseThrow()
+                .getParent();
+    }
+
+    private long timesFull() {
+        return node.log()
+                .lines()
+                .filter(line -> line.contains("is full: its replicas leave"))
+                .count();
+    }
+}

@@ -1,0 +1,109 @@
+package io.ottla.multinode.faults;
+
+import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.Wholeness;
+import io.ottla.multinode.workload.Load;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Assumptions;
+
+/** Runs a {@link Plan} on a new cluster, and prints each step. After each round the cluster is whole; no history shows an anomaly. */
+final class FaultRun {
+    private final Plan plan;
+    private final Stage stage;
+    private final String command;
+    private final List<String> story = new ArrayList<>();
+    private int played;
+
+    private FaultRun(Plan plan, Stage stage, boolean secured) {
+        this.plan = plan;
+        this.stage = stage;
+        this.command = plan.command() + (secured ? " SECURED=true" : "");
+    }
+
+    static void run(Plan plan, boolean secured) {
+        try (Stage stage = new Stage(plan.nodes())) {
+            stage.start(
+                    plan.chapters().stream().anyMatch(chapter -> chapter.loads().contains(Loads.TIERED)), secured);
+            FaultRun run = new FaultRun(plan, stage, secured);
+            run.playAll();
+            stage.forget();
+            Assumptions.assumeTrue(run.played > 0, "this cluster can have none of the acts");
+        }
+    }
+
+    private void playAll() {
+        tell(command);
+        try {
+            plan.chapters().forEach(this::play);
+        } catch (RuntimeException | AssertionError failure) {
+            tell("failed; the logs and thread dumps are in " + stage.keepEvidence());
+            throw new AssertionError(failure + "\n" + String.join("\n", story) + "\nrepeat with: " + command, failure);
+        }
+        tell("no anomaly in " + played + " rounds");
+    }
+
+    private void play(Plan.Chapter chapter) {
+        List<String> topics = chapter.loads().stream()
+                .map(load -> load + "-" + chapter.rounds().get(0).number())
+                .toList();
+        List<Load> loads = new ArrayList<>();
+        try {
+            chapter.loads().forEach(load -> loads.add(load.start(stage, topics.get(loads.size()))));
+            try (Watch watch = new Watch(loads, stage.cluster().nodes())) {
+                watch.awaitProgress(Fault.ALL_WORK);
+                Wholeness.await(stage.cluster(), stage.nodes());
+                chapter.rounds().forEach(round -> play(round, loads, topics.get(0), watch));
+            }
+            loads.forEach(Load::beforeFault);
+            tell("check the histories of " + topics);
+            loads.forEach(Load::finish);
+        } finally {
+            loads.forEach(Load::close);
+        }
+        try (Admin admin = JavaClients.admin(stage.cluster().bootstrap())) {
+            JavaClients.get(admin.deleteTopics(topics).all());
+        }
+    }
+
+    private void play(Round round, List<Load> loads, String topic, Watch watch) {
+        String title = "round " + round.number() + " (" + round + ", seed " + round.seed() + ")";
+        List<Act.Need> lacking = round.strikes().stream()
+                .flatMap(strike -> strike.act().needs().stream())
+                .filter(need -> !stage.has(need))
+                .toList();
+        if (!lacking.isEmpty()) {
+            tell(title + " is left out for lack of " + lacking);
+            return;
+        }
+        story.clear();
+        tell(title);
+        loads.forEach(Load::beforeFault);
+        int controller = stage.cluster().controller();
+        watch.takeGaps();
+        round.play(new Scene(
+                stage,
+                watch,
+                topic,
+                round,
+                controller,
+                stage.cluster().seenBy(controller),
+                new Random(round.seed()),
+                step -> tell("    " + step)));
+        watch.assertNoFailure();
+        tell(title + " passed; longest gaps: " + watch.takeGaps());
+        played++;
+    }
+
+    /** With the time of day, by which the step is found in the nodes' logs. */
+    private void tell(String step) {
+        String line = LocalTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS) + " " + step;
+        story.add(line);
+        System.out.println("faults: " + line);
+    }
+}

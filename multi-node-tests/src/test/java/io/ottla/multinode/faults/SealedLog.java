@@ -1,0 +1,147 @@
+package io.ottla.multinode.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.multinode.harness.Folders;
+import io.ottla.multinode.harness.JavaClients;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
+
+/** An idle topic of one partition with three sealed segments and three replicas. The node that an act is about leads it. */
+final class SealedLog {
+    private static final int RECORDS = 35;
+    private static final int RECORD_BYTES = 100_000;
+
+    private final Scene scene;
+    private final int node;
+    private final String topic;
+    private int written;
+
+    private SealedLog(Scene scene, int node) {
+        this.scene = scene;
+        this.node = node;
+        List<Integer> replicas = new ArrayList<>(List.of(node));
+        replicas.addAll(scene.shuffled(scene.others(node)).subList(0, 2));
+        topic = scene.createTopic(
+                "sealed",
+                replicas,
+                Map.of("min.insync.replicas", "2", "segment.bytes", "1048576", "file.delete.delay.ms", "0"));
+    }
+
+    /** Creates the topic, and writes to it. */
+    static SealedLog on(Scene scene, int node) {
+        SealedLog log = new SealedLog(scene, node);
+        log.append(RECORDS);
+        log.awaitEqualReplicas();
+        return log;
+    }
+
+    String topic() {
+        return topic;
+    }
+
+    TopicPartition partition() {
+        return new TopicPartition(topic, 0);
+    }
+
+    /** Writes so many more records. */
+    void append(int records) {
+        try (Producer<String, String> producer =
+                JavaClients.producer(scene.cluster().bootstrap(), Map.of())) {
+            for (int end = written + records; written < end; written++) {
+                JavaClients.get(producer.send(new ProducerRecord<>(topic, value(written))));
+            }
+        }
+    }
+
+    /** The file of a sealed segment on its node. */
+    Path anySealedSegment() {
+        List<Path> segments = segments(node);
+        return scene.anyOf(segments.subList(0, segments.size() - 1));
+    }
+
+    /** Waits until its node leads. */
+    void awaitLeader() {
+        scene.awaitLeader(partition(), node);
+    }
+
+    void assertReadable() {
+        List<ConsumerRecord<String, String>> records =
+                JavaClients.readAll(scene.cluster().bootstrap(), topic);
+        assertThat(records.stream()
+                        .filter(record -> record.value().equals(value(record.offset())))
+                        .map(ConsumerRecord::offset))
+                .as("offsets of the intact records of %s", topic)
+                .isEqualTo(LongStream.range(0, written).boxed().toList());
+    }
+
+    void assertFirstSegmentCanBeDeleted() {
+        Path first = segments(node).get(0);
+        try (Admin admin = JavaClients.admin(scene.cluster().bootstrap())) {
+            JavaClients.get(admin.deleteRecords(Map.of(partition(), RecordsToDelete.beforeOffset(RECORDS / 2)))
+                    .all());
+        }
+        scene.watch().await("the deletion of " + first, () -> assertThat(first).doesNotExist());
+    }
+
+    /** Its node has every record, so only its lack of room can keep it out. */
+    void assertPreferredLeaderIsRefused() {
+        try (Admin admin = JavaClients.admin(scene.cluster().bootstrap())) {
+            var results = admin.electLeaders(ElectionType.PREFERRED, Set.of(partition()))
+                    .partitions();
+            assertThat(JavaClients.get(results).get(partition()))
+                    .containsInstanceOf(PreferredLeaderNotAvailableException.class);
+        }
+    }
+
+    /** Readers get all records at once, and again when its node leads with the same bytes as the other replicas. */
+    void assertWholeAndDelete() {
+        assertReadable();
+        awaitEqualReplicas();
+        awaitLeader();
+        assertReadable();
+        scene.deleteTopic(topic);
+    }
+
+    private void awaitEqualReplicas() {
+        scene.watch()
+                .await(
+                        "equal replicas of " + topic,
+                        () -> assertThat(scene.nodes().stream()
+                                        .filter(holder -> scene.node(holder)
+                                                .folderOf(partition())
+                                                .isPresent())
+                                        .map(holder -> segments(holder).stream()
+                                                .map(Folders::read)
+                                                .collect(Collectors.joining()))
+                                        .map(bytes -> bytes.length() + " characters with the hash " + bytes.hashCode())
+                                        .toList())
+                                .hasSize(3)
+                                .satisfies(
+                                        copies -> assertThat(Set.copyOf(copies)).hasSize(1)));
+    }
+
+    private List<Path> segments(int holder) {
+        return Folders.find(
+                scene.node(holder).folderOf(partition()).orElseThrow(),
+                partition().toString(),
+                ".log");
+    }
+
+    private static String value(long offset) {
+        return offset + "x".repeat(RECORD_BYTES);
+    }
+}

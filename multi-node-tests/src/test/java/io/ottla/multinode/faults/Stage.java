@@ -1,0 +1,139 @@
+package io.ottla.multinode.faults;
+
+import io.ottla.multinode.harness.Build;
+import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.FaultyDisk;
+import io.ottla.multinode.harness.Folders;
+import io.ottla.multinode.harness.NodeNetwork;
+import io.ottla.multinode.harness.NodeSettings;
+import io.ottla.multinode.harness.Site;
+import io.ottla.multinode.harness.TlsPorts;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * The cluster of a run, with its network and its disks. Without root the nodes share the loopback interface, and without a C
+ * compiler they have plain disks. The acts that need either are then left out.
+ */
+final class Stage implements AutoCloseable {
+    /** Three for nodes that move, and one for a node that is added. */
+    private static final int VACANT_SITES = 4;
+
+    private final Path folder = Folders.fresh(Build.nodes(), "faults");
+    private final List<Integer> nodes;
+    private final Set<Act.Need> lacks = EnumSet.noneOf(Act.Need.class);
+    private final Optional<NodeNetwork> network;
+    private final Optional<List<FaultyDisk>> disks;
+    private final List<Site> sites;
+    private final Deque<Site> vacant;
+    private Optional<ClusterOfProcesses> cluster = Optional.empty();
+
+    /** Prepares for so many nodes. */
+    Stage(int count) {
+        nodes = IntStream.rangeClosed(1, count).boxed().toList();
+        disks = ifPossible(Act.Need.DISKS, () -> FaultyDisk.create(count, folder));
+        network = ifPossible(Act.Need.NETWORK, () -> NodeNetwork.create(count + VACANT_SITES));
+        sites = IntStream.rangeClosed(1, count + VACANT_SITES)
+                .mapToObj(host -> network.map(own -> Site.in(own, host)).orElseGet(Site::free))
+                .toList();
+        vacant = new ArrayDeque<>(sites.subList(count, sites.size()));
+    }
+
+    /** The requirement has printed what is missing. */
+    private <T> Optional<T> ifPossible(Act.Need need, Supplier<T> make) {
+        try {
+            return Optional.of(make.get());
+        } catch (TestAbortedException missing) {
+            lacks.add(need);
+            return Optional.empty();
+        }
+    }
+
+    /** Starts the nodes, with a store for tiered topics or with {@link Security} if asked. */
+    void start(boolean tiered, boolean secured) {
+        NodeSettings settings = NodeSettings.named("node")
+                .with("log.dirs", "volume1/ottla,volume2/ottla")
+                .with("offsets.topic.num.partitions", "6")
+                .with("transaction.state.log.num.partitions", "6")
+                .with("share.coordinator.state.topic.num.partitions", "6")
+                // Leaderships return soon, so that every victim has some.
+                .with("leader.imbalance.check.interval.seconds", "3")
+                // The hosts of the network are no loopback addresses, which would raise a warning.
+                .with("ottla.insecure.accepted", "true")
+                .with("log.initial.task.delay.ms", "0")
+                .with("log.retention.check.interval.ms", "1000")
+                .renamed(folder.getFileName() + "-node");
+        if (tiered) {
+            settings = settings.with("remote.log.storage.system.enable", "true")
+                    .with("ottla.tier.url", folder.resolve("store").toUri().toString());
+        }
+        Security security = new Security(folder, sites);
+        cluster = Optional.of(ClusterOfProcesses.start(
+                sites.subList(0, nodes.size()),
+                secured ? security.secure(settings) : settings,
+                (node, same) -> disks.isPresent() ? disk(node).under(same) : same));
+        if (secured) {
+            lacks.add(Act.Need.PLAINTEXT);
+            security.admitClients(cluster());
+        }
+    }
+
+    boolean has(Act.Need need) {
+        return !lacks.contains(need);
+    }
+
+    ClusterOfProcesses cluster() {
+        return cluster.orElseThrow();
+    }
+
+    /** The node ids. */
+    List<Integer> nodes() {
+        return nodes;
+    }
+
+    NodeNetwork network() {
+        return network.orElseThrow();
+    }
+
+    FaultyDisk disk(int node) {
+        return disks.orElseThrow().get(node - 1);
+    }
+
+    /** The sites without a node, the one that has been vacant longest first. */
+    Deque<Site> vacant() {
+        return vacant;
+    }
+
+    /** For clients that outlive a round: every address that a node may move to. */
+    String bootstrap() {
+        return sites.stream().map(site -> site.addresses().kafka()).collect(Collectors.joining(","));
+    }
+
+    /** Writes thread dumps beside the nodes' logs, and returns their folders. */
+    List<String> keepEvidence() {
+        return cluster.map(ClusterOfProcesses::keepEvidence).orElse(List.of());
+    }
+
+    /** Ends the nodes and deletes all folders: for a run that passed. */
+    void forget() {
+        cluster.ifPresent(ClusterOfProcesses::closeAndForget);
+        Folders.delete(folder);
+    }
+
+    @Override
+    public void close() {
+        cluster.ifPresent(ClusterOfProcesses::close);
+        sites.forEach(site -> TlsPorts.use(site.addresses().kafka(), Map.of()));
+        network.ifPresent(NodeNetwork::close);
+    }
+}
