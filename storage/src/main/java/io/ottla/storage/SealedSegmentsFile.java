@@ -44,11 +44,13 @@ final class SealedSegmentsFile {
         this.file = directory.resolve(NAME);
     }
 
-    /** Empty if the file is missing, or if a power failure has torn it. */
+    /** Empty if the file is missing, or if a power failure has cut it short or left zeros in it. */
     Optional<Content> read() throws IOException {
         try {
             String text = StandardCharsets.UTF_8.decode(Io.readFile(disk, file)).toString();
-            return Optional.of(text).filter(all -> all.endsWith(END)).map(SealedSegmentsFile::parse);
+            return Optional.of(text)
+                    .filter(all -> all.endsWith(END) && all.indexOf(0) < 0)
+                    .map(SealedSegmentsFile::parse);
         } catch (NoSuchFileException | NumberFormatException | IndexOutOfBoundsException unusable) {
             return Optional.empty();
         }

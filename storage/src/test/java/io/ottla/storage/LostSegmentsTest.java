@@ -157,6 +157,17 @@ class LostSegmentsTest extends LogFixture {
     }
 
     @Test
+    void aListWithZerosFromAPowerFailureCountsAsMissing() {
+        fill();
+        damage(LIST, bytes -> bytes.put(new byte[bytes.limit() - "end\n".length()]));
+
+        reopen();
+
+        assertThat(log.view().logEndOffset()).isEqualTo(40);
+        assertThat(log.view().holes()).isEmpty();
+    }
+
+    @Test
     void aTransactionWhoseMarkerWasInTheHoleIsNotShownAsCommitted() throws IOException {
         Fixture.appendMany(log, 5);
         Fixture.append(log, Fixture.transactional(7, 0, 0, "aborted"));

@@ -45,9 +45,15 @@ public final class InMemoryDisk implements Disk {
     private boolean failing;
     private long timeMs;
     private long operationsLeft = Long.MAX_VALUE;
+    private boolean dies;
     private int incarnation;
 
     private record Planned(FileAccess access, String suffix, Interference interference) {}
+
+    /** Ends a process in the middle of its work: no code of the product catches it. */
+    public static final class Died extends Error {
+        private static final long serialVersionUID = 1;
+    }
 
     /** The process ends: what was written stays as it is. */
     public synchronized void processGone() {
@@ -65,7 +71,7 @@ public final class InMemoryDisk implements Disk {
         afterPowerGone();
     }
 
-    /** The power fails: of what was written since the last force, some prefix of each file is left, perhaps followed by zeros. */
+    /** The power fails: of what was written since the last force, some prefix of each file is left, and any part of that may be zeros. */
     public synchronized void powerGone(RandomGenerator random) {
         files.clear();
         files.putAll(durableFiles);
@@ -92,6 +98,13 @@ public final class InMemoryDisk implements Disk {
     /** After so many more operations everything fails, as by {@link #setFailing}, until the next crash. */
     public synchronized void failAfter(long operations) {
         operationsLeft = operations;
+        dies = false;
+    }
+
+    /** After so many more operations each one throws {@link Died}, until the next crash. */
+    public synchronized void dieAfter(long operations) {
+        operationsLeft = operations;
+        dies = true;
     }
 
     /** Runs the interference once, before the next such access to a file whose name ends so. */
@@ -276,7 +289,7 @@ public final class InMemoryDisk implements Disk {
         requireWorking();
         file.modifiedAt(timeMs);
         long growth = Math.max(0, newSize - file.size());
-        long free = capacityBytes - usedBytes();
+        long free = capacityBytes == Long.MAX_VALUE ? capacityBytes : capacityBytes - usedBytes();
         if (growth > free) {
             long fits = bytes - (growth - free);
             if (fits <= 0) {
@@ -290,6 +303,9 @@ public final class InMemoryDisk implements Disk {
     synchronized void requireWorking() throws IOException {
         if (operationsLeft < Long.MAX_VALUE) {
             operationsLeft--;
+        }
+        if (dies && operationsLeft < 0) {
+            throw new Died();
         }
         if (failing || operationsLeft < 0) {
             throw new IOException("Input/output error");

@@ -10,6 +10,10 @@ final class MemoryFile {
     private int size;
     private long modifiedMs;
     private byte[] forced = {};
+    private int forcedSize;
+
+    /** The bytes below this position are as they were forced. */
+    private int changedFrom;
 
     synchronized long modifiedMs() {
         return modifiedMs;
@@ -30,6 +34,7 @@ final class MemoryFile {
     synchronized void setContent(byte[] content) {
         bytes = content.clone();
         size = content.length;
+        changedFrom = 0;
     }
 
     synchronized int read(ByteBuffer into, long position) {
@@ -50,31 +55,39 @@ final class MemoryFile {
             Arrays.fill(bytes, size, (int) position, (byte) 0);
         }
         from.get(bytes, (int) position, length);
+        changedFrom = Math.min(changedFrom, (int) position);
         size = Math.max(size, end);
     }
 
     synchronized void truncate(long length) {
         size = (int) Math.min(size, length);
+        changedFrom = Math.min(changedFrom, size);
     }
 
     synchronized void force() {
-        forced = content();
+        if (forced.length < size) {
+            forced = Arrays.copyOf(forced, bytes.length);
+        }
+        System.arraycopy(bytes, changedFrom, forced, changedFrom, size - changedFrom);
+        forcedSize = size;
+        changedFrom = size;
     }
 
     synchronized void revertToForced() {
-        setContent(forced);
+        setContent(Arrays.copyOf(forced, forcedSize));
     }
 
-    /** A file system may have written some of the unforced bytes, and may have made the file longer without writing them. */
+    /** A file system may have written any of the unforced bytes, in any order, and may have made the file longer without writing them. */
     synchronized void revertTorn(RandomGenerator random) {
-        int common = Math.min(size, forced.length);
+        int common = Math.min(size, forcedSize);
         int same = Arrays.mismatch(bytes, 0, common, forced, 0, common);
-        boolean onlyGrew = same < 0 && size > forced.length;
+        boolean onlyGrew = same < 0 && size > forcedSize;
         if (onlyGrew) {
-            int kept = random.nextInt(size - forced.length + 1);
-            int zeros = random.nextBoolean() ? random.nextInt(size - forced.length - kept + 1) : 0;
-            byte[] torn = Arrays.copyOf(Arrays.copyOf(bytes, forced.length + kept), forced.length + kept + zeros);
-            setContent(torn);
+            size = random.nextInt(forcedSize, size + 1);
+            if (random.nextBoolean()) {
+                int from = random.nextInt(forcedSize, size + 1);
+                Arrays.fill(bytes, from, random.nextBoolean() ? size : random.nextInt(from, size + 1), (byte) 0);
+            }
         } else {
             revertToForced();
         }
