@@ -15,6 +15,9 @@ final class Cluster {
     final ReplicaInvariants replicaInvariants;
     final List<Node> nodes = new ArrayList<>();
 
+    /** How many fetch sessions there have been. */
+    long sessions;
+
     Cluster(World world) {
         this.world = world;
         this.shape = Shape.draw(world);
@@ -32,19 +35,19 @@ final class Cluster {
         return nodes.stream().flatMap(node -> node.process().stream()).toList();
     }
 
-    List<SimulatedReplica> replicas() {
+    List<HostedReplica> replicas() {
         return processes().stream()
                 .flatMap(process -> process.replica().stream())
                 .toList();
     }
 
     /** The replicas that take themselves for the leader. */
-    List<SimulatedReplica> leaders() {
-        return replicas().stream().filter(SimulatedReplica::leads).toList();
+    List<HostedReplica> leaders() {
+        return replicas().stream().filter(HostedReplica::leads).toList();
     }
 
-    Optional<SimulatedReplica> leader() {
-        return leaders().stream().filter(SimulatedReplica::isCurrent).findFirst();
+    Optional<HostedReplica> leader() {
+        return leaders().stream().filter(HostedReplica::isCurrent).findFirst();
     }
 
     /** Elects a replica of the ISR. Without one, or on demand, any running node leads. */

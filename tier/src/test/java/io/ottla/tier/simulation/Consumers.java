@@ -2,20 +2,22 @@ package io.ottla.tier.simulation;
 
 import static io.ottla.tier.simulation.Invariant.T10_READS_ARE_THE_LOG;
 
+import io.ottla.actors.partition.Partition;
 import io.ottla.storage.LogView;
 import io.ottla.storage.OffsetAndTimestamp;
 import io.ottla.storage.TieredView;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Readers at random offsets of any replica, searches by time, and DeleteRecords. */
 final class Consumers {
     private final Cluster cluster;
     private final World world;
     private final List<Reader> readers = new ArrayList<>();
-    private Runnable awaitDeletion = () -> {};
 
     Consumers(Cluster cluster) {
         this.cluster = cluster;
@@ -23,14 +25,14 @@ final class Consumers {
     }
 
     void step() {
-        List<SimulatedReplica> replicas = cluster.replicas();
+        List<HostedReplica> replicas = cluster.replicas();
         readers.removeIf(reader ->
                 !replicas.contains(reader.replica) || (reader.fetch() ? world.chance(0.2) : world.chance(0.02)));
         if (readers.size() < 3 && !replicas.isEmpty()) {
-            SimulatedReplica replica = world.oneOf(replicas);
-            readers.add(new Reader(replica, anyOffset(replica.log.view())));
+            HostedReplica replica = world.oneOf(replicas);
+            readers.add(new Reader(replica, anyOffset(replica.log())));
         }
-        awaitDeletion.run();
+
         cluster.leader().ifPresent(leader -> {
             cluster.replicaInvariants.checkStart(leader);
             if (world.chance(0.1)) {
@@ -48,8 +50,8 @@ final class Consumers {
     }
 
     /** As ListOffsets: the disk is searched first, and the store's answer comes first. */
-    private void search(SimulatedReplica leader) {
-        LogView view = leader.log.view();
+    private void search(HostedReplica leader) {
+        LogView view = leader.log();
         if (view.tiered().isEmpty() || view.localStartOffset() > leader.tier.next()) {
             return;
         }
@@ -91,25 +93,26 @@ final class Consumers {
         });
     }
 
-    private void deleteRecords(SimulatedReplica leader) {
-        long offset = anyOffset(leader.log.view());
+    private void deleteRecords(HostedReplica leader) {
+        long offset = anyOffset(leader.log());
         int history = leader.tier.history();
-        if (!leader.isTiered() || offset == leader.log.view().logStartOffset()) {
+        if (!leader.isTiered() || offset == leader.log().logStartOffset()) {
             return;
         }
         leader.oracle.deletionAsked = Math.max(leader.oracle.deletionAsked, offset);
-        leader.process.worker.advance(leader.id, leader.epoch, offset);
-        awaitDeletion = () -> {
-            boolean done = leader.log.view().logStartOffset() >= offset
-                    || world.breaks(BrokenRule.A_DELETION_IS_ANSWERED_BEFORE_ITS_COMMIT);
-            if (done
-                    && leader.process.alive
-                    && leader.leads()
-                    && leader.isCurrent()
-                    && cluster.journal.pointer().history() == history) {
+        Runnable answered = () -> {
+            if (leader.isCurrent() && cluster.journal.pointer().history() == history) {
                 leader.oracle.deletionAnswered = Math.max(leader.oracle.deletionAnswered, offset);
                 world.seen.add(World.Event.DELETED_RECORDS);
             }
         };
+        leader.handle().tell(new Partition.DeleteRecords(offset, Duration.ofSeconds(5), deleted -> {
+            if (deleted.error() == Errors.NONE) {
+                answered.run();
+            }
+        }));
+        if (world.breaks(BrokenRule.A_DELETION_IS_ANSWERED_BEFORE_ITS_COMMIT)) {
+            answered.run();
+        }
     }
 }

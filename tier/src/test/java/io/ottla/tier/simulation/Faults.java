@@ -39,7 +39,7 @@ final class Faults {
             process.fullUntilMs = soon();
         }
         if (world.fault(0.025)) {
-            process.replica().ifPresent(replica -> replica.replication.pausedUntilMs = soon());
+            process.replica().ifPresent(replica -> replica.links.cutUntilMs = soon());
         }
         if (world.fault(0.004) && cluster.journal.image().tiers().storeId().isPresent()) {
             world.note(World.Event.LOST_MOUNT, process.nodeId());

@@ -19,6 +19,7 @@ import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.actors.partition.state.IsrChange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
 
 /** The real controller's rules and the images that they have made. At most one topic exists, with one partition. */
 final class Journal {
@@ -133,6 +135,27 @@ final class Journal {
     void change(int leader, boolean newEpoch, List<Integer> isr) {
         append(new MetadataEvent.PartitionsChanged(
                 List.of(new MetadataEvent.PartitionChange(topicId(), 0, leader, newEpoch, isr))));
+    }
+
+    /** Decides a leader's proposal. */
+    Errors propose(Uuid topicId, IsrChange change) {
+        if (!isCurrent(topicId, change.leaderEpoch()) || partition().partitionEpoch() != change.partitionEpoch()) {
+            return Errors.INVALID_UPDATE_VERSION;
+        }
+        if (!change.isr().stream().allMatch(member -> mayBeInSync(image(), member.brokerId(), member.brokerEpoch()))) {
+            return Errors.INELIGIBLE_REPLICA;
+        }
+        change(
+                partition().leader(),
+                false,
+                change.isr().stream().map(IsrChange.InSync::brokerId).toList());
+        return Errors.NONE;
+    }
+
+    static boolean mayBeInSync(MetadataImage image, int broker, long brokerEpoch) {
+        return image.liveBroker(broker)
+                .filter(live -> brokerEpoch == -1 || live.epoch() == brokerEpoch)
+                .isPresent();
     }
 
     void leaveIsr(int broker) {

@@ -33,13 +33,15 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** One process of a node: the real worker and reader, with a view of the metadata that lags. */
+/** One process of a node: the real replica, worker and reader, with a view of the metadata that lags. */
 final class NodeProcess implements WorkerHost {
     private static final Path LOGS = Path.of("/logs");
     private static final int MAX_JOBS = 60;
 
     final Cluster cluster;
     final Node node;
+    final LogDirectory directory;
+    final long brokerEpoch;
     final FaultyStore store;
     final StoreBinding binding;
     final NodeReads reads;
@@ -55,9 +57,9 @@ final class NodeProcess implements WorkerHost {
 
     private final World world;
     private final Journal journal;
-    private final LogDirectory directory;
-    private final long brokerEpoch;
-    private @Nullable SimulatedReplica replica;
+
+    private @Nullable HostedReplica replica;
+    private CompletableFuture<Boolean> folderIsFree = CompletableFuture.completedFuture(true);
     private int seen;
     private int jobs;
 
@@ -88,8 +90,9 @@ final class NodeProcess implements WorkerHost {
         alive = false;
         if (orderly) {
             directory.close();
-        } else {
-            replica().ifPresent(one -> one.log.abandon());
+        }
+        if (replica != null) {
+            replica.stop();
         }
     }
 
@@ -107,25 +110,24 @@ final class NodeProcess implements WorkerHost {
         after(25 + (behind > 0 ? world.delayMs() / 3 : 25), this::catchUp);
     }
 
-    /** As {@code LocalReplicas}: the settings and the pointer come before the role. */
     private void applyMetadata() {
         MetadataImage image = image();
         Optional<TopicImage> topic = image.topics().topic(Journal.TOPIC);
         if (replica != null && !topic.map(TopicImage::id).equals(Optional.of(replica.id.topicId()))) {
-            replica.alignment.giveUp();
-            directory.deleteLog(replica.log).run();
+            folderIsFree = new CompletableFuture<>();
+            replica.handle().tell(new Partition.Delete(false, folderIsFree::complete));
             replica = null;
         }
         if (topic.isPresent()) {
             if (replica == null) {
-                replica = new SimulatedReplica(this, directory, image, topic.get());
+                replica = new HostedReplica(this, image, topic.get(), folderIsFree);
             }
             replica.apply(image, topic.get());
         }
     }
 
-    Optional<SimulatedReplica> replica() {
-        return Optional.ofNullable(replica);
+    Optional<HostedReplica> replica() {
+        return Optional.ofNullable(replica).filter(HostedReplica::isOpen);
     }
 
     @Override
@@ -168,7 +170,10 @@ final class NodeProcess implements WorkerHost {
 
     @Override
     public void storeAhead(TopicIdPartition id, Optional<PartitionHandle.StoreAhead> found) {
-        // The producers of the simulation write to the log, past the actor that would refuse them.
+        replica().filter(one -> one.id.equals(id)).ifPresent(one -> {
+            one.storeAhead = found;
+            one.handle().setStoreAhead(found.orElse(null));
+        });
     }
 
     @Override

@@ -1,9 +1,10 @@
 package io.ottla.tier.simulation;
 
+import io.ottla.actors.marker.MarkerBatch;
 import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.marker.TransactionalProducer;
-import io.ottla.storage.append.AppendContext;
-import io.ottla.storage.append.AppendResult;
+import io.ottla.actors.partition.AppendReply;
+import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class Producers {
     }
 
     /** The last producer writes seldom, so that its retries concern batches in the store. */
-    void produce(SimulatedReplica leader) {
+    void produce(HostedReplica leader) {
         Producer producer = producers.get(world.chance(0.04) ? 4 : world.random.nextInt(4));
         if (producer.transactional || producer.last.length == 0 || world.chance(0.8)) {
             producer.sequence += producer.last.length;
@@ -57,25 +58,26 @@ final class Producers {
                         Compression.NONE, producer.id, (short) 0, producer.sequence, producer.last)
                 : MemoryRecords.withIdempotentRecords(
                         Compression.NONE, producer.id, (short) 0, producer.sequence, producer.last);
-        AppendResult result = leader.append(records, AppendContext.client(leader.epoch, world.wallMs()));
-        if (result instanceof AppendResult.Rejected) {
-            // An earlier batch is lost.
+        long endBefore = leader.log().logEndOffset();
+        if (leader.append(records, AppendOrigin.CLIENT) instanceof AppendReply.Refused) {
+            // An earlier batch is lost, or the store is ahead.
             producer.id = nextId++;
             producer.sequence = 0;
             producer.last = new SimpleRecord[0];
-        } else if (result instanceof AppendResult.Appended appended && appended.duplicate()) {
+        } else if (leader.log().logEndOffset() == endBefore) {
             world.seen.add(World.Event.DUPLICATE);
         }
     }
 
     /** Ends this share of the open transactions. Every leader is told the same outcome. */
     void endTransactions(double share) {
-        for (SimulatedReplica leader : cluster.leaders()) {
-            for (ProducerStateSummary open : leader.log.producers()) {
+        for (HostedReplica leader : cluster.leaders()) {
+            for (ProducerStateSummary open : leader.producers()) {
                 if (open.transactionStartOffset() >= 0 && world.chance(share)) {
                     boolean commits = open.transactionStartOffset() % 2 == 0;
-                    leader.endTransaction(new TransactionEnd(
-                            new TransactionalProducer(open.producerId(), (short) 0), 0, commits, false));
+                    TransactionEnd end = new TransactionEnd(
+                            new TransactionalProducer(open.producerId(), (short) 0), 0, commits, false);
+                    leader.append(MarkerBatch.of(end, world.wallMs()), AppendOrigin.COORDINATOR);
                 }
             }
         }

@@ -11,13 +11,13 @@ import java.util.Optional;
 
 /** Reads a replica as {@code LogReader} does for {@code read_committed}, and compares every answer with the oracle. */
 final class Reader {
-    final SimulatedReplica replica;
+    final HostedReplica replica;
     long offset;
 
     private final World world;
     private final Oracle oracle;
 
-    Reader(SimulatedReplica replica, long offset) {
+    Reader(HostedReplica replica, long offset) {
         this.replica = replica;
         this.offset = offset;
         this.world = replica.process.cluster.world;
@@ -26,7 +26,7 @@ final class Reader {
 
     /** Fetches once. Returns whether that brought records. */
     boolean fetch() {
-        LogView view = replica.log.view();
+        LogView view = replica.log();
         offset = Math.max(offset, view.logStartOffset());
         long limit = view.lastStableOffset();
         if (offset >= limit) {

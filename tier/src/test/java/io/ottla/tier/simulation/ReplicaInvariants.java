@@ -27,27 +27,39 @@ final class ReplicaInvariants {
     }
 
     /** The first offset that every replica must know about. */
-    long knownFrom(SimulatedReplica replica) {
+    long knownFrom(HostedReplica replica) {
         return Math.max(replica.oracle.floor, journal.pointer().start());
     }
 
-    void trimmed(SimulatedReplica replica, long localStartBefore) {
-        long localStart = replica.log.view().localStartOffset();
+    /** Its local start has risen. */
+    void trimmed(HostedReplica replica) {
+        long localStart = replica.log().localStartOffset();
         if (replica.isTiered()) {
-            world.check(
-                    localStart <= Math.max(localStartBefore, replica.tier.next()),
-                    T5_ONLY_TIERED_SEGMENTS_GO,
-                    "{} has trimmed",
-                    replica);
+            world.check(localStart <= replica.tier.next(), T5_ONLY_TIERED_SEGMENTS_GO, "{} has trimmed", replica);
         } else {
             replica.oracle.floor = Math.max(replica.oracle.floor, localStart);
         }
     }
 
-    void tookOver(SimulatedReplica leader) {
+    /** A crash may have come between a new leader's markers and its first view. */
+    void opened(HostedReplica replica) {
+        Batch.local(replica.log(), replica.log().localStartOffset()).stream()
+                .filter(batch -> batch.kind() == Batch.Kind.MARKER)
+                .forEach(replica.oracle::written);
+    }
+
+    /** The replica leads in a new epoch, perhaps after it has appended markers. */
+    void began(HostedReplica leader) {
+        opened(leader);
+        if (leader.isCurrent()) {
+            tookOver(leader);
+        }
+    }
+
+    private void tookOver(HostedReplica leader) {
         Oracle oracle = leader.oracle;
         TierPointer tier = leader.tier;
-        LogView view = leader.log.view();
+        LogView view = leader.log();
         List<Batch> local = Batch.local(view, view.localStartOffset());
         long tiered = tier.hasRecords() ? tier.end() : 0;
         world.check(
@@ -76,7 +88,6 @@ final class ReplicaInvariants {
         oracle.mayLose = false;
         oracle.log.tailMap(tiered).clear();
         local.forEach(batch -> oracle.log.put(batch.base(), batch));
-        checkMemory(leader);
         oracle.tieredOutcomes
                 .tailMap(knownFrom(leader))
                 .forEach((base, commits) -> world.check(
@@ -85,12 +96,13 @@ final class ReplicaInvariants {
                         "{} lacks the outcome of {}",
                         leader,
                         oracle.log.get(base)));
+        checkMemory(leader);
         checkStart(leader);
     }
 
-    void checkStart(SimulatedReplica leader) {
+    void checkStart(HostedReplica leader) {
         world.check(
-                leader.log.view().logStartOffset() >= leader.oracle.deletionAnswered,
+                leader.log().logStartOffset() >= leader.oracle.deletionAnswered,
                 T6_DELETED_STAYS_DELETED,
                 "{} serves records below {}",
                 leader,
@@ -98,8 +110,8 @@ final class ReplicaInvariants {
     }
 
     /** A replica knows the epochs and the producers of all its records, wherever they lie. */
-    void checkMemory(SimulatedReplica replica) {
-        LogView view = replica.log.view();
+    void checkMemory(HostedReplica replica) {
+        LogView view = replica.log();
         Map<Long, Integer> sequences = new TreeMap<>();
         for (Batch batch : replica.oracle.between(knownFrom(replica), view.logEndOffset())) {
             world.check(
@@ -113,11 +125,21 @@ final class ReplicaInvariants {
                 sequences.put(batch.producer(), batch.lastSequence());
             }
         }
-        replica.log.producers().forEach(known -> sequences.remove(known.producerId(), known.lastSequence()));
+        replica.producers().forEach(known -> sequences.remove(known.producerId(), known.lastSequence()));
         world.check(sequences.isEmpty(), T9_REBUILDS_LOSE_NOTHING, "{} lacks the sequences {}", replica, sequences);
     }
 
-    void appended(SimulatedReplica leader, Batch batch) {
+    void appended(HostedReplica leader, Batch batch) {
+        leader.oracle.written(batch);
+        leader.storeAhead.ifPresent(ahead -> world.check(
+                ahead.history() != leader.tier.history() || batch.base() >= ahead.end(),
+                T7_LEADERS_CONTINUE_THE_STORE,
+                "{} assigns {}, which it knows the store to hold",
+                leader,
+                batch.base()));
+        if (!leader.isCurrent()) {
+            return;
+        }
         world.check(
                 batch.base() >= journal.pointer().end()
                         || journal.pointer().cut().isPresent(),

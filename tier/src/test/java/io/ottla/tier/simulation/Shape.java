@@ -31,6 +31,7 @@ record Shape(
         settings.put("remote.copy.lag.ms", world.oneOf(List.of("0", "0", "500")));
         settings.put("internal.segment.bytes", world.oneOf(List.of("400", "900")));
         settings.put("index.interval.bytes", "150");
+        settings.put("flush.ms", world.oneOf(List.of("500", "3000")));
         settings.put("file.delete.delay.ms", world.oneOf(List.of("0", "1000", "8000")));
         settings.put("ottla.tier.roll.ms", "3000");
         settings.put("remote.log.delete.on.disable", "true");

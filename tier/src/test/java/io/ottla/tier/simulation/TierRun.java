@@ -86,10 +86,7 @@ final class TierRun {
             work();
         }
         producers.endTransactions(world.faulty ? 0.15 : 1);
-        for (SimulatedReplica replica : cluster.replicas()) {
-            replica.maintain();
-            replica.replication.step();
-        }
+        cluster.replicas().forEach(HostedReplica::maintain);
         if (world.breaks(BrokenRule.A_SWEEP_IGNORES_VERSIONS)) {
             cluster.storeInvariants.sweepWithoutVersions();
         }
@@ -116,8 +113,8 @@ final class TierRun {
                         .isPresent()
                 && isReplicated()
                 && cluster.replicas().stream()
-                        .allMatch(replica -> replica.tier.equals(pointer)
-                                && replica.log.view().logEndOffset() == pointer.next());
+                        .allMatch(replica ->
+                                replica.tier.equals(pointer) && replica.log().logEndOffset() == pointer.next());
     }
 
     private boolean isReplicated() {
@@ -126,8 +123,8 @@ final class TierRun {
                 && cluster.leader()
                         .filter(leader -> cluster.replicas().stream()
                                 .allMatch(replica -> replica.isCurrent()
-                                        && replica.log.view().highWatermark()
-                                                == leader.log.view().logEndOffset()))
+                                        && replica.log().highWatermark()
+                                                == leader.log().logEndOffset()))
                         .isPresent();
     }
 
@@ -136,8 +133,8 @@ final class TierRun {
         cluster.store.stalledUntilMs = Long.MAX_VALUE;
         cluster.elect(false);
         await("an election without the store", this::isReplicated);
-        SimulatedReplica leader = cluster.leader().orElseThrow();
-        Reader reader = new Reader(leader, leader.log.view().logEndOffset());
+        HostedReplica leader = cluster.leader().orElseThrow();
+        Reader reader = new Reader(leader, leader.log().logEndOffset());
         for (int count = 0; count < 8; count++) {
             producers.produce(leader);
         }
@@ -147,7 +144,7 @@ final class TierRun {
     }
 
     private void readEverything() {
-        for (SimulatedReplica replica : cluster.replicas()) {
+        for (HostedReplica replica : cluster.replicas()) {
             cluster.replicaInvariants.checkMemory(replica);
             read(new Reader(replica, 0));
         }
@@ -159,7 +156,7 @@ final class TierRun {
             while (more) {
                 more = reader.fetch();
             }
-            return reader.offset >= reader.replica.log.view().logEndOffset();
+            return reader.offset >= reader.replica.log().logEndOffset();
         });
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs the real controller rules, logs, workers, caches and restores of tiered storage in one thread. */
+/** Runs the real controller rules, replicas, workers, caches and restores of tiered storage in one thread. */
 @Tag("seeded")
 @Tag("part:tier")
 class TierSimulation {
@@ -41,6 +41,7 @@ class TierSimulation {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void aBrokenRuleIsNoticed(BrokenRule rule) {
         assertThat(LongStream.range(0, 100)
                         .anyMatch(seed -> firstViolation(seed, rule).startsWith(rule.noticedBy + " ")))

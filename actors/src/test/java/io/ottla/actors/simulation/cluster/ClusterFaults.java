@@ -3,7 +3,7 @@ package io.ottla.actors.simulation.cluster;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** What goes wrong: crashes, stops, cuts, controllers that move, brokers that are fenced for nothing; and what operators do meanwhile. */
+/** What goes wrong: crashes, stops, cuts, full disks, controllers that move, brokers that are fenced for nothing; and what operators do meanwhile. */
 final class ClusterFaults {
     private static final long TIME_TO_LEAVE_MS = 300;
 
@@ -29,7 +29,7 @@ final class ClusterFaults {
         }
         world.time.after(20L + world.random.nextInt(400), this::next);
         SimulatedNode node = world.anyNode();
-        int kind = world.random.nextInt(operator ? 18 : 16);
+        int kind = world.random.nextInt(operator ? 19 : 17);
         world.trace.tell(() -> "fault " + kind + " at node " + node.id());
         switch (kind) {
             case 0, 1, 2 -> crash(node, losesPower(kind) ? SimulatedNode::losePower : SimulatedNode::kill);
@@ -48,6 +48,7 @@ final class ClusterFaults {
             case 13 -> world.electController();
             case 14 -> world.controller.fence(node.id(), world.time.nowMs());
             case 15 -> leave(node);
+            case 16 -> refuseWrites(node);
             default -> world.operator.act(node);
         }
     }
@@ -78,6 +79,14 @@ final class ClusterFaults {
                         .filter(two -> one.id() % 2 != two.id() % 2)
                         .forEach(two -> world.network.cut(one.id(), two.id())));
             default -> world.trace.tell(() -> "all routes pass");
+        }
+    }
+
+    private void refuseWrites(SimulatedNode node) {
+        if (world.random.nextBoolean()) {
+            node.fillDisk();
+        } else {
+            node.replicas().forEach(HostedReplica::freeze);
         }
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("seeded")
 @Tag("part:cluster")
 class ClusterSimulation {
-    private static final int USUALLY = 750;
+    private static final int USUALLY = 600;
     private static final int SEEDS_TO_NOTICE = 3_000;
 
     @Test

@@ -2,28 +2,27 @@ package io.ottla.actors.simulation.cluster;
 
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
-import java.util.List;
 
 /** Checks {@link Invariant#MOST_COMPLETE_LOG_LEADS} when a partition without a complete replica gets a leader. */
 record Elections(SimulatedWorld world) {
     /** Returns whether the new leader has all committed records. */
     boolean check(PartitionImage before, PartitionImage after, MetadataImage image) {
         int partition = after.partition();
-        SimulatedLog elected = log(after.leader(), partition);
+        SeenLog elected = log(after.leader(), partition);
         boolean complete = world.invariants.isComplete(partition, elected);
         int last = before.lastKnownLeader();
         if (last == PartitionImage.NO_LEADER || !isThere(last, image) || !isThere(after.leader(), image)) {
             return complete;
         }
-        if (!contains(elected, log(last, partition))) {
+        if (!elected.contains(log(last, partition))) {
             throw violation(after, "records of the last known leader " + last);
         }
         for (int other : after.replicas()) {
-            SimulatedLog log = log(other, partition);
+            SeenLog log = log(other, partition);
             if (!complete
                     && world.rules.waitsForAllReplicas()
                     && isThere(other, image)
-                    && contains(log, log(last, partition))
+                    && log.contains(log(last, partition))
                     && world.invariants.isComplete(partition, log)) {
                 throw violation(after, "committed records that node " + other + " has");
             }
@@ -41,13 +40,8 @@ record Elections(SimulatedWorld world) {
                         .isPresent();
     }
 
-    private SimulatedLog log(int id, int partition) {
-        return world.node(id).disk().getOrDefault(partition, new SimulatedLog());
-    }
-
-    private static boolean contains(SimulatedLog log, SimulatedLog part) {
-        List<SimulatedLog.Entry> all = part.from(0, Integer.MAX_VALUE);
-        return log.from(0, all.size()).equals(all);
+    private SeenLog log(int id, int partition) {
+        return world.node(id).logs().getOrDefault(partition, new SeenLog());
     }
 
     private static Invariants.Violation violation(PartitionImage after, String lacks) {

@@ -14,6 +14,10 @@ enum Invariant {
     NOTHING_COMMITTED_IS_CUT,
     /** R2: a leader's watermark moves only while enough are in sync and nobody else is eligible. */
     WATERMARK_STANDS_WHILE_TOO_FEW_ARE_IN_SYNC,
+    /** R7, R10, G1, L1: a leader writes no batch that too few replicas would get, of another epoch, to a read-only topic, or during a hand-over. */
+    REFUSED_IS_NOT_WRITTEN,
+    /** R3: the log has the batches of an idempotent producer once each and in order, however often they were refused or sent. */
+    PRODUCERS_KEEP_THEIR_ORDER,
     /** R2, KIP-841: the leader is in sync, who is in sync is assigned and not fenced. */
     METADATA_MAKES_SENSE,
     /** R2, KIP-497: another leader has a higher epoch, another state a higher partition epoch. */
@@ -22,7 +26,7 @@ enum Invariant {
     IMAGES_ADVANCE,
     /** M2: a broker is fenced for its own silence alone, in time in which the controller ran. */
     FENCED_FOR_ITS_OWN_SILENCE,
-    /** M7: whoever knows that it is fenced takes nothing. */
+    /** M7: a node that hears that it is fenced leads nothing. */
     FENCED_LEADS_NOTHING,
     /** M13: a leader among crashed replicas has all that the last leader has, and all that is committed if one that contains that has. */
     MOST_COMPLETE_LOG_LEADS,

@@ -37,9 +37,9 @@ final class Invariants {
     }
 
     private final Map<Term, Integer> leaders = new HashMap<>();
-    private final Map<Integer, List<SimulatedLog.@Nullable Entry>> shown = new HashMap<>();
+    private final Map<Integer, List<SeenLog.@Nullable Entry>> shown = new HashMap<>();
     private final Map<Integer, List<Acknowledged>> acknowledged = new HashMap<>();
-    private final Map<SimulatedLog, Compared> compared = new HashMap<>();
+    private final Map<SeenLog, Compared> compared = new HashMap<>();
     private final Map<UUID, Known> known = new HashMap<>();
     private final Set<Integer> excused = new HashSet<>();
     private final MetadataInvariants metadata;
@@ -61,24 +61,16 @@ final class Invariants {
         }
     }
 
-    /** {@link Invariant#FENCED_LEADS_NOTHING}: a record is taken by a node that knows this of itself. */
-    void takes(int partition, int node, boolean knowsItIsFenced) {
-        if (knowsItIsFenced) {
-            throw new Violation(
-                    Invariant.FENCED_LEADS_NOTHING, "node " + node + " takes a record for partition " + partition);
-        }
-    }
-
     /** {@link Invariant#SHOWN_IS_THE_SAME_EVERYWHERE}. */
-    void shows(int partition, long offset, SimulatedLog.Entry entry) {
+    void shows(int partition, long offset, SeenLog.Entry entry) {
         if (excused.contains(partition)) {
             return;
         }
-        List<SimulatedLog.@Nullable Entry> entries = shown.computeIfAbsent(partition, unused -> new ArrayList<>());
+        List<SeenLog.@Nullable Entry> entries = shown.computeIfAbsent(partition, unused -> new ArrayList<>());
         while (entries.size() <= offset) {
             entries.add(null);
         }
-        SimulatedLog.Entry before = entries.set((int) offset, entry);
+        SeenLog.Entry before = entries.set((int) offset, entry);
         if (before != null && !before.equals(entry)) {
             throw new Violation(
                     Invariant.SHOWN_IS_THE_SAME_EVERYWHERE,
@@ -157,7 +149,7 @@ final class Invariants {
     }
 
     /** {@link Invariant#COMMITTED_IS_KEPT} and {@link Invariant#ACKNOWLEDGED_IS_KEPT}, of one replica. */
-    void holds(int partition, int node, SimulatedLog log) {
+    void holds(int partition, int node, SeenLog log) {
         if (excused.contains(partition) || !metadata.counts(partition, node)) {
             return;
         }
@@ -172,9 +164,9 @@ final class Invariants {
                         Invariant.ACKNOWLEDGED_IS_KEPT, lacks(partition, node, log, "record " + answer.value()));
             }
         }
-        List<SimulatedLog.@Nullable Entry> all = shown.getOrDefault(partition, List.of());
+        List<SeenLog.@Nullable Entry> all = shown.getOrDefault(partition, List.of());
         for (long offset = before.shown(); offset < all.size(); offset++) {
-            SimulatedLog.Entry entry = all.get((int) offset);
+            SeenLog.Entry entry = all.get((int) offset);
             if (entry != null && (offset >= log.endOffset() || !log.at(offset).equals(entry))) {
                 throw new Violation(
                         Invariant.COMMITTED_IS_KEPT, lacks(partition, node, log, entry + " at offset " + offset));
@@ -184,15 +176,15 @@ final class Invariants {
     }
 
     /** Whether this log has everything that was ever below a watermark. */
-    boolean isComplete(int partition, SimulatedLog log) {
-        List<SimulatedLog.@Nullable Entry> all = shown.getOrDefault(partition, List.of());
+    boolean isComplete(int partition, SeenLog log) {
+        List<SeenLog.@Nullable Entry> all = shown.getOrDefault(partition, List.of());
         return all.size() <= log.endOffset()
                 && IntStream.range(0, all.size())
                         .allMatch(offset ->
                                 all.get(offset) == null || log.at(offset).equals(all.get(offset)));
     }
 
-    private static String lacks(int partition, int node, SimulatedLog log, String what) {
+    private static String lacks(int partition, int node, SeenLog log, String what) {
         return "node " + node + " counts for partition " + partition + " and lacks " + what + "; its log ends at "
                 + log.endOffset();
     }
@@ -201,7 +193,7 @@ final class Invariants {
     void holdEverywhere(List<SimulatedNode> nodes) {
         nodes.stream()
                 .filter(node -> !node.mayLack())
-                .forEach(node -> node.disk().forEach((partition, log) -> holds(partition, node.id(), log)));
+                .forEach(node -> node.logs().forEach((partition, log) -> holds(partition, node.id(), log)));
     }
 
     /** The metadata has changed: {@link MetadataInvariants}. */

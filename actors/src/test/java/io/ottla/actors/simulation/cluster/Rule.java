@@ -24,6 +24,10 @@ enum Rule {
     COUNT_WHAT_THE_DISK_HAS(Invariant.ACKNOWLEDGED_IS_KEPT),
     /** R5: with flush.messages=1 a follower fetches on when its disk has what it was sent. */
     FETCH_ONCE_FORCED(Invariant.ACKNOWLEDGED_IS_KEPT),
+    /** G1: a coordinator's batch names the leader epoch that it was decided in. */
+    NAME_THE_EPOCH(Invariant.REFUSED_IS_NOT_WRITTEN),
+    /** R3: a producer that sends batches again numbers them. */
+    NUMBER_THE_BATCHES(Invariant.PRODUCERS_KEEP_THEIR_ORDER),
     /** KIP-497: an ISR is changed only on the state that the proposer has seen. */
     COMPARE_AND_SET(Invariant.ACKNOWLEDGED_IS_KEPT),
     /** KIP-841: who is fenced is in sync nowhere. */

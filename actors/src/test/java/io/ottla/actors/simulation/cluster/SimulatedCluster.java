@@ -65,15 +65,21 @@ public final class SimulatedCluster {
                 .orElse(0);
     }
 
-    /** A node's leadership of a partition, if it has it and runs. */
-    public Optional<SimulatedLeadership> leadership(int node, int partition) {
+    /** A node's replica of a partition, if it has one and runs. */
+    public Optional<ReplicaAccess> replica(int node, int partition) {
         if (node == 0 || !world.node(node).isRunning()) {
             return Optional.empty();
         }
-        return world.node(node)
-                .replica(partition)
-                .filter(SimulatedReplica::isLeading)
-                .map(replica -> new SimulatedLeadership(world, world.node(node), partition, replica));
+        return world.node(node).replica(partition).map(replica -> new ReplicaAccess(world, replica));
+    }
+
+    /** The same, if that replica leads. */
+    public Optional<ReplicaAccess> leadership(int node, int partition) {
+        return replica(node, partition).filter(ReplicaAccess::lasts);
+    }
+
+    boolean keeps(Rule rule) {
+        return world.rules.keeps(rule);
     }
 
     /** Whether so many replicas of a partition were lost at once that nothing is promised of it any more. */

@@ -1,5 +1,6 @@
 package io.ottla.actors.simulation.cluster;
 
+import io.ottla.actors.controller.LogHistory;
 import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.controller.state.partition.ReportedLogs;
 import io.ottla.actors.metadata.BrokerImage;
@@ -7,43 +8,64 @@ import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.PartitionRegistry;
+import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.Brokers;
+import io.ottla.storage.Deletion;
+import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.simulated.FileAccess;
+import io.ottla.storage.simulated.InMemoryDisk;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /** A node: what its process knows, and what its disk keeps when the process is gone. */
 final class SimulatedNode implements Brokers {
+    private static final Path LOGS = Path.of("/logs");
+
     private final int id;
+    private final SimulatedWorld world;
     private final SimulationRules rules;
-    private final Invariants invariants;
     private final Random random;
-    private final Map<Integer, SimulatedLog> disk = new HashMap<>();
-    private final Map<Integer, Long> checkpoints = new HashMap<>();
-    private final TreeMap<Integer, SimulatedReplica> replicas = new TreeMap<>();
+    private final Map<Integer, SeenLog> logs = new TreeMap<>();
+    private final Map<Integer, HostedReplica> replicas = new TreeMap<>();
+    private final Map<Integer, CompletableFuture<Boolean>> deleting = new HashMap<>();
+    private final List<Runnable> heldByPause = new ArrayList<>();
+    private InMemoryDisk disk = new InMemoryDisk();
+    private PartitionRegistry registry = new PartitionRegistry();
+    private @Nullable LogDirectory directory;
     private Uuid logDir;
     private Optional<UUID> incarnation = Optional.empty();
     private MetadataImage image = MetadataImage.EMPTY;
     private long controllerTerm;
     private long cleanEpoch = -1;
     private long lastEpoch = -1;
-    private long sessions;
-    private long toldFencedAt = -1;
     private boolean paused;
     private boolean unclean;
     private boolean mayLack;
+    private boolean wasFull;
 
-    SimulatedNode(int id, SimulationRules rules, Invariants invariants, Random random) {
+    SimulatedNode(int id, SimulatedWorld world) {
         this.id = id;
-        this.rules = rules;
-        this.invariants = invariants;
-        this.random = random;
+        this.world = world;
+        this.rules = world.rules;
+        this.random = world.random;
         logDir = newLogDir();
     }
 
@@ -63,6 +85,27 @@ final class SimulatedNode implements Brokers {
         return isUp() && !paused;
     }
 
+    /** Whether this is the node's process. */
+    boolean isIn(UUID process) {
+        return incarnation.isPresent() && incarnation.get().equals(process);
+    }
+
+    /** Whether this is the node's process, and it does not stand still. */
+    boolean runs(UUID process) {
+        return isIn(process) && !paused;
+    }
+
+    /** Runs a step of a process later, if it still lives then; after its pause if it stands still. */
+    void after(UUID process, long delayMs, Runnable step) {
+        world.time.after(delayMs, () -> {
+            if (runs(process)) {
+                step.run();
+            } else if (isIn(process)) {
+                heldByPause.add(step);
+            }
+        });
+    }
+
     UUID incarnation() {
         return incarnation.orElseThrow();
     }
@@ -71,11 +114,15 @@ final class SimulatedNode implements Brokers {
         return image;
     }
 
-    Map<Integer, SimulatedReplica> replicas() {
-        return replicas;
+    LogDirectory directory() {
+        return Objects.requireNonNull(directory);
     }
 
-    Optional<SimulatedReplica> replica(int partition) {
+    Collection<HostedReplica> replicas() {
+        return replicas.values();
+    }
+
+    Optional<HostedReplica> replica(int partition) {
         return Optional.ofNullable(replicas.get(partition));
     }
 
@@ -102,10 +149,29 @@ final class SimulatedNode implements Brokers {
     void start() {
         incarnation = Optional.of(new UUID(random.nextLong(), random.nextLong()));
         paused = false;
+        directory = LogDirectory.open(disk, LOGS, LogDirectoryOptions.DEFAULT);
     }
 
     void pause(boolean on) {
         paused = on;
+        if (!paused) {
+            heldByPause.forEach(step -> after(incarnation(), 0, step));
+            heldByPause.clear();
+        }
+    }
+
+    /** The next write to a segment finds no space, so that the disk counts as full for 2 s. Once in a run, because that time doubles. */
+    void fillDisk() {
+        if (!wasFull) {
+            wasFull = true;
+            disk.beforeNext(FileAccess.WRITE, ".log", this::refuseAppend);
+        }
+    }
+
+    private void refuseAppend(Path file) throws IOException {
+        if (!file.getParent().toString().endsWith("-stray")) {
+            throw new IOException(DiskErrors.NO_SPACE_LEFT);
+        }
     }
 
     /** The process is gone; what it had written is there. */
@@ -119,84 +185,81 @@ final class SimulatedNode implements Brokers {
     void losePower() {
         kill();
         mayLack = !rules.forced();
-        disk.values().forEach(log -> log.losePower(random.nextInt((int) log.endOffset() + 1)));
+        disk.powerGone(random);
+        logs.forEach((partition, log) -> log.readFiles(disk, LOGS.resolve(SimulatedWorld.TOPIC + "-" + partition)));
     }
 
     /** The machine is gone; another one with an empty disk gets its number. */
     void loseDisk() {
         kill();
         mayLack = true;
-        disk.clear();
-        checkpoints.clear();
+        disk = new InMemoryDisk();
+        logs.clear();
         logDir = newLogDir();
     }
 
     /** It ends in order: everything is on disk, and it says so when it starts again. */
     void shutDown() {
         registration().ifPresent(broker -> cleanEpoch = broker.epoch());
-        disk.values().forEach(SimulatedLog::flush);
+        directory().close();
         end();
     }
 
     private void end() {
-        replicas.forEach((partition, replica) -> {
-            sessions = Math.max(sessions, replica.session());
-            // The watermark is written down now and then.
-            checkpoints.put(partition, replica.highWatermark() - random.nextInt(3));
-        });
+        replicas.values().forEach(HostedReplica::stop);
         replicas.clear();
+        deleting.clear();
+        heldByPause.clear();
+        registry = new PartitionRegistry();
+        directory = null;
+        disk.processGone();
         incarnation = Optional.empty();
         controllerTerm = 0;
-        toldFencedAt = -1;
+
         image = MetadataImage.EMPTY;
     }
 
     /** The controller sends its metadata (rules C3 and C5). */
-    void learn(long term, MetadataImage newer, long nowMs) {
+    void learn(long term, MetadataImage newer) {
         boolean older = term < controllerTerm || newer.sequenceNr() < image.sequenceNr();
         if (older && rules.keeps(Rule.IGNORE_OLDER_METADATA)) {
             return;
         }
-        invariants.learned(incarnation(), term, newer.sequenceNr());
+        world.invariants.learned(incarnation(), term, newer.sequenceNr());
         controllerTerm = term;
+        MetadataImage before = image;
         image = newer;
-        if (registration().isEmpty()) {
+        if (newer == before || registration().isEmpty()) {
             return;
         }
         lastEpoch = registration().get().epoch();
         unclean = false;
         mayLack = false;
-        boolean serves = isAlive(id);
+
         for (TopicImage topic : image.topics().all()) {
             int minInSync = minInSync(topic.name());
             for (PartitionImage partition : topic.partitions()) {
                 if (partition.replicas().contains(id)) {
-                    SimulatedReplica replica = replicas.computeIfAbsent(partition.partition(), this::open);
-                    if (!serves) {
-                        replica.stopLeading();
-                    }
-                    replica.decided(partition, minInSync, serves, this, nowMs);
+                    open(topic, partition.partition(), minInSync).decided(partition, minInSync);
                 } else {
-                    delete(partition.partition());
+                    delete(topic, partition.partition());
                 }
             }
         }
+        if (!image.brokers().equals(before.brokers())) {
+            tellAll(new Partition.CheckFollowers());
+        }
+    }
+
+    private void tellAll(Partition.Command command) {
+        replicas.values().forEach(replica -> replica.handle().tell(command));
     }
 
     /** The controller says whether this process is fenced, before the metadata tells (rule M7). */
     void beat(long term, boolean fenced, long sequenceNr) {
-        if (term < controllerTerm || sequenceNr <= image.sequenceNr()) {
-            return;
+        if (fenced && term >= controllerTerm && sequenceNr > image.sequenceNr()) {
+            replicas.values().forEach(HostedReplica::fenced);
         }
-        toldFencedAt = fenced ? sequenceNr : Math.min(toldFencedAt, image.sequenceNr());
-        if (fenced && rules.keeps(Rule.STOP_WHEN_FENCED)) {
-            replicas.values().forEach(SimulatedReplica::stopLeading);
-        }
-    }
-
-    /** Whether this process has heard, or seen in the metadata, that it must not serve. */
-    boolean knowsItIsFenced() {
-        return toldFencedAt > image.sequenceNr() || !isAlive(id);
     }
 
     private int minInSync(String topic) {
@@ -205,37 +268,47 @@ final class SimulatedNode implements Brokers {
                 .orElse(SimulatedController.MIN_IN_SYNC);
     }
 
-    private void delete(int partition) {
-        SimulatedReplica replica = replicas.remove(partition);
+    private void delete(TopicImage topic, int partition) {
+        HostedReplica replica = replicas.remove(partition);
         if (replica != null) {
-            replica.stopLeading();
-            sessions = Math.max(sessions, replica.session());
+            registry.remove(replica.handle());
+            CompletableFuture<Boolean> deleted = new CompletableFuture<>();
+            deleting.put(partition, deleted);
+            replica.handle().tell(new Partition.Delete(false, deleted::complete));
+        } else if (!deleting.containsKey(partition)) {
+            directory()
+                    .deleteIfThere(new TopicIdPartition(topic.id(), partition, topic.name()))
+                    .ifPresent(Deletion::run);
         }
-        disk.remove(partition);
-        checkpoints.remove(partition);
+        logs.remove(partition);
     }
 
-    private SimulatedReplica open(int partition) {
-        SimulatedLog log = disk.computeIfAbsent(partition, unused -> new SimulatedLog());
-        long checkpoint = Math.max(0, checkpoints.getOrDefault(partition, 0L));
-        return new SimulatedReplica(id, partition, log, checkpoint, sessions + 1, rules, invariants);
+    private HostedReplica open(TopicImage topic, int partition, int minInSync) {
+        return replicas.computeIfAbsent(partition, unused -> {
+            TopicIdPartition name = new TopicIdPartition(topic.id(), partition, topic.name());
+            CompletableFuture<Boolean> free = deleting.getOrDefault(partition, CompletableFuture.completedFuture(true));
+            HostedReplica replica = new HostedReplica(world, this, name, minInSync, free);
+            registry.add(replica.handle());
+            return replica;
+        });
     }
 
     /** What this process says of its logs of partitions without a leader (rule M13). */
     LogsReported logsWithoutLeader() {
-        List<LogsReported.Log> logs = new ArrayList<>();
+        List<LogsReported.Log> reported = new ArrayList<>();
         for (TopicImage topic : image.topics().all()) {
             for (PartitionImage partition : topic.partitions()) {
                 replica(partition.partition())
                         .filter(replica -> ReportedLogs.areWanted(partition))
-                        .ifPresent(replica -> logs.add(new LogsReported.Log(
-                                topic.id(),
-                                partition.partition(),
-                                replica.leaderEpoch(),
-                                Optional.of(replica.log().history(replica.highWatermark())))));
+                        .flatMap(HostedReplica::view)
+                        .filter(view -> view.leaderEpoch() == partition.leaderEpoch())
+                        .map(PartitionView::log)
+                        .map(log -> LogHistory.of(log.epochStarts(), log.logEndOffset(), log.highWatermark()))
+                        .ifPresent(history -> reported.add(new LogsReported.Log(
+                                topic.id(), partition.partition(), partition.leaderEpoch(), Optional.of(history))));
             }
         }
-        return new LogsReported(id, incarnation(), logs);
+        return new LogsReported(id, incarnation(), reported);
     }
 
     /** Its own registration, if this very process is the registered one. */
@@ -258,21 +331,34 @@ final class SimulatedNode implements Brokers {
         return image.liveBroker(brokerId).isPresent();
     }
 
-    /** Forces every log to disk. */
-    void force(long nowMs) {
-        replicas.values().forEach(replica -> replica.force(nowMs));
+    /** What {@code MaintenanceSchedule} does, each now and then. */
+    void maintain() {
+        registry.fullDisks().measure(world.time.nowMs());
+        if (random.nextInt(7) == 0) {
+            tellAll(new Partition.CheckFollowers());
+        }
+        if (random.nextInt(30) == 0) {
+            tellAll(new Partition.Maintain(world.wallMs()));
+        }
+        if (random.nextInt(60) == 0) {
+            directory().checkpoint();
+        }
     }
 
-    /** Somebody forces a log to disk now and then. */
-    void flushSome() {
-        disk.values().forEach(log -> {
-            if (random.nextInt(4) == 0) {
-                log.flush();
-            }
-        });
+    /** The partitions whose logs this process has found on its disk. */
+    List<Integer> found() {
+        return directory().found().stream()
+                .map(log -> log.partition().partition())
+                .sorted()
+                .toList();
     }
 
-    Map<Integer, SimulatedLog> disk() {
-        return disk;
+    /** What its logs were last seen to hold, also while it is down. */
+    Map<Integer, SeenLog> logs() {
+        return logs;
+    }
+
+    SeenLog log(int partition) {
+        return logs.computeIfAbsent(partition, unused -> new SeenLog());
     }
 }

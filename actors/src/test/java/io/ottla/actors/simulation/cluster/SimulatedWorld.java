@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 /** What one simulated cluster is made of, and who of it reaches whom. Nodes are numbered from 1. */
 final class SimulatedWorld {
     static final String TOPIC = "t";
+    private static final long BEGIN_MS = 1_700_000_000_000L;
     private static final long MAX_LAG_MS = 300;
     private static final int FORCED_OF_TEN = 3;
 
@@ -26,6 +27,9 @@ final class SimulatedWorld {
     final SimulationRules rules;
     final Operator operator = new Operator(this);
 
+    /** How many fetch sessions there have been. */
+    long sessions;
+
     /**
      * A world that has yet to begin.
      *
@@ -39,7 +43,7 @@ final class SimulatedWorld {
                 MAX_LAG_MS, random.nextInt(10) < FORCED_OF_TEN || isAboutForcing(broken), seed / 4 % 2 == 0, broken);
         int count = random.nextBoolean() ? 3 : 5;
         nodes = IntStream.rangeClosed(1, count)
-                .mapToObj(id -> new SimulatedNode(id, rules, invariants, random))
+                .mapToObj(id -> new SimulatedNode(id, this))
                 .toList();
         damages = new Damages(this);
         controller = new SimulatedController(
@@ -53,6 +57,10 @@ final class SimulatedWorld {
     private void onCommit(MetadataImage before, MetadataImage image) {
         invariants.committed(image);
         damages.onCommit(before, image);
+    }
+
+    long wallMs() {
+        return BEGIN_MS + time.nowMs();
     }
 
     SimulatedNode node(int id) {

@@ -1,6 +1,8 @@
 package io.ottla.actors.simulation.cluster;
 
+import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.state.ReplicationRules;
+import io.ottla.storage.config.LogConfig;
 import java.util.Set;
 
 /**
@@ -12,9 +14,21 @@ import java.util.Set;
  * @param broken the rules that are broken on purpose
  */
 record SimulationRules(long maxLagMs, boolean forced, boolean waitsForAllReplicas, Set<Rule> broken) {
-    /** What a leader judges its followers by. */
-    ReplicationRules replication(int minInSync) {
-        return new ReplicationRules(keeps(Rule.STAND_WHILE_TOO_FEW_ARE_IN_SYNC) ? minInSync : 1, maxLagMs);
+    private static final LogConfig FLUSHED_NOW_AND_THEN = LogConfig.DEFAULT.toBuilder()
+            .segmentBytes(8_000)
+            .indexIntervalBytes(500)
+            .retentionMs(-1)
+            .flushMs(1_000)
+            .build();
+    private static final LogConfig FORCED =
+            FLUSHED_NOW_AND_THEN.toBuilder().flushMessages(1).build();
+
+    /** The settings of a leader or a follower. */
+    PartitionActor.Settings settings(int minInSync, boolean leads) {
+        boolean waitsForDisk = forced && keeps(leads ? Rule.COUNT_WHAT_THE_DISK_HAS : Rule.FETCH_ONCE_FORCED);
+        return new PartitionActor.Settings(
+                waitsForDisk ? FORCED : FLUSHED_NOW_AND_THEN,
+                new ReplicationRules(keeps(Rule.STAND_WHILE_TOO_FEW_ARE_IN_SYNC) ? minInSync : 1, maxLagMs));
     }
 
     /** The level that every process reads. One that reads level 3 is not asked for its logs. */

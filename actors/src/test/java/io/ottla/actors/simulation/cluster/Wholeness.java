@@ -45,9 +45,9 @@ final class Wholeness {
                 throw new Invariants.Violation(
                         Invariant.ALL_IS_WELL_AGAIN, "not whole again: " + partition + describe(partition));
             }
-            SimulatedLog leaders = world.node(partition.leader()).disk().get(partition.partition());
+            SeenLog leaders = world.node(partition.leader()).log(partition.partition());
             for (int replica : partition.replicas()) {
-                checkSame(partition, leaders, world.node(replica).disk().get(partition.partition()));
+                checkSame(partition, leaders, world.node(replica).log(partition.partition()));
             }
         }
     }
@@ -70,22 +70,13 @@ final class Wholeness {
             SimulatedNode node = world.node(id);
             story.append("; node ").append(id).append(node.isAlive(id) ? " serves" : " is fenced");
             node.replica(partition.partition())
-                    .ifPresent(replica -> story.append(", leads ")
-                            .append(replica.isLeading())
-                            .append(" in epoch ")
-                            .append(replica.leaderEpoch())
-                            .append(" under ")
-                            .append(replica.leader())
-                            .append(", log ends at ")
-                            .append(replica.log().endOffset())
-                            .append(", watermark ")
-                            .append(replica.highWatermark()));
+                    .ifPresent(replica -> story.append(", ").append(replica));
         }
         return story.toString();
     }
 
     /** What every replica has of the last moment may differ; what lies before it may not. */
-    private static void checkSame(PartitionImage partition, SimulatedLog leaders, SimulatedLog replica) {
+    private static void checkSame(PartitionImage partition, SeenLog leaders, SeenLog replica) {
         long common = Math.min(leaders.endOffset(), replica.endOffset());
         if (leaders.endOffset() - common > RECORDS_UNDER_WAY) {
             throw new Invariants.Violation(

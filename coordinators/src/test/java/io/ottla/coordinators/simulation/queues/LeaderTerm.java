@@ -1,7 +1,7 @@
 package io.ottla.coordinators.simulation.queues;
 
 import io.ottla.actors.reply.Reply;
-import io.ottla.actors.simulation.cluster.SimulatedLeadership;
+import io.ottla.actors.simulation.cluster.ReplicaAccess;
 import io.ottla.coordinators.delivery.state.Acknowledgement;
 import io.ottla.coordinators.delivery.state.AcknowledgementType;
 import io.ottla.coordinators.delivery.state.Acquired;
@@ -27,7 +27,7 @@ final class LeaderTerm implements SharePartition.Host {
     private static final int BATCH_RECORDS = 3;
     private static final long LETTER_PATIENCE_MS = 200;
 
-    final SimulatedLeadership leadership;
+    final ReplicaAccess leadership;
     private final QueueWorld world;
     private final SharePartition partition;
     private final Map<Long, Lock> locks = new HashMap<>();
@@ -35,7 +35,7 @@ final class LeaderTerm implements SharePartition.Host {
 
     private record Lock(String member, long untilMs) {}
 
-    LeaderTerm(QueueWorld world, SimulatedLeadership leadership) {
+    LeaderTerm(QueueWorld world, ReplicaAccess leadership) {
         this.world = world;
         this.leadership = leadership;
         this.partition = new SharePartition(
@@ -81,10 +81,13 @@ final class LeaderTerm implements SharePartition.Host {
         });
     }
 
+    /** An answer may still be taken when the leadership has ended, because the actor hears of that later. */
     private void reply(int from, Runnable arrival) {
         world.cluster().send(from, leadership.node(), () -> {
-            if (leadership.lasts()) {
+            if (leadership.isSameProcess()) {
                 arrival.run();
+            }
+            if (leadership.lasts()) {
                 tick();
             }
         });
@@ -105,13 +108,13 @@ final class LeaderTerm implements SharePartition.Host {
                     QueueWorld.LETTERS,
                     node -> world.cluster()
                             .leadership(node, QueueWorld.LETTERS)
-                            .filter(SimulatedLeadership::takesRecords)
-                            .ifPresent(log ->
-                                    log.append(world.cluster().random().nextLong(), () -> {
-                                        LongStream.rangeClosed(run.first(), run.last())
-                                                .forEach(world.promises::letterCommitted);
-                                        reply(node, () -> partition.buried(List.of(run), load, world.nowMs()));
-                                    })));
+                            .ifPresent(log -> log.append(run.first(), error -> {
+                                if (error == Errors.NONE) {
+                                    LongStream.rangeClosed(run.first(), run.last())
+                                            .forEach(world.promises::letterCommitted);
+                                    reply(node, () -> partition.buried(List.of(run), load, world.nowMs()));
+                                }
+                            })));
         }
     }
 
@@ -124,7 +127,7 @@ final class LeaderTerm implements SharePartition.Host {
     }
 
     private Optional<Selection> select(Demand demand) {
-        long end = leadership.highWatermark();
+        long end = leadership.log().highWatermark();
         Optional<Selection> found = partition.select(demand, end);
         found.ifPresent(selection -> {
             for (long base = selection.nextOffset(); base < end && !selection.isFull(); base += BATCH_RECORDS) {

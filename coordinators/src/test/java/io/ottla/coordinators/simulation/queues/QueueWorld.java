@@ -2,8 +2,8 @@ package io.ottla.coordinators.simulation.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.simulation.cluster.ReplicaAccess;
 import io.ottla.actors.simulation.cluster.SimulatedCluster;
-import io.ottla.actors.simulation.cluster.SimulatedLeadership;
 import io.ottla.actors.simulation.cluster.Workload;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.share.state.SharePartitionId;
@@ -88,10 +88,7 @@ final class QueueWorld implements Workload {
             return;
         }
         if (!peace && cluster().random().nextInt(3) == 0) {
-            cluster()
-                    .leadership(node, RECORDS)
-                    .filter(SimulatedLeadership::takesRecords)
-                    .ifPresent(log -> log.append(produced++, () -> {}));
+            cluster().leadership(node, RECORDS).ifPresent(log -> log.append(produced++, error -> {}));
         }
         coordinator(node).ifPresent(StateTerm::tick);
         leader(node).ifPresent(LeaderTerm::tick);
@@ -110,8 +107,8 @@ final class QueueWorld implements Workload {
             Map<Integer, T> terms,
             int node,
             int partition,
-            Function<T, SimulatedLeadership> of,
-            Function<SimulatedLeadership, T> begin) {
+            Function<T, ReplicaAccess> of,
+            Function<ReplicaAccess, T> begin) {
         return cluster()
                 .leadership(node, partition)
                 .map(leadership -> terms.compute(
@@ -144,8 +141,11 @@ final class QueueWorld implements Workload {
     @Override
     public void check() {
         if (!isExcused()) {
-            finished =
-                    leader(cluster().leaderOf(RECORDS)).orElseThrow().leadership.highWatermark();
+            finished = leader(cluster().leaderOf(RECORDS))
+                    .orElseThrow()
+                    .leadership
+                    .log()
+                    .highWatermark();
             StoredState stored =
                     coordinator(cluster().leaderOf(STATES)).orElseThrow().stored();
             assertThat(stored.startOffset())

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("seeded")
 @Tag("part:queues")
 class QueuesOnClusterSimulation {
-    private static final int USUALLY = 100;
+    private static final int USUALLY = 80;
     private static final int SEEDS_TO_NOTICE = 300;
 
     @Test

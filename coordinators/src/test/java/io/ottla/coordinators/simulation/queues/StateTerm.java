@@ -1,7 +1,7 @@
 package io.ottla.coordinators.simulation.queues;
 
 import io.ottla.actors.reply.Reply;
-import io.ottla.actors.simulation.cluster.SimulatedLeadership;
+import io.ottla.actors.simulation.cluster.ReplicaAccess;
 import io.ottla.coordinators.runtime.state.Answer;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Turns;
@@ -19,16 +19,16 @@ import org.apache.kafka.common.protocol.Errors;
 final class StateTerm implements Turns.Host {
     private static final long WRITE_TIMEOUT_MS = 500;
 
-    final SimulatedLeadership leadership;
+    final ReplicaAccess leadership;
     private final QueueWorld world;
     private final ShareState entity = new ShareState(QueueWorld.ID, topic -> true, id -> {});
     private final Turns turns = new Turns(entity, this, WRITE_TIMEOUT_MS);
     private final long electionEnd;
 
-    StateTerm(QueueWorld world, SimulatedLeadership leadership) {
+    StateTerm(QueueWorld world, ReplicaAccess leadership) {
         this.world = world;
         this.leadership = leadership;
-        this.electionEnd = leadership.endOffset();
+        this.electionEnd = leadership.log().logEndOffset();
         LongStream.range(0, electionEnd)
                 .forEach(offset ->
                         world.decisions.get((int) leadership.at(offset)).forEach(entity::replay));
@@ -36,7 +36,7 @@ final class StateTerm implements Turns.Host {
 
     /** Every call is preceded by a repeated initialization, which must change nothing. */
     void call(StateRequest request, Reply<StateAnswer> reply) {
-        if (leadership.highWatermark() < electionEnd) {
+        if (leadership.log().highWatermark() < electionEnd) {
             reply.complete(StateAnswer.of(Errors.COORDINATOR_LOAD_IN_PROGRESS));
             return;
         }
@@ -73,19 +73,15 @@ final class StateTerm implements Turns.Host {
 
     @Override
     public void append(Turns.Write write) {
-        if (!leadership.lasts() || !leadership.takesRecords()) {
-            world.cluster()
-                    .time()
-                    .after(0, () -> turns.refused(write.writeId(), Errors.COORDINATOR_NOT_AVAILABLE, now()));
-            return;
-        }
         world.decisions.add(write.records());
-        leadership.append(
-                world.decisions.size() - 1,
-                () -> world.cluster().time().after(0, () -> {
-                    turns.committed(write.writeId(), now());
-                    world.promises.stored(stored());
-                }));
+        leadership.append(world.decisions.size() - 1L, error -> {
+            if (error == Errors.NONE) {
+                turns.committed(write.writeId(), now());
+                world.promises.stored(stored());
+            } else {
+                turns.refused(write.writeId(), Errors.COORDINATOR_NOT_AVAILABLE, now());
+            }
+        });
     }
 
     @Override

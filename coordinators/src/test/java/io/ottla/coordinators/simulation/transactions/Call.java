@@ -31,6 +31,17 @@ final class Call<T> {
         this.then = then;
     }
 
+    /** Sends, and goes on without an answer if there is none after this time. The request may still be carried out later. */
+    void sendOrGiveUp(long timeoutMs, Runnable instead) {
+        send();
+        caller.later(timeoutMs, () -> {
+            if (!answered) {
+                answered = true;
+                instead.run();
+            }
+        });
+    }
+
     void send() {
         int attempt = ++attempts;
         caller.world().ask(caller.world().cluster().outside(), partition, request, answer -> take(attempt, answer));

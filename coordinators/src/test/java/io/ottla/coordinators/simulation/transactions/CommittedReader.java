@@ -1,6 +1,6 @@
 package io.ottla.coordinators.simulation.transactions;
 
-import io.ottla.actors.simulation.cluster.SimulatedLeadership;
+import io.ottla.actors.simulation.cluster.ReplicaAccess;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +23,10 @@ final class CommittedReader {
     }
 
     /** Reads on; what lies before the stable offset has its end before the watermark. */
-    void read(SimulatedLeadership leadership, long stableOffset) {
+    void read(ReplicaAccess leadership) {
+        long stableOffset = leadership.log().lastStableOffset();
         Map<Long, List<Consumer<Boolean>>> open = new HashMap<>();
-        for (long offset = position; offset < leadership.highWatermark(); offset++) {
+        for (long offset = position; offset < leadership.log().highWatermark(); offset++) {
             Payload payload = history.payload(leadership.at(offset));
             if (payload instanceof Payload.Output output && offset < stableOffset) {
                 open.computeIfAbsent(output.producer().id(), unused -> new ArrayList<>())

@@ -1,6 +1,7 @@
 package io.ottla.coordinators.simulation.transactions;
 
 import io.ottla.actors.marker.TransactionEnd;
+import io.ottla.actors.simulation.cluster.ReplicaAccess;
 import io.ottla.coordinators.group.state.Group;
 import io.ottla.coordinators.group.state.GroupCommand;
 import io.ottla.coordinators.group.state.GroupLimits;
@@ -56,8 +57,8 @@ final class Coordination {
     }
 
     /** The coordinator that a leadership makes of a node, if it does. */
-    Optional<CoordinatorTerm> of(PartitionTerm partition) {
-        return switch (partition.leadership().partition()) {
+    Optional<CoordinatorTerm> of(ReplicaAccess partition) {
+        return switch (partition.partition()) {
             case TransactionsWorld.TRANSACTIONS ->
                 Optional.of(new CoordinatorTerm(
                         world, partition, id -> new Transaction(id, TRANSACTIONS, due -> write(due, partition))));
@@ -84,24 +85,23 @@ final class Coordination {
     }
 
     /** Asks for the markers, and tells the coordinator of each partition that has answered. */
-    private void write(MarkersDue due, PartitionTerm coordinator) {
-        TransactionEnd end =
-                new TransactionEnd(due.producer(), coordinator.leadership().epoch(), due.committed(), due.nextEpoch());
+    private void write(MarkersDue due, ReplicaAccess coordinator) {
+        TransactionEnd end = new TransactionEnd(due.producer(), coordinator.epoch(), due.committed(), due.nextEpoch());
         due.partitions().stream()
                 .sorted(Comparator.comparingInt(TopicPartition::partition))
                 .forEach(partition -> world.<Errors>askOnce(
-                        coordinator.leadership().node(),
+                        coordinator.node(),
                         partition.partition(),
                         (terms, reply) -> terms.coordinator()
                                 .ifPresentOrElse(
                                         group -> group.end(end, reply),
-                                        () -> terms.partition().end(end, reply)),
+                                        () -> new Appends(world, terms.partition()).end(end, reply)),
                         Errors.NOT_LEADER_OR_FOLLOWER,
                         error -> answered(due, coordinator, partition, error)));
     }
 
-    private void answered(MarkersDue due, PartitionTerm coordinator, TopicPartition partition, Errors error) {
-        if (coordinator.leadership().standsStill()) {
+    private void answered(MarkersDue due, ReplicaAccess coordinator, TopicPartition partition, Errors error) {
+        if (coordinator.standsStill()) {
             world.cluster().time().after(STANDSTILL_MS, () -> answered(due, coordinator, partition, error));
             return;
         }

@@ -2,6 +2,7 @@ package io.ottla.coordinators.simulation.transactions;
 
 import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.reply.Reply;
+import io.ottla.actors.simulation.cluster.ReplicaAccess;
 import io.ottla.coordinators.group.state.GroupRecord;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
@@ -18,7 +19,7 @@ final class CoordinatorTerm {
     private static final long WRITE_TIMEOUT_MS = 5_000;
 
     private final TransactionsWorld world;
-    private final PartitionTerm partition;
+    private final ReplicaAccess partition;
     private final Function<String, Entity> create;
     private final Map<String, Hosted> hosted = new TreeMap<>();
     private final long electionEnd;
@@ -47,13 +48,13 @@ final class CoordinatorTerm {
         }
     }
 
-    CoordinatorTerm(TransactionsWorld world, PartitionTerm partition, Function<String, Entity> create) {
+    CoordinatorTerm(TransactionsWorld world, ReplicaAccess partition, Function<String, Entity> create) {
         this.world = world;
         this.partition = partition;
         this.create = create;
-        this.electionEnd = partition.leadership().endOffset();
+        this.electionEnd = partition.log().logEndOffset();
         for (long offset = 0; offset < electionEnd; offset++) {
-            replay(world.history.payload(partition.leadership().at(offset)));
+            replay(world.history.payload(partition.at(offset)));
         }
     }
 
@@ -90,7 +91,7 @@ final class CoordinatorTerm {
     /** Goes live once everything it replayed is committed. */
     boolean serves() {
         if (!serves) {
-            serves = partition.leadership().highWatermark() >= electionEnd;
+            serves = partition.log().highWatermark() >= electionEnd;
             if (serves) {
                 hosted.values().forEach(each -> each.entity().start(world.now()));
             }
@@ -99,7 +100,7 @@ final class CoordinatorTerm {
     }
 
     void execute(CoordinatorCommand command) {
-        if (!partition.leadership().lasts()) {
+        if (!partition.lasts()) {
             command.refuse(Errors.NOT_COORDINATOR);
         } else if (!serves()) {
             command.refuse(Errors.COORDINATOR_LOAD_IN_PROGRESS);
@@ -130,7 +131,7 @@ final class CoordinatorTerm {
             reply.complete(Errors.COORDINATOR_LOAD_IN_PROGRESS);
             return;
         }
-        partition.end(end, error -> {
+        new Appends(world, partition).end(end, error -> {
             if (error == Errors.NONE) {
                 hosted.forEach((id, each) -> each.turns().replay(ended(id, end), world.now()));
             }
@@ -144,9 +145,8 @@ final class CoordinatorTerm {
 
     private void append(Entity entity, Turns.Write write) {
         Turns turns = host(entity.id()).turns();
-        boolean appended = partition.decide(new Payload.Decision(write.records()), error -> {
-            boolean told = error == Errors.NONE && !world.keeps(Rule.ANSWER_ONCE_COMMITTED);
-            if (told || !partition.leadership().lasts()) {
+        new Appends(world, partition).decide(new Payload.Decision(write.records()), error -> {
+            if (!world.keeps(Rule.ANSWER_ONCE_COMMITTED) || !partition.lasts()) {
                 return;
             }
             if (error == Errors.NONE) {
@@ -155,7 +155,7 @@ final class CoordinatorTerm {
                 turns.refused(write.writeId(), forClients(error), world.now());
             }
         });
-        if (appended && !world.keeps(Rule.ANSWER_ONCE_COMMITTED)) {
+        if (!world.keeps(Rule.ANSWER_ONCE_COMMITTED)) {
             world.soon(() -> turns.committed(write.writeId(), world.now()));
         }
     }

@@ -56,9 +56,9 @@ final class ExactlyOnce {
 
     private void assertNothingIsOpen() {
         for (int partition = TransactionsWorld.OFFSETS; partition < world.partitions(); partition++) {
-            assertThat(world.leading(partition).partition().hasOpenTransaction())
-                    .as("open transaction in partition %d", partition)
-                    .isFalse();
+            assertThat(world.leading(partition).partition().producers())
+                    .as("producers of partition %d", partition)
+                    .noneMatch(producer -> producer.transactionStartOffset() >= 0);
         }
         for (Entity entity :
                 coordinator(TransactionsWorld.TRANSACTIONS).entities().values()) {

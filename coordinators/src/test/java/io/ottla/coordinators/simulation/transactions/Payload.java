@@ -5,7 +5,7 @@ import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import java.util.List;
 
-/** What an entry of a simulated log stands for; the log itself holds its number. */
+/** What a batch stands for; the log holds its number. */
 sealed interface Payload {
     /**
      * A worker's output.

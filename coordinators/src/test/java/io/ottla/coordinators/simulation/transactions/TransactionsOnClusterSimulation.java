@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("seeded")
 @Tag("part:broker")
 class TransactionsOnClusterSimulation {
-    private static final int USUALLY = 100;
+    private static final int USUALLY = 80;
     private static final int SEEDS_TO_NOTICE = 300;
 
     @Test

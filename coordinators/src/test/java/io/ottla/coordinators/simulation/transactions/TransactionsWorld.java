@@ -1,14 +1,16 @@
 package io.ottla.coordinators.simulation.transactions;
 
 import io.ottla.actors.reply.Reply;
+import io.ottla.actors.simulation.SimulatedTime;
+import io.ottla.actors.simulation.cluster.ReplicaAccess;
 import io.ottla.actors.simulation.cluster.SimulatedCluster;
-import io.ottla.actors.simulation.cluster.SimulatedLeadership;
 import io.ottla.actors.simulation.cluster.Workload;
 import io.ottla.coordinators.runtime.state.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -30,6 +32,8 @@ final class TransactionsWorld implements Workload {
     private static final int PARTITIONS = 4;
     private static final long QUESTION_PATIENCE_MS = 150;
     private static final int LATEST_COPY_MS = 2_000;
+    private static final int SLOW_FOR_MS = 700;
+    private static final int LATEST_MS = 1_000;
 
     final History history = new History();
     private final Set<Rule> broken;
@@ -40,6 +44,9 @@ final class TransactionsWorld implements Workload {
     private Optional<SimulatedCluster> begun = Optional.empty();
     private boolean peace;
 
+    /** The node that gets its markers and the answers of coordinators late; 0 for none. */
+    private int slowNode;
+
     private record Place(int node, int partition) implements Comparable<Place> {
         @Override
         public int compareTo(Place other) {
@@ -48,7 +55,7 @@ final class TransactionsWorld implements Workload {
     }
 
     /** A leadership as partition, and as coordinator where it is one. */
-    record Terms(PartitionTerm partition, Optional<CoordinatorTerm> coordinator) {}
+    record Terms(ReplicaAccess partition, Optional<CoordinatorTerm> coordinator) {}
 
     TransactionsWorld(Set<Rule> broken) {
         this.broken = broken;
@@ -90,6 +97,18 @@ final class TransactionsWorld implements Workload {
     public void begin(SimulatedCluster cluster) {
         begun = Optional.of(cluster);
         workers.begin();
+        changeSlowNode();
+    }
+
+    private void changeSlowNode() {
+        Random random = cluster().random();
+        slowNode =
+                peace || random.nextBoolean() ? 0 : 1 + random.nextInt(cluster().nodes());
+        cluster().time().after(SLOW_FOR_MS, this::changeSlowNode);
+    }
+
+    private int lateMs(int node) {
+        return node == slowNode ? cluster().random().nextInt(LATEST_MS) : 0;
     }
 
     @Override
@@ -104,9 +123,9 @@ final class TransactionsWorld implements Workload {
 
     private void tick(Terms terms) {
         terms.coordinator().ifPresent(coordination::tick);
-        CommittedReader reader = readers.get(terms.partition().leadership().partition());
+        CommittedReader reader = readers.get(terms.partition().partition());
         if (reader != null && !isExcused()) {
-            reader.read(terms.partition().leadership(), terms.partition().stableOffset());
+            reader.read(terms.partition());
         }
     }
 
@@ -114,12 +133,12 @@ final class TransactionsWorld implements Workload {
     private Optional<Terms> terms(int node, int partition) {
         Place place = new Place(node, partition);
         Terms before = places.get(place);
-        if (before != null && before.partition().leadership().lasts()) {
+        if (before != null && before.partition().lasts()) {
             return Optional.of(before);
         }
-        if (before != null && before.partition().leadership().isSameProcess()) {
+        if (before != null && before.partition().isSameProcess()) {
             places.remove(place);
-            before.partition().giveUp();
+
             before.coordinator().ifPresent(CoordinatorTerm::giveUp);
         }
         Optional<Terms> next = cluster().leadership(node, partition).map(this::take);
@@ -127,15 +146,13 @@ final class TransactionsWorld implements Workload {
         return next;
     }
 
-    private Terms take(SimulatedLeadership leadership) {
-        PartitionTerm partition = new PartitionTerm(this, leadership);
-        return new Terms(partition, coordination.of(partition));
+    private Terms take(ReplicaAccess leadership) {
+        return new Terms(leadership, coordination.of(leadership));
     }
 
     /** The coordinator that stands on this partition, as long as it leads. */
-    Optional<CoordinatorTerm> coordinator(PartitionTerm partition) {
-        SimulatedLeadership leadership = partition.leadership();
-        return terms(leadership.node(), leadership.partition())
+    Optional<CoordinatorTerm> coordinator(ReplicaAccess partition) {
+        return terms(partition.node(), partition.partition())
                 .filter(terms -> terms.partition() == partition)
                 .flatMap(Terms::coordinator);
     }
@@ -172,9 +189,13 @@ final class TransactionsWorld implements Workload {
                 answer.accept(value);
             }
         };
-        ask(from, partition, question, once);
+        int thereMs = partition == TRANSACTIONS ? 0 : lateMs(cluster().leaderOf(partition));
+        int backMs = partition == TRANSACTIONS ? lateMs(from) : 0;
+        SimulatedTime time = cluster().time();
+        time.after(
+                thereMs, () -> ask(from, partition, question, value -> time.after(backMs, () -> once.accept(value))));
         sendLateCopy(from, partition, question);
-        cluster().time().after(QUESTION_PATIENCE_MS, () -> once.accept(none));
+        time.after(QUESTION_PATIENCE_MS + thereMs + backMs, () -> once.accept(none));
     }
 
     boolean isExcused() {

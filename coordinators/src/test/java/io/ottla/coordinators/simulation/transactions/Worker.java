@@ -200,6 +200,7 @@ final class Worker {
                     COORDINATOR_LOAD_IN_PROGRESS,
                     COORDINATOR_NOT_AVAILABLE,
                     NOT_COORDINATOR,
+                    KAFKA_STORAGE_ERROR,
                     NOT_ENOUGH_REPLICAS,
                     NOT_LEADER_OR_FOLLOWER -> true;
             default -> false;

@@ -22,6 +22,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** One transaction of a worker (version 2, KIP-890): some outputs, one after the other, then how far it came, then the end. */
 final class WorkerTransaction {
+    private static final int DELIVERY_TIMEOUT_MS = 300;
+
     private final Worker worker;
     private final TransactionsWorld world;
     private final Random random;
@@ -70,13 +72,15 @@ final class WorkerTransaction {
         int partition = TransactionsWorld.OUTPUTS.get(random.nextInt(TransactionsWorld.OUTPUTS.size()));
         int sequence = sequences.merge(partition, 1, Integer::sum) - 1;
         Payload.Output output = new Payload.Output(me(), sequence, number, source, input);
+        long value = world.history.keep(output);
         new Call<Errors>(
                         worker,
                         partition,
-                        (terms, reply) -> terms.partition().write(output, check(terms, partition), reply),
+                        (terms, reply) -> new Appends(world, terms.partition())
+                                .write(output, value, check(terms, partition), reply),
                         Worker::isRetriable,
                         error -> goOn(error, () -> write(input + 1)))
-                .send();
+                .sendOrGiveUp(DELIVERY_TIMEOUT_MS, () -> end(false));
     }
 
     private void commitOffset() {
@@ -96,7 +100,7 @@ final class WorkerTransaction {
                         }),
                         Worker::isRetriable,
                         error -> goOn(error, () -> end(random.nextInt(10) > 0)))
-                .send();
+                .sendOrGiveUp(DELIVERY_TIMEOUT_MS, () -> end(false));
     }
 
     private GroupCommand commit(String memberId, int memberEpoch, OffsetToCommit offset, Reply<Errors> reply) {
@@ -120,10 +124,15 @@ final class WorkerTransaction {
 
     /** Has the partition added to the transaction by its leader, which asks the coordinator. */
     private TransactionCheck check(TransactionsWorld.Terms terms, int partition) {
-        int leader = terms.partition().leadership().node();
+        int leader = terms.partition().node();
+        if (!world.keeps(Rule.ASK_BEFORE_THE_FIRST_BATCH)) {
+            return new TransactionCheck(
+                    producer.producerId(), producer.epoch(), true, reply -> reply.complete(Errors.NONE));
+        }
         return new TransactionCheck(
                 producer.producerId(),
                 producer.epoch(),
+                true,
                 reply -> world.<PartitionsAnswer>askOnce(
                         leader,
                         TransactionsWorld.TRANSACTIONS,
