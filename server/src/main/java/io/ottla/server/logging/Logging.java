@@ -1,6 +1,5 @@
 package io.ottla.server.logging;
 
-import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -35,7 +34,7 @@ public final class Logging {
     private static final String HTTP_CONNECTIONS = "io.ottla.web.FrontHandler";
     private static final String LEADER_LOOKUPS = "org.apache.kafka.clients.admin.internals.PartitionLeaderStrategy";
     private static final int OLD_FILES_MAX = 8;
-    private static final int STDERR_EVENTS_MAX = 4_096;
+    private static final int QUEUED_EVENTS_MAX = 8_192;
     private static final int START_EVENTS_MAX = 1_000;
 
     private final LoggerContext context;
@@ -102,7 +101,8 @@ public final class Logging {
      * owns its data folder, for a folder of someone else is none of our business.
      */
     public void alsoTo(Path dir, long fileBytes) {
-        Appender<ILoggingEvent> file = rollingFile(dir.resolve("ottla.log").toString(), fileBytes);
+        Appender<ILoggingEvent> file =
+                withoutWaiting(rollingFile(dir.resolve("ottla.log").toString(), fileBytes));
         root().detachAppender(startEvents);
         startEvents.handOver(file);
         root().addAppender(file);
@@ -130,14 +130,8 @@ public final class Logging {
         return started(stderr);
     }
 
-    /** A terminal that is paused must not pause the node: events beyond the bound are dropped from it, not from the file. */
     private Appender<ILoggingEvent> withoutWaiting(Appender<ILoggingEvent> target) {
-        AsyncAppender async = new AsyncAppender();
-        async.setContext(context);
-        async.setQueueSize(STDERR_EVENTS_MAX);
-        async.setNeverBlock(true);
-        async.addAppender(target);
-        return started(async);
+        return started(new QueuedAppender(context, target, QUEUED_EVENTS_MAX));
     }
 
     private Appender<ILoggingEvent> rollingFile(String name, long fileBytes) {
