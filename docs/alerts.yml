@@ -30,6 +30,10 @@ groups:
         expr: kafka_log_logmanager_offlinelogdirectorycount > 0
         labels: {severity: critical}
         annotations: {summary: 'A log directory of {{ $labels.instance }} failed'}
+      - alert: OttlaStalledDirectory
+        expr: ottla_warnings{kind="stalled_directory"} > 0
+        labels: {severity: critical}
+        annotations: {summary: 'A disk of {{ $labels.instance }} does not answer'}
       - alert: OttlaNoController
         expr: ottla_warnings{kind="no_controller"} > 0
         for: 1m

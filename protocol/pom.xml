@@ -103,5 +103,12 @@
       <artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>storage</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

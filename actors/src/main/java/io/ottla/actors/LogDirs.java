@@ -1,15 +1,24 @@
 package io.ottla.actors;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Describes the node's log directories and moves replicas between them. Thread-safe. */
 public interface LogDirs {
     /** Every configured directory, as it is now. Asks the disks. */
     List<Description> describe();
+
+    /** Whether every directory that has not failed is stalled (safety rule M11). Asks no disk. */
+    boolean allStalled();
+
+    /** The threads that read for clients in this directory, or in any if it is unknown. A read that throws has the disk checked. */
+    Executor reads(@Nullable Path directory);
 
     /**
      * Moves replicas of this node to other log directories, each while it goes on working (KIP-113). Completes when the moves have begun, with

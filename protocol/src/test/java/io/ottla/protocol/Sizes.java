@@ -47,7 +47,7 @@ public final class Sizes {
             2 * SMALLEST_BUFFER,
             constant("outbound.connection.FrameBuffers", "STEP_BYTES"),
             2 * constant("outbound.connection.FrameBuffers", "STEP_BYTES"),
-            constant("outbound.RequestLoop", "KEPT_BYTES"));
+            constant("outbound.RequestStream", "KEPT_BYTES"));
 
     private final int[] edges;
 

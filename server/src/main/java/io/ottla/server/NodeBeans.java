@@ -7,6 +7,7 @@ import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.coordinators.delivery.ShareCounters;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
+import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.server.parts.NodeTiers;
 import io.ottla.server.stats.NodeStats;
 import io.ottla.web.jmx.BrokerBeans;
@@ -34,6 +35,7 @@ final class NodeBeans implements AutoCloseable {
     private final ActorSystem<?> system;
     private final BrokerNode<NodeCoordinators> node;
     private final RequestMetrics metrics;
+    private final Sockets sockets;
     private final NodeTiers tiers;
     private final long startNanos = System.nanoTime();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -45,7 +47,12 @@ final class NodeBeans implements AutoCloseable {
     private List<Number> sampledShape = List.of();
 
     private NodeBeans(
-            ActorSystem<?> system, BrokerNode<NodeCoordinators> node, RequestMetrics metrics, NodeTiers tiers) {
+            ActorSystem<?> system,
+            BrokerNode<NodeCoordinators> node,
+            Sockets sockets,
+            RequestMetrics metrics,
+            NodeTiers tiers) {
+        this.sockets = sockets;
         this.tiers = tiers;
         this.system = system;
         this.node = node;
@@ -57,6 +64,7 @@ final class NodeBeans implements AutoCloseable {
     static Optional<NodeBeans> start(
             ActorSystem<?> system,
             BrokerNode<NodeCoordinators> node,
+            Sockets sockets,
             RequestMetrics metrics,
             NodeTiers tiers,
             BrokerSettings settings) {
@@ -68,7 +76,7 @@ final class NodeBeans implements AutoCloseable {
         if (!isWanted(settings.getString("ottla.jmx.beans"), jvmOptions)) {
             return Optional.empty();
         }
-        NodeBeans started = new NodeBeans(system, node, metrics, tiers);
+        NodeBeans started = new NodeBeans(system, node, sockets, metrics, tiers);
         started.timer.scheduleWithFixedDelay(started::check, 0, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
         return Optional.of(started);
     }
@@ -120,7 +128,7 @@ final class NodeBeans implements AutoCloseable {
             beans = BrokerBeans.open(
                     ManagementFactory.getPlatformMBeanServer(),
                     Broker.of(node).clusterId(),
-                    new NodeStats(system, node, metrics, tiers::admin),
+                    new NodeStats(system, node, sockets, metrics, tiers::admin),
                     SeriesLimits.defaults(),
                     () -> System.nanoTime() - startNanos);
         }

@@ -14,6 +14,7 @@ import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.connection.ClusterTls;
+import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.health.LoginsCheck;
 import io.ottla.server.health.OwnNameCheck;
@@ -97,6 +98,7 @@ final class NodeHttp {
             BrokerNode<NodeCoordinators> broker,
             PortSecurity security,
             List<HealthCheck> nodeChecks,
+            Sockets sockets,
             RequestMetrics metrics,
             NodeResources resources) {
         CompletableFuture<String> url = new CompletableFuture<>();
@@ -105,7 +107,7 @@ final class NodeHttp {
                 new HttpLogins(settings.broker().getInt("connection.failed.authentication.delay.ms"), metrics);
         HttpAccess access = HttpAccess.of(
                 system, settings, advertised, () -> peers.callKey(peers.ownId()), Broker.of(broker), security, logins);
-        NodeStats stats = new NodeStats(system, broker, metrics, tiers::admin);
+        NodeStats stats = new NodeStats(system, broker, sockets, metrics, tiers::admin);
         NodeParts parts = new NodeParts(
                 system,
                 Broker.of(broker),

@@ -170,7 +170,7 @@ final class NodeStartup {
                 : List.of(health);
         NodeResources http = resources.add(new NodeResources());
         NodeHttp.Started started = new NodeHttp(options, settings, advertised, clients, tiers)
-                .start(system, broker, security, checks, metrics, http);
+                .start(system, broker, security, checks, node.port().sockets(), metrics, http);
         Awaits.doneUnlessEnded(serving, system.getWhenTerminated());
         if (!secured) {
             security.start(Broker.of(broker));
@@ -182,7 +182,8 @@ final class NodeStartup {
         int httpPort = Awaits.done(started.front(), START_TIMEOUT_SECONDS).port();
         started.warnings().check();
         health.serving();
-        NodeBeans.start(system, broker, metrics, tiers, settings.broker()).ifPresent(http::add);
+        NodeBeans.start(system, broker, node.port().sockets(), metrics, tiers, settings.broker())
+                .ifPresent(http::add);
         resources.add(health::drain);
         return new NodeRun(
                 bound(node, httpPort),
@@ -209,7 +210,7 @@ final class NodeStartup {
                 node.disks().disks(),
                 node.membership(),
                 context -> TcpOutbound.create(context, node.port().sockets()),
-                TcpOutbound::coordinators,
+                context -> TcpOutbound.coordinators(context, node.port().sockets()),
                 context -> tiers.create(context, options.dataDir()),
                 Clock.systemUTC());
         resources.add(() -> stop(broker, node));

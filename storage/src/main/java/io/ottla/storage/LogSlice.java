@@ -60,7 +60,7 @@ public final class LogSlice {
         if (file == null) {
             throw new IllegalStateException("an empty slice has no file");
         }
-        return file.channel();
+        return file.systemChannel();
     }
 
     /**
@@ -73,7 +73,7 @@ public final class LogSlice {
 
     /** Whether a reader may have to wait for the disk: {@link #readAhead} first, on a thread that may. A guess, of what this process read and wrote. */
     public boolean isCold() {
-        return length > 0 && !segment.segment().pageCache().covers(position, position + length, segment.size());
+        return length > 0 && !segment.segment().pageCache().covers(position, position + length);
     }
 
     /**
@@ -90,13 +90,21 @@ public final class LogSlice {
         try {
             for (long at = position; at < end; at += READ_AHEAD_BYTES) {
                 piece.clear().limit((int) Math.min(READ_AHEAD_BYTES, end - at));
-                Io.readUpTo(file.channel(), piece, at);
+                Io.readFully(file.channel(), piece, at);
             }
         } catch (IOException failure) {
+            if (isOutdated()) {
+                return;
+            }
             throw new StorageException(
                     "segment " + segmentBaseOffset() + ": reading ahead at position " + position + " failed", failure);
         }
         segment.segment().pageCache().read(position, end);
+    }
+
+    /** It could not be sent. The next reader has it read ahead, which shows whether the disk is to blame. */
+    public void failed() {
+        segment.segment().pageCache().doubt(position);
     }
 
     /** Where the range starts in the file, in bytes. */
@@ -140,6 +148,7 @@ public final class LogSlice {
         try {
             return Io.readUpTo(file.channel(), target, from);
         } catch (IOException failure) {
+            failed();
             throw new StorageException(
                     "segment " + segmentBaseOffset() + ": reading " + bytes + " bytes at position " + from + " failed",
                     failure);

@@ -180,6 +180,30 @@ public final class LogView {
         }
     }
 
+    /** Whether {@link #read} may wait for the disk, for an offset below the log's end. A guess, which reads no file. */
+    public boolean isCold(long offset) {
+        int index = floorIndex(offset);
+        return offset >= localStartOffset && segment(index).isCold(offset, nextOffset(index));
+    }
+
+    /**
+     * Brings into the page cache whatever this {@link #read} needs; waits for the disk.
+     *
+     * @param committedOnly whether the reader will ask for the aborted transactions
+     */
+    public void readAhead(long offset, int maxBytes, long maxOffsetExclusive, boolean committedOnly) {
+        if (read(offset, maxBytes, maxOffsetExclusive, true) instanceof ReadResult.Read read) {
+            try {
+                read.slice().readAhead();
+                if (committedOnly) {
+                    abortedTransactions(offset, read.slice(), maxOffsetExclusive);
+                }
+            } finally {
+                read.slice().release();
+            }
+        }
+    }
+
     /** Whether the log has been cut since: what stands in its files is no longer what this view tells. */
     boolean isOutdated() {
         return truncationsNow.count() != truncations;

@@ -3,6 +3,7 @@ package io.ottla.storage;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.PageCacheEstimate;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
@@ -65,6 +66,13 @@ final class SegmentView {
     /** The open file, which the caller must release. */
     OpenFile acquire() {
         return segment.log().tryAcquire().orElseThrow(() -> new SegmentGoneException(baseOffset()));
+    }
+
+    /** Whether looking this offset up may wait for the disk. Without a hint it takes the records up to {@code endOffset} to be equal. */
+    boolean isCold(long offset, long endOffset) {
+        PageCacheEstimate cache = segment.pageCache();
+        long about = (long) ((double) size * (offset - baseOffset()) / (endOffset - baseOffset()));
+        return !segment.log().isOpen() || !(cache.isRecent(about) || cache.isRecent(hints.find(offset)));
     }
 
     /** Where the first batch starts whose last offset is at or past this one; the segment's size when there is none. */

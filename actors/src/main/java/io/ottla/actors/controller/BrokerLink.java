@@ -58,6 +58,7 @@ public final class BrokerLink {
      * @param level the highest level of {@code ottla.version} it reads; 0 from a node of the first release, which reads 1
      * @param asked whom the heartbeat was meant for; if that is another process, it is gone. Empty from an older version
      * @param damaged its logs that have a hole; a process that reads no more than level 3 does not check
+     * @param stalls what it cannot do; a process that reads no more than level 3 does not look
      */
     public record HeartbeatAnswer(
             int brokerId,
@@ -66,7 +67,8 @@ public final class BrokerLink {
             boolean ready,
             int level,
             Optional<Addressee> asked,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DamagedLog> damaged)
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DamagedLog> damaged,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<StallReport> stalls)
             implements ControlMessage {
         public HeartbeatAnswer {
             damaged = Objects.requireNonNullElse(damaged, List.of());
@@ -74,7 +76,7 @@ public final class BrokerLink {
 
         /** The answer of an older version. */
         public HeartbeatAnswer(int brokerId, UUID incarnation, long has, boolean ready, int level) {
-            this(brokerId, incarnation, has, ready, level, Optional.empty(), List.of());
+            this(brokerId, incarnation, has, ready, level, Optional.empty(), List.of(), Optional.empty());
         }
     }
 

@@ -16,6 +16,7 @@ import io.ottla.actors.journal.state.QuorumDescription;
 import io.ottla.actors.journal.state.VoterCandidate;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.actors.time.Uptime;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -38,6 +39,9 @@ public final class QuorumJournal implements Extension {
 
     private static final long ANSWER_WITHIN_SECONDS = 5;
 
+    /** Idle voters are asked every 500 ms, and their answers may wait for a heartbeat. */
+    private static final long MAJORITY_FRESH_MS = 2_000;
+
     private record Session(JournalSession session, CompletableFuture<RuntimeException> end) {}
 
     private final boolean standalone;
@@ -45,6 +49,7 @@ public final class QuorumJournal implements Extension {
     private final ActorRef<WriterActor.Command> writer;
     private final CompletableFuture<Done> opened = new CompletableFuture<>();
     private volatile @Nullable KnownVoters known;
+    private volatile long majorityAnsweredMs;
     /** The session to write in. */
     private volatile @Nullable Session current;
 
@@ -69,7 +74,7 @@ public final class QuorumJournal implements Extension {
                         DispatcherSelector.fromConfig("ottla.journal.voter-dispatcher"));
         writer = Adapter.toTyped(system)
                 .systemActorOf(
-                        WriterActor.create(settings, voter, this::onEnded),
+                        WriterActor.create(settings, voter, this::onEnded, () -> majorityAnsweredMs = Uptime.ms()),
                         WriterActor.NAME,
                         DispatcherSelector.defaultDispatcher());
         Optional.ofNullable(known).ifPresent(voters -> writer.tell(new WriterActor.Know(voters)));
@@ -150,6 +155,12 @@ public final class QuorumJournal implements Extension {
      */
     public CompletionStage<Boolean> mayTakeOverAfter(long epoch) {
         return ask(Set.of(), survey -> survey.allowsWriterAfter(epoch));
+    }
+
+    /** Whether this node has taken the journal over in this epoch, and no majority of the voters has answered lately. Any thread. */
+    public boolean lacksMajority(long epoch) {
+        Session last = newest;
+        return last != null && last.session().epoch() == epoch && Uptime.ms() - majorityAnsweredMs > MAJORITY_FRESH_MS;
     }
 
     /** The newest voters this node knows of; empty before it knows any. May be asked on any thread. */

@@ -48,6 +48,8 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
     private final Parcels<VoterReply> parcels = new Parcels<>(VoterReply.class);
     private final List<Survey> surveys = new ArrayList<>();
     private final Consumer<Ended> ended;
+    private final Runnable majorityAnswered;
+    private long confirmedRound;
     private Supplier<VoterRules> rules;
     private List<VoterCandidate> candidates = List.of();
     private KnownVoters known = new KnownVoters(0, 0, List.of());
@@ -61,8 +63,10 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
             TimerScheduler<Command> timers,
             WriterSettings settings,
             ActorRef<VoterActor.Command> voter,
-            Consumer<Ended> ended) {
+            Consumer<Ended> ended,
+            Runnable majorityAnswered) {
         super(context);
+        this.majorityAnswered = majorityAnswered;
         this.timers = timers;
         this.settings = settings;
         this.ended = ended;
@@ -72,9 +76,12 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
 
     /** The writer of a node, with that node's voter. */
     static Behavior<Command> create(
-            WriterSettings settings, ActorRef<VoterActor.Command> voter, Consumer<Ended> ended) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new WriterActor(context, timers, settings, voter, ended)));
+            WriterSettings settings,
+            ActorRef<VoterActor.Command> voter,
+            Consumer<Ended> ended,
+            Runnable majorityAnswered) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new WriterActor(context, timers, settings, voter, ended, majorityAnswered)));
     }
 
     /** What it can be told; {@link Parcel}s come from voters of other nodes. */
@@ -175,6 +182,11 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
         work.run();
         if (open != null) {
             routes.send(open.replication().drain());
+            long round = open.replication().confirmedRound();
+            if (round != confirmedRound) {
+                confirmedRound = round;
+                majorityAnswered.run();
+            }
         }
         keepTime();
         return this;

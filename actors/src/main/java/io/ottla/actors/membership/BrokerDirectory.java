@@ -20,6 +20,11 @@ public interface BrokerDirectory {
         return BrokerlessEntry.LEVEL_UNKNOWN;
     }
 
+    /** Whether this node has served, and has heard no controller for the time of a stall (safety rule M11). */
+    default boolean missesController() {
+        return false;
+    }
+
     /**
      * A registered broker.
      *

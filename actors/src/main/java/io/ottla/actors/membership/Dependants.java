@@ -26,10 +26,15 @@ final class Dependants {
         joinerHeardMs = OptionalLong.of(core.nowMs());
     }
 
+    /** The member that runs the controller. */
+    Optional<Member> controller() {
+        return members().stream().filter(Wire::hasBroker).min(Member.ageOrdering());
+    }
+
     /** The most urgent thing that waits for this member. */
     Waiting of(MemberAt subject) {
         List<Member> members = members();
-        Optional<Member> oldest = members.stream().filter(Wire::hasBroker).min(Member.ageOrdering());
+        Optional<Member> oldest = controller();
         if (oldest.filter(member -> is(member, subject)).isPresent()) {
             return Waiting.CONTROLLER;
         }

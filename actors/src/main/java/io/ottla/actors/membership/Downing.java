@@ -37,6 +37,7 @@ final class Downing {
     private final Set<MemberAt> downed = new HashSet<>();
     private final PairPatience patience = new PairPatience();
     private final Dependants dependants;
+    private final Reconnects reconnects;
     private final Consumer<MemberAt> onQuarantine;
     private long asks;
 
@@ -48,6 +49,7 @@ final class Downing {
     Downing(MembershipCore core, Consumer<MemberAt> onQuarantine) {
         this.core = core;
         this.dependants = new Dependants(core);
+        this.reconnects = new Reconnects(core);
         this.onQuarantine = onQuarantine;
     }
 
@@ -135,6 +137,12 @@ final class Downing {
             if (!member.status().equals(MemberStatus.down())) {
                 unreachable.add(Wire.member(member.uniqueAddress()));
             }
+        }
+        reconnects.look(unreachable);
+        // The courier keeps a node reachable even if its other actors hang. The voters' question needs those (safety
+        // rule M11).
+        if (core.directory().missesController()) {
+            dependants.controller().ifPresent(member -> unreachable.add(Wire.member(member.uniqueAddress())));
         }
         Set<MemberAt> present = new HashSet<>(core.members());
         downed.retainAll(present);

@@ -1,5 +1,6 @@
 package io.ottla.actors.membership;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -8,8 +9,10 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.ClusterEvent;
+import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Down;
 import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
@@ -118,6 +121,19 @@ public final class Membership {
     /** The addresses of the nodes that were just downed and have not joined again. */
     public Set<NodeAddress> downed() {
         return downed.addresses(Wire.members(cluster), Wire.CLOCK.getAsLong());
+    }
+
+    /** Downs this node if another member has a broker, and so can run the controller. The node then starts again. */
+    public void giveWay() {
+        Address self = cluster.selfMember().address();
+        for (Member member : cluster.state().getMembers()) {
+            if (Wire.hasBroker(member)
+                    && member.status().equals(MemberStatus.up())
+                    && !member.address().equals(self)) {
+                cluster.manager().tell(new Down(self));
+                return;
+            }
+        }
     }
 
     /** Where the node's parts report broken connections. */

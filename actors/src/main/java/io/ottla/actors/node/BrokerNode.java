@@ -118,7 +118,11 @@ public final class BrokerNode<C extends Coordination> {
                 new VersionRefusal(serving, system::terminate));
 
         MetadataCache metadata = new MetadataCache();
-        serve(membership, identity, new KnownAddresses(metadata, serving), controller, settings);
+        ControllerContact contact = new ControllerContact(
+                identity.incarnation(), membership.gate(), QuorumJournal.get(system.classicSystem())::lacksMajority);
+        KnownAddresses nodes =
+                new KnownAddresses(metadata, serving, () -> Uptime.ms() - contact.heardAtMs() > settings.stallMs());
+        serve(membership, identity, nodes, controller, settings);
         Courier.get(system).bundleWhile(() -> Feature.OTTLA_VERSION.level(metadata.image()) >= Courier.LEVEL);
         PartitionRegistry partitions = new PartitionRegistry();
 
@@ -147,7 +151,6 @@ public final class BrokerNode<C extends Coordination> {
                 coordinators::topicsDeleted,
                 serving,
                 clock);
-        ControllerContact contact = new ControllerContact(identity.incarnation(), membership.gate());
         vitals.whenOneHasEnded(contact::silence);
         ActorRef<NodeActor.Command> actor = node(system, identity, parts, controller, contact, membership.probe());
         NodeServices services = new NodeServices(
@@ -215,6 +218,7 @@ public final class BrokerNode<C extends Coordination> {
                 VitalActor.BROKER,
                 VitalActor.HEARTBEATS,
                 VitalActor.METADATA,
+                VitalActor.SELF_CHECK,
                 VitalActor.ISR_PROPOSER,
                 VitalActor.GROUPS,
                 VitalActor.TRANSACTIONS,
@@ -244,6 +248,10 @@ public final class BrokerNode<C extends Coordination> {
         system.systemActorOf(
                 NodeDoor.create(identity, contact, parts.metadata(), probe, Courier.get(system)::send, node::tell),
                 BrokerLink.NODE,
+                Props.empty());
+        system.systemActorOf(
+                new SelfCheck(identity.nodeId(), parts, contact, probe).behavior(),
+                VitalActor.SELF_CHECK.path(),
                 Props.empty());
         node.tell(new NodeActor.AskAgain());
         return node;

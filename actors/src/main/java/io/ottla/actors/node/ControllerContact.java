@@ -5,11 +5,13 @@ import io.ottla.actors.controller.BrokerLink.FromBalancer;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.MetadataPart;
 import io.ottla.actors.controller.DamagedLog;
+import io.ottla.actors.controller.StallReport;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.time.Uptime;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongPredicate;
 
 /**
  * State shared by the node's actors that receive controller messages: the highest controller epoch seen, and whether
@@ -18,6 +20,7 @@ import java.util.UUID;
 final class ControllerContact {
     private final UUID incarnation;
     private final ClusterGate cluster;
+    private final LongPredicate lacksMajority;
     private long epoch;
 
     /** The epoch of the last controller that named no addressee but knew this process: an older version of this cluster. */
@@ -26,9 +29,12 @@ final class ControllerContact {
     private boolean silent;
     private volatile boolean ready;
     private volatile List<DamagedLog> damaged = List.of();
+    private volatile Optional<StallReport> stalls = Optional.empty();
     private volatile long heardAtMs = Uptime.ms();
 
-    ControllerContact(UUID incarnation, ClusterGate cluster) {
+    /** {@code lacksMajority} tells whether a controller of this epoch runs on this node, and has not heard its voters lately. */
+    ControllerContact(UUID incarnation, ClusterGate cluster, LongPredicate lacksMajority) {
+        this.lacksMajority = lacksMajority;
         this.incarnation = incarnation;
         this.cluster = cluster;
     }
@@ -64,7 +70,9 @@ final class ControllerContact {
             return false;
         }
         epoch = controllerEpoch;
-        heardAtMs = Uptime.ms();
+        if (!lacksMajority.test(controllerEpoch)) {
+            heardAtMs = Uptime.ms();
+        }
         return true;
     }
 
@@ -85,6 +93,15 @@ final class ControllerContact {
 
     void ready(boolean isReady) {
         ready = isReady;
+    }
+
+    /** What the node cannot do; nothing while all is well. */
+    Optional<StallReport> stalls() {
+        return stalls;
+    }
+
+    void stalls(Optional<StallReport> report) {
+        stalls = report;
     }
 
     /** The logs with a hole. They are set before the node is {@link #ready}. */

@@ -42,6 +42,7 @@ final class ControllerOfNode {
                 membership.probe(),
                 () -> LivenessTiming.ofSilence(settings.silenceMs()),
                 membership::downed,
+                membership::giveWay,
                 started);
         Behavior<Controller.Command> guardian = Behaviors.setup(context -> {
             vitals.over(VitalActor.CONTROLLER, context.getSelf());

@@ -6,12 +6,15 @@ import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.DiskWatch;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The background jobs of one log directory, and their warnings. The jobs run on the directory's threads and throw what the disk
@@ -30,6 +33,8 @@ final class DirectoryWork implements WarningSource {
     /** Files whose deletion found no room in the queue stay until the next start, and so does the warning. */
     private boolean forgotDeletions;
 
+    private volatile DiskWatch.@Nullable Waiting stall;
+
     DirectoryWork(LogDirectory directory) {
         this.directory = directory;
     }
@@ -37,6 +42,21 @@ final class DirectoryWork implements WarningSource {
     /** The disk has failed; the directory is offline until the node starts again. */
     void diskFailed(Throwable cause) {
         disk.failed(cause);
+    }
+
+    /** Looks whether a call to the disk has waited for the time of a stall. One thread. */
+    boolean findStall(long elapsedMs, long stallMs) {
+        stall = directory
+                .watch()
+                .look(elapsedMs)
+                .filter(call -> call.waitedMs() >= stallMs)
+                .orElse(null);
+        return isStalled();
+    }
+
+    /** Whether the last look found a stall. */
+    boolean isStalled() {
+        return stall != null;
     }
 
     void checkpoint() {
@@ -109,8 +129,17 @@ final class DirectoryWork implements WarningSource {
     public void look(long nowMs, Consumer<Finding> found) {
         String path = directory.path().toString();
         disk.finding(WarningKind.LOG_DIRECTORY, path, nowMs).ifPresent(found);
+        Optional.ofNullable(stall).map(call -> stalled(path, call)).ifPresent(found);
         checkpoints.finding(WarningKind.FLUSH, path, nowMs).ifPresent(found);
         deletions.finding(WarningKind.RETENTION, path, nowMs).ifPresent(found);
         unclaimed.finding(WarningKind.RETENTION, path, nowMs).ifPresent(found);
+    }
+
+    private static Finding stalled(String path, DiskWatch.Waiting call) {
+        return Finding.of(
+                WarningKind.STALLED_DIRECTORY,
+                path,
+                call.action() + " " + call.file() + " has not returned for " + call.waitedMs() / 1_000 + " s",
+                call.waitedMs());
     }
 }

@@ -7,9 +7,12 @@ import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.ReplicaLocation;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.DiskWatch;
 import io.ottla.storage.disk.StorageException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -20,6 +23,7 @@ import org.slf4j.LoggerFactory;
 /** One log directory and its threads; idle threads end. */
 final class DiskOfNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskOfNode.class);
+    private static final int READ_THREADS = 8;
     private static final long IDLE_SECONDS = 10;
     private static final long LAST_WORK_SECONDS = 30;
 
@@ -29,6 +33,7 @@ final class DiskOfNode implements AutoCloseable {
     private final ExecutorService disk;
     private final ExecutorService flushes;
     private final ExecutorService writeBack;
+    private final ExecutorService reads;
     private int logs;
     private volatile boolean failed;
     private volatile double usedPercent;
@@ -39,7 +44,8 @@ final class DiskOfNode implements AutoCloseable {
         this.directory = directory;
         this.work = new DirectoryWork(directory);
         this.disk = pool("ottla-disk-" + number, recoveryThreads, this::workFailed);
-        this.flushes = pool("ottla-flush-" + number, 1, this::workFailed);
+        this.flushes = awaitedPool("ottla-flush-" + number, 1);
+        this.reads = awaitedPool("ottla-read-" + number, READ_THREADS);
         this.writeBack = pool("ottla-write-back-" + number, 1, this::workFailed);
     }
 
@@ -102,6 +108,11 @@ final class DiskOfNode implements AutoCloseable {
         return new PartitionActor.DiskThreads(this::execute, flushes, writeBack);
     }
 
+    /** The threads for reads that clients wait for. */
+    Executor reads() {
+        return reads;
+    }
+
     /** Nobody waits for a deletion, so its failure is kept for a retry. */
     private void execute(Runnable task) {
         disk.execute(task instanceof Deletion deletion ? () -> work.delete(deletion) : task);
@@ -139,8 +150,9 @@ final class DiskOfNode implements AutoCloseable {
     public void close() {
         boolean flushed = finish(flushes);
         boolean written = finish(writeBack);
-        boolean read = finish(disk);
-        if (!flushed || !written || !read) {
+        boolean read = finish(reads);
+        boolean done = finish(disk);
+        if (!flushed || !written || !read || !done) {
             throw new IllegalStateException("threads are still at work on the log directory " + directory.path());
         }
         try {
@@ -151,6 +163,17 @@ final class DiskOfNode implements AutoCloseable {
             }
             LOG.warn("{}: the failed log directory could not be closed", directory.path(), failure);
         }
+    }
+
+    /** A pool for work that clients wait for. */
+    private ExecutorService awaitedPool(String name, int threads) {
+        ThreadPoolExecutor pool = pool(name, threads, this::workFailed);
+        ThreadFactory plain = pool.getThreadFactory();
+        pool.setThreadFactory(worker -> plain.newThread(() -> {
+            DiskWatch.clientsAwaitThisThread();
+            worker.run();
+        }));
+        return pool;
     }
 
     /** A pool whose idle threads end. */

@@ -348,6 +348,24 @@ public final class Disks implements AutoCloseable {
         return disks.stream().allMatch(DiskOfNode::hasFailed);
     }
 
+    /** The directories in which a call has waited for the time of a stall. One thread looks, at intervals. */
+    Set<Path> findStalled(long elapsedMs, long stallMs) {
+        Set<Path> stalled = new HashSet<>();
+        for (DiskOfNode disk : disks) {
+            if (disk.work().findStall(elapsedMs, stallMs)) {
+                stalled.add(disk.directory().path());
+            }
+        }
+        return stalled;
+    }
+
+    /** Whether every directory that has not failed is stalled; from any thread. */
+    boolean allStalled() {
+        return !allFailed()
+                && disks.stream()
+                        .allMatch(disk -> disk.hasFailed() || disk.work().isStalled());
+    }
+
     /** Whether some directory is offline. */
     public boolean anyFailed() {
         return !absent.isEmpty() || disks.stream().anyMatch(DiskOfNode::hasFailed);
@@ -363,6 +381,11 @@ public final class Disks implements AutoCloseable {
     /** Runs reads that may wait for a disk. */
     public Executor reads() {
         return disks.get(0).threads().disk();
+    }
+
+    /** Runs reads that clients wait for, in this directory or else in the first. */
+    Executor reads(@Nullable Path directory) {
+        return disks.get(Math.max(0, numberOf(directory))).reads();
     }
 
     /** Every configured directory, as it is now; from any thread. Asks the disks. */

@@ -6,13 +6,16 @@ import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataCache;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** Where the nodes of this node's metadata are. Any thread. */
 final class KnownAddresses implements BrokerDirectory {
     private final MetadataCache metadata;
     private final CompletableFuture<?> serving;
+    private final BooleanSupplier controllerIsSilent;
 
-    KnownAddresses(MetadataCache metadata, CompletableFuture<?> serving) {
+    KnownAddresses(MetadataCache metadata, CompletableFuture<?> serving, BooleanSupplier controllerIsSilent) {
+        this.controllerIsSilent = controllerIsSilent;
         this.metadata = metadata;
         this.serving = serving;
     }
@@ -23,6 +26,11 @@ final class KnownAddresses implements BrokerDirectory {
         return serving.isDone() && !serving.isCompletedExceptionally()
                 ? Feature.OTTLA_VERSION.level(metadata.image())
                 : BrokerlessEntry.LEVEL_UNKNOWN;
+    }
+
+    @Override
+    public boolean missesController() {
+        return serving.isDone() && controllerIsSilent.getAsBoolean();
     }
 
     @Override

@@ -33,6 +33,11 @@ public final class LiveSettings implements Supplier<BrokerSettings> {
         return current.getLong(LivenessTiming.SETTING);
     }
 
+    /** For how long something must stand still before the node gives way (safety rules M11, M12). */
+    long stallMs() {
+        return LivenessTiming.ofSilence(silenceMs()).stallMs();
+    }
+
     void refresh(MetadataImage image) {
         current = started.withDynamic(
                 image.config(new ConfigResource(ConfigResource.Type.BROKER, "")),

@@ -2,12 +2,15 @@ package io.ottla.actors.node;
 
 import akka.actor.typed.ActorRef;
 import io.ottla.actors.LogDirs;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** The log directories for request handlers. It reads the disks directly and delegates moves to the node's actor. */
 final class LogDirsOfNode implements LogDirs {
@@ -22,6 +25,16 @@ final class LogDirsOfNode implements LogDirs {
     @Override
     public List<Description> describe() {
         return disks.describe();
+    }
+
+    @Override
+    public boolean allStalled() {
+        return disks.allStalled();
+    }
+
+    @Override
+    public Executor reads(@Nullable Path directory) {
+        return disks.reads(directory);
     }
 
     @Override

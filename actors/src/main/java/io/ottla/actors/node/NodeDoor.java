@@ -88,7 +88,8 @@ final class NodeDoor {
                             contact.ready(),
                             Feature.OTTLA_VERSION.max(),
                             heartbeat.to(),
-                            contact.damaged()));
+                            contact.damaged(),
+                            contact.stalls()));
         }
         // An older controller that knows another process here may be this cluster's; registering again does no harm.
         boolean concernsThisBroker = heartbeat

@@ -1,6 +1,7 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.reply.WakeUps;
+import io.ottla.storage.disk.DiskWatch;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.AbstractExecutorService;
@@ -175,6 +176,7 @@ final class RoundExecutor extends AbstractExecutorService {
 
         @Override
         public void run() {
+            DiskWatch.clientsAwaitThisThread();
             while (true) {
                 boolean isLast = shutDown;
                 runOrReport();

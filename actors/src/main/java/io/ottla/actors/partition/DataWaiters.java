@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.partition.readers.DataWaiter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,5 +1,7 @@
 package io.ottla.actors.partition;
 
+import java.util.Map;
+
 /**
  * The streams of fetches from this node to the leaders on other nodes, one for each node. Usable from any thread.
  */
@@ -15,4 +17,9 @@ public interface LeaderFeeds {
      * @param follower whom to tell what the leader answers
      */
     LeaderFeed open(int leader, int leaderEpoch, PartitionHandle follower);
+
+    /** The leaders' nodes that owe an answer or cannot be connected to, each with the {@code Uptime} since then. Takes no lock. */
+    default Map<Integer, Long> silentLeaders() {
+        return Map.of();
+    }
 }

@@ -2,7 +2,14 @@ package io.ottla.actors.partition;
 
 import akka.actor.typed.ActorRef;
 import io.ottla.actors.health.ReplicaWork;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.readers.FollowerSession;
+import io.ottla.actors.partition.readers.ReadAheads;
+import io.ottla.actors.partition.readers.ViewListener;
 import io.ottla.actors.partition.state.mirror.MirrorProgress;
+import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.compaction.Cleanable;
@@ -25,6 +32,7 @@ public final class PartitionHandle {
     private final TopicIdPartition id;
     private final DataWaiters waiters = new DataWaiters(this::view);
     private final ReplicaWork work = new ReplicaWork();
+    private final ReadAheads readAheads = new ReadAheads(Uptime::ms);
     private volatile @Nullable Consumer<Partition.Command> mailbox;
     private volatile @Nullable PartitionView view;
     private volatile @Nullable PartitionLog log;
@@ -38,6 +46,8 @@ public final class PartitionHandle {
     private volatile @Nullable MirrorProgress mirrorProgress;
     private @Nullable MirrorProgress lastMirrorProgress;
     private volatile boolean everFailed;
+    private volatile int supersededBy = -1;
+    private volatile boolean isolated;
     private volatile @Nullable StoreAhead storeAhead;
 
     /** A handle that has neither actor nor view yet. */
@@ -80,6 +90,16 @@ public final class PartitionHandle {
         waiters.add(await, true);
     }
 
+    /**
+     * A reply for a command without a time-out. It answers {@code refusal} if the replica {@link #sendsClientsAway} before its actor
+     * has answered.
+     */
+    public <T> Reply<T> untilSentAway(Reply<T> reply, T refusal) {
+        ImpatientReply<T> impatient = new ImpatientReply<>(this, reply, refusal);
+        impatient.wake();
+        return impatient;
+    }
+
     /** For a coordinator shard, of which a partition has one. */
     void awaitWithoutTimeout(Partition.AwaitData await) {
         waiters.add(await, false);
@@ -87,13 +107,62 @@ public final class PartitionHandle {
 
     /** What the replica shows; null until its log is open. */
     public @Nullable PartitionView view() {
-        return view;
+        PartitionView current = view;
+        return current != null && isSuperseded(current) ? current.resigned() : current;
     }
 
-    /** The view if this replica leads, else null. */
+    /** The view if this replica leads and is not isolated, else null. */
     public @Nullable PartitionView leadingView() {
+        PartitionView current = view();
+        return current != null && current.leads() && !isolated ? current : null;
+    }
+
+    /** The partition in this metadata; empty if its topic is gone. */
+    public Optional<PartitionImage> in(MetadataImage image) {
+        return image.topics().topic(id.topicId()).flatMap(topic -> topic.partition(id.partition()));
+    }
+
+    /**
+     * Another replica leads in this epoch, and the actor may be waiting for its disk (safety rule M11). Readers see no leader here from
+     * now on. Returns whether they saw one until now. From one thread.
+     */
+    public boolean supersede(int leaderEpoch) {
+        PartitionView before = view();
+        supersededBy = leaderEpoch;
+        boolean ends = before != null && isSuperseded(before);
+        if (ends) {
+            wakeReaders();
+        }
+        return ends;
+    }
+
+    private boolean isSuperseded(PartitionView published) {
+        return published.leads() && published.leaderEpoch() < supersededBy;
+    }
+
+    /** Whether this leader hears neither a controller nor its followers (safety rule M12). From one thread. */
+    public void setIsolated(boolean isIsolated) {
+        if (isolated != isIsolated) {
+            isolated = isIsolated;
+            wakeReaders();
+        }
+    }
+
+    /** Whether its actor takes itself for the leader, but is superseded or isolated. Nobody should wait for it. */
+    public boolean sendsClientsAway() {
         PartitionView current = view;
-        return current != null && current.leads() ? current : null;
+        return isolated || (current != null && isSuperseded(current));
+    }
+
+    /** For how long this follower's node has not fetched with this partition in its session; the largest long if it is in none. */
+    public long followerSilenceMs(int follower, long nowMs) {
+        long silenceMs = Long.MAX_VALUE;
+        for (ViewListener listener : listeners) {
+            if (listener instanceof FollowerSession session && session.follower() == follower) {
+                silenceMs = Math.min(silenceMs, nowMs - session.heardAtMs());
+            }
+        }
+        return silenceMs;
     }
 
     /**
@@ -116,6 +185,11 @@ public final class PartitionHandle {
     /** How the replica's background jobs fare. Whoever runs one reports here. */
     public ReplicaWork work() {
         return work;
+    }
+
+    /** The reads of records that are not cached. */
+    public ReadAheads readAheads() {
+        return readAheads;
     }
 
     /** The log directory that the replica lives in; null before it has an actor. */
@@ -257,6 +331,10 @@ public final class PartitionHandle {
     /** Nothing can be read here any more. */
     void retract() {
         view = null;
+        wakeReaders();
+    }
+
+    private void wakeReaders() {
         tellListeners();
         waiters.wakeAll();
     }

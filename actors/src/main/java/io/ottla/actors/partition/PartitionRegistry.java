@@ -19,6 +19,8 @@ public final class PartitionRegistry {
     private final LongAdder replicationBytesIn = new LongAdder();
     private final FullDisks fullDisks = new FullDisks(handles.values());
 
+    private volatile int isolatedLeaders;
+
     /** The replica of a partition, or null when this node has none. */
     public @Nullable PartitionHandle find(TopicPartition partition) {
         return handles.get(partition);
@@ -46,6 +48,15 @@ public final class PartitionRegistry {
         });
         stalled.sort(Comparator.comparing(StalledFollower::duration).reversed());
         return stalled;
+    }
+
+    /** How many leaders hear neither a controller nor their followers (safety rule M12). */
+    public int isolatedLeaders() {
+        return isolatedLeaders;
+    }
+
+    public void setIsolatedLeaders(int count) {
+        isolatedLeaders = count;
     }
 
     /** The log directories in which replicas have found no space. */

@@ -25,4 +25,8 @@ public record PartitionView(Role role, int leaderEpoch, LogView log, long electe
     public boolean leads() {
         return role == Role.LEADING;
     }
+
+    PartitionView resigned() {
+        return new PartitionView(Role.FOLLOWING, leaderEpoch, log, electedAtOffset);
+    }
 }

@@ -145,6 +145,7 @@ class QuorumJournalPluginTest {
                             new ScriptedProbe(),
                             () -> LivenessTiming.DEFAULT,
                             Set::of,
+                            () -> {},
                             BrokerSettings.defaults()),
                     new ControllerDecisions(DEFAULTS, new Random(1)),
                     refusal::complete));

@@ -51,7 +51,8 @@ class NodeDoorTest {
                 false,
                 Feature.OTTLA_VERSION.max(),
                 heartbeat().to(),
-                List.of()));
+                List.of(),
+                Optional.empty()));
         assertThat(heard).hasSize(1);
     }
 
@@ -97,7 +98,7 @@ class NodeDoorTest {
     static ControllerContact contactOf(NodeIdentity identity) {
         ClusterGate gate = new ClusterGate();
         gate.belongTo(identity.clusterId());
-        return new ControllerContact(identity.incarnation(), gate);
+        return new ControllerContact(identity.incarnation(), gate, epoch -> false);
     }
 
     private Heartbeat heartbeat() {

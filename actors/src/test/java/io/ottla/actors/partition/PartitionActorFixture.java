@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import io.ottla.actors.partition.readers.DataWaiter;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.LogView;

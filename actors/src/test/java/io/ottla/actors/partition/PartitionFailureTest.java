@@ -3,6 +3,7 @@ package io.ottla.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.actors.partition.readers.DataWaiter;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.StorageException;
 import java.nio.file.Files;

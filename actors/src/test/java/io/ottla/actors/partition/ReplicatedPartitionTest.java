@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.readers.ViewListener;
 import io.ottla.actors.partition.state.Brokers;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.FollowerFetch;

@@ -79,6 +79,11 @@ public final class WarningProblems {
                         Diagnosis.WARNING,
                         "The metadata journal lacks voters",
                         "Start the nodes that are down before you stop another.");
+            case "stalled_directory" ->
+                new Wording(
+                        Diagnosis.CRITICAL,
+                        "A disk does not answer",
+                        "Check the disk or its volume. Partitions without a replica elsewhere stand still.");
             case "offline_replica" ->
                 new Wording(
                         Diagnosis.CRITICAL,

@@ -87,9 +87,10 @@ final class DeadLetterQueues {
         PartitionHandle here = context.partitions().find(partition);
         if (target.get().leader() != context.node().nodeId()) {
             remote.produce(target.get().leader(), partition, letters, reply);
-        } else if (here == null) {
+        } else if (here == null || here.sendsClientsAway()) {
             reply.complete(Errors.NOT_LEADER_OR_FOLLOWER);
         } else {
+            Reply<Errors> once = here.untilSentAway(reply, Errors.NOT_LEADER_OR_FOLLOWER);
             here.tell(new Partition.Append(
                     letters,
                     (short) -1,
@@ -97,7 +98,7 @@ final class DeadLetterQueues {
                     -1,
                     null,
                     Uptime.ms() + PATIENCE.toMillis(),
-                    answer -> reply.complete(
+                    answer -> once.complete(
                             answer instanceof AppendReply.Refused refused ? refused.error() : Errors.NONE)));
         }
     }

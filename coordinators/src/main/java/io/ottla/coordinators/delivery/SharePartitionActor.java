@@ -9,7 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ottla.actors.partition.PartitionView;
-import io.ottla.actors.partition.ViewListener;
+import io.ottla.actors.partition.readers.ViewListener;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.delivery.state.Acknowledgement;

@@ -30,6 +30,9 @@ public final class Coordinators {
     private final ConcurrentMap<Integer, ActorRef<CoordinatorShard.Command>> shards;
     private final ActorRef<CoordinatorHost.Command> host;
 
+    /** The replica of each partition that this node has led. */
+    private final ConcurrentMap<Integer, PartitionHandle> replicas = new ConcurrentHashMap<>();
+
     private Coordinators(
             int nodeId,
             String topic,
@@ -92,11 +95,17 @@ public final class Coordinators {
         ActorRef<CoordinatorShard.Command> shard = shards.get(partition.get().partition());
         if (shard != null) {
             shard.tell(new CoordinatorShard.Execute(command));
-        } else if (partition.get().leader() == nodeId) {
+        } else if (partition.get().leader() == nodeId
+                && !sendsClientsAway(partition.get().partition())) {
             host.tell(new CoordinatorHost.Early(partition.get().partition(), command));
         } else {
             command.refuse(Errors.NOT_COORDINATOR);
         }
+    }
+
+    private boolean sendsClientsAway(int partition) {
+        PartitionHandle replica = replicas.get(partition);
+        return replica != null && replica.sendsClientsAway();
     }
 
     /** Ends a transaction in a partition of the topic: appends its marker and has its records take effect. */
@@ -123,6 +132,7 @@ public final class Coordinators {
 
     /** This node leads a partition of the topic in this epoch; its view says so already. */
     public void onElected(PartitionHandle partition, int leaderEpoch) {
+        replicas.put(partition.id().partition(), partition);
         host.tell(new CoordinatorHost.Elected(partition, leaderEpoch));
     }
 

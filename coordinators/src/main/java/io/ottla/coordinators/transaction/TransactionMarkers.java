@@ -98,11 +98,12 @@ public final class TransactionMarkers {
         } else if (partition.topic().equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
             groups.endTransaction(partition.partition(), end, reply);
         } else {
+            Reply<Errors> once = handle.untilSentAway(reply, Errors.NOT_LEADER_OR_FOLLOWER);
             handle.tell(Partition.Append.ofMarker(
                     MarkerBatch.of(end, clock.millis()),
                     end.nextEpoch(),
                     ANY_LEADER_EPOCH,
-                    answer -> reply.complete(
+                    answer -> once.complete(
                             answer instanceof AppendReply.Refused refused
                                     ? checked(partition, refused.error())
                                     : Errors.NONE)));

@@ -42,6 +42,9 @@ public interface ClientConnection {
     /** Notes that the client asked for a partition that another node leads. Any thread may call it. */
     default void askedWrongLeader(TopicPartition partition, int leader, int leaderEpoch) {}
 
+    /** The node's metadata may be stale (safety rule M12). Has the client ask another node next time. Any thread may call it. */
+    default void sendElsewhere() {}
+
     /** Closes the connection after what is already answered (an error to a request that takes no response). */
     void closeAfterReplies();
 

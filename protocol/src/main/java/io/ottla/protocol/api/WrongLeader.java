@@ -23,6 +23,13 @@ public final class WrongLeader {
                 .ifPresent(known -> report(broker, context, topic, known));
     }
 
+    /** The client asks who leads. A node that cannot know answers, and has it ask another node next time (safety rule M12). */
+    public static void leaveIfIsolated(Broker broker, RequestContext context) {
+        if (broker.partitions().isolatedLeaders() > 0) {
+            context.connection().sendElsewhere();
+        }
+    }
+
     /** Reports the partition, if another node leads it. */
     static void report(Broker broker, RequestContext context, String topic, PartitionImage partition) {
         if (partition.leader() != PartitionImage.NO_LEADER && partition.leader() != broker.nodeId()) {

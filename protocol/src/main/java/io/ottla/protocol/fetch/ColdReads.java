@@ -1,62 +1,44 @@
 package io.ottla.protocol.fetch;
 
-import io.ottla.storage.disk.StorageException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.ottla.actors.LogDirs;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.readers.ReadAheads;
+import io.ottla.storage.DamagedLogException;
+import io.ottla.storage.LogView;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * Loads uncached records into the page cache on a disk thread, so that sendfile does not block the event loop (safety
- * rule R5).
+ * Has a thread of the log's directory look up and read the records that are probably not cached. The fetch then reads them on its event
+ * loop, without waiting for the disk (safety rule R5).
  */
-public final class ColdReads {
-    private static final Logger LOG = LoggerFactory.getLogger(ColdReads.class);
-
-    private ColdReads() {}
-
+record ColdReads(LogDirs directories) {
     /**
-     * Goes on when the records of these reads are in memory: at once where they are, else on the event loop. The reads must be held until then.
+     * Begins to read, unless that is under way or the response has enough reads under way.
      *
-     * @param disk runs what waits for the disk
-     * @param eventLoop runs {@code then}, if not at once
+     * @return completes when the fetch should read again
      */
-    public static void readAhead(List<PartitionRead> reads, Executor disk, Executor eventLoop, Runnable then) {
-        List<SliceRecords> cold = cold(reads);
-        if (cold.isEmpty()) {
-            then.run();
-            return;
+    CompletableFuture<Boolean> load(
+            PartitionHandle replica, LogView log, ReadAheads.Range range, long limit, ReadBudget budget) {
+        boolean isNew = replica.readAheads().state(range) != ReadAheads.State.LOADING;
+        CompletableFuture<Boolean> earlier = isNew ? budget.loadInTheWay() : null;
+        if (earlier != null) {
+            return earlier;
         }
-        try {
-            disk.execute(() -> {
-                cold.forEach(ColdReads::readAhead);
-                eventLoop.execute(then);
-            });
-        } catch (RejectedExecutionException closing) {
-            then.run();
+        CompletableFuture<Boolean> load =
+                replica.readAheads().load(range, () -> read(log, range, limit), directories.reads(replica.directory()));
+        if (isNew) {
+            budget.loads(load, range.maxBytes());
         }
+        return load;
     }
 
-    /** Usually none, which is found out without making anything. */
-    private static List<SliceRecords> cold(List<PartitionRead> reads) {
-        List<SliceRecords> cold = List.of();
-        for (PartitionRead read : reads) {
-            if (read.data().records() instanceof SliceRecords records && records.isCold()) {
-                cold = cold.isEmpty() ? new ArrayList<>() : cold;
-                cold.add(records);
-            }
-        }
-        return cold;
-    }
-
-    private static void readAhead(SliceRecords records) {
+    /** A failure of the disk is thrown, so that the directory looks into it. */
+    private static boolean read(LogView log, ReadAheads.Range range, long limit) {
         try {
-            records.readAhead();
-        } catch (StorageException failure) {
-            // Whoever sends it meets the same failure, and closes the connection.
-            LOG.error("read-ahead failed", failure);
+            log.readAhead(range.offset(), range.maxBytes(), limit, range.committedOnly());
+            return true;
+        } catch (DamagedLogException hole) {
+            return false;
         }
     }
 }

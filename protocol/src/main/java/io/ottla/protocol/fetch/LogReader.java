@@ -1,7 +1,9 @@
 package io.ottla.protocol.fetch;
 
+import io.ottla.actors.LogDirs;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
+import io.ottla.actors.partition.readers.ReadAheads;
 import io.ottla.storage.DamagedLogException;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogSlice;
@@ -11,19 +13,20 @@ import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Reads one view of one log, for consumers and followers alike. Stateless. */
+/** Reads one view of one log, for consumers and followers alike. It waits for no disk. Any thread. */
 final class LogReader {
-    private static final Logger LOG = LoggerFactory.getLogger(LogReader.class);
+    private final ColdReads cold;
 
-    private LogReader() {}
+    LogReader(LogDirs directories) {
+        cold = new ColdReads(directories);
+    }
 
     /**
      * Reads what there is.
@@ -32,7 +35,7 @@ final class LogReader {
      * @param committedOnly whether the reader must be told of aborted transactions
      * @return empty when the view is older than the deletion of a segment that it needs
      */
-    static Optional<PartitionRead> read(
+    Optional<PartitionRead> read(
             PartitionHandle handle,
             LogView log,
             FetchPosition position,
@@ -60,20 +63,57 @@ final class LogReader {
         if (position.offset() >= limit || budget.isSpent()) {
             return Optional.of(result);
         }
-        return readRecords(handle, log, position, limit, committedOnly, budget, result);
+        Wanted wanted = new Wanted(handle, log, position, limit, committedOnly, budget);
+        return log.isCold(position.offset()) && !wanted.isCached() ? load(wanted, result) : readRecords(wanted, result);
     }
 
-    private static Optional<PartitionRead> readRecords(
+    private record Wanted(
             PartitionHandle handle,
             LogView log,
             FetchPosition position,
             long limit,
             boolean committedOnly,
-            ReadBudget budget,
-            PartitionRead result) {
+            ReadBudget budget) {
+        ReadAheads.Range range() {
+            return new ReadAheads.Range(position.offset(), budget.largestGrant(position.maxBytes()), committedOnly);
+        }
+
+        ReadAheads.State state() {
+            return handle.readAheads().state(range());
+        }
+
+        boolean isCached() {
+            return state() == ReadAheads.State.CACHED;
+        }
+    }
+
+    private Optional<PartitionRead> load(Wanted wanted, PartitionRead result) {
+        return wanted.state() == ReadAheads.State.FAILED
+                ? storageError(result)
+                : loading(wanted, result, readAhead(wanted));
+    }
+
+    private CompletionStage<?> readAhead(Wanted wanted) {
+        return cold.load(wanted.handle(), wanted.log(), wanted.range(), wanted.limit(), wanted.budget());
+    }
+
+    private static Optional<PartitionRead> loading(Wanted wanted, PartitionRead result, CompletionStage<?> ended) {
+        PartitionRead.Awaited load = new PartitionRead.Awaited(wanted.handle(), wanted.limit(), Optional.of(ended));
+        return Optional.of(new PartitionRead(result.key(), result.topic(), result.data(), Optional.of(load)));
+    }
+
+    /** The node's warnings say why. */
+    private static Optional<PartitionRead> storageError(PartitionRead result) {
+        result.release();
+        return Optional.of(failed(result.key(), result.topic(), Errors.KAFKA_STORAGE_ERROR));
+    }
+
+    private Optional<PartitionRead> readRecords(Wanted wanted, PartitionRead result) {
+        ReadBudget budget = wanted.budget();
+        FetchPosition position = wanted.position();
         try {
-            ReadResult read =
-                    log.read(position.offset(), budget.grant(position.maxBytes()), limit, budget.firstBatchDue());
+            ReadResult read = wanted.log()
+                    .read(position.offset(), budget.grant(position.maxBytes()), wanted.limit(), budget.firstBatchDue());
             if (read instanceof ReadResult.SegmentGone) {
                 return Optional.empty();
             }
@@ -81,36 +121,41 @@ final class LogReader {
                 return Optional.of(failed(position.key(), result.topic(), Errors.OFFSET_OUT_OF_RANGE));
             }
             if (read instanceof ReadResult.Unavailable) {
-                // The node's warnings say why.
-                return Optional.of(failed(position.key(), result.topic(), Errors.KAFKA_STORAGE_ERROR));
+                return storageError(result);
             }
             if (read instanceof ReadResult.Loading loading) {
-                PartitionRead.Awaited load = new PartitionRead.Awaited(handle, limit, Optional.of(loading.ended()));
-                return Optional.of(new PartitionRead(position.key(), result.topic(), result.data(), Optional.of(load)));
+                return loading(wanted, result, loading.ended());
             }
-            LogSlice slice = ((ReadResult.Read) read).slice();
-            SliceRecords records = new SliceRecords(slice);
-            result.data().setRecords(records);
-            if (committedOnly && records.sizeInBytes() > 0) {
-                Optional<List<FetchResponseData.AbortedTransaction>> aborted =
-                        aborted(log, position.offset(), slice, limit);
-                if (aborted.isEmpty()) {
-                    result.release();
-                    return Optional.empty();
-                }
-                result.data().setAbortedTransactions(aborted.get());
-            }
-            budget.spend(records.sizeInBytes());
-            return Optional.of(result);
+            return withRecords(wanted, result, ((ReadResult.Read) read).slice());
         } catch (DamagedLogException hole) {
-            // The node's warnings say why.
-            result.release();
-            return Optional.of(failed(position.key(), result.topic(), Errors.KAFKA_STORAGE_ERROR));
+            return storageError(result);
         } catch (StorageException failure) {
-            LOG.error("reading failed partition={} offset={}", handle.id(), position.offset(), failure);
-            result.release();
-            return Optional.of(failed(position.key(), result.topic(), Errors.KAFKA_STORAGE_ERROR));
+            // A thread of the directory meets the same failure, and reports it.
+            if (wanted.state() != ReadAheads.State.FAILED) {
+                readAhead(wanted);
+            }
+            return storageError(result);
         }
+    }
+
+    private Optional<PartitionRead> withRecords(Wanted wanted, PartitionRead result, LogSlice slice) {
+        if (slice.isCold() && !wanted.isCached()) {
+            slice.release();
+            return load(wanted, result);
+        }
+        SliceRecords records = new SliceRecords(slice);
+        result.data().setRecords(records);
+        if (wanted.committedOnly() && records.sizeInBytes() > 0) {
+            Optional<List<FetchResponseData.AbortedTransaction>> aborted =
+                    aborted(wanted.log(), wanted.position().offset(), slice, wanted.limit());
+            if (aborted.isEmpty()) {
+                result.release();
+                return Optional.empty();
+            }
+            result.data().setAbortedTransactions(aborted.get());
+        }
+        wanted.budget().spend(records.sizeInBytes());
+        return Optional.of(result);
     }
 
     private static FetchResponseData.PartitionData described(int partition, LogView log) {

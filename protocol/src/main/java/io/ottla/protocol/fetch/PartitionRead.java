@@ -21,11 +21,11 @@ public record PartitionRead(
      *
      * @param handle the replica
      * @param offset there is something new once this offset can be read
-     * @param load if the records are on their way from tiered storage, it ends when they may be read again
+     * @param load if the records are on their way from the disk or from tiered storage, it ends when they may be read again
      */
     public record Awaited(PartitionHandle handle, long offset, Optional<CompletionStage<?>> load) {}
 
-    /** Whether its records are on their way from tiered storage. */
+    /** Whether its records are on their way from the disk or from tiered storage. */
     public boolean isLoading() {
         return awaited.isPresent() && awaited.get().load().isPresent();
     }

@@ -23,12 +23,14 @@ public final class PartitionReader {
     private final Broker broker;
     private final Replicas replicas;
     private final NearReplicas near;
+    private final LogReader logs;
 
     /** A reader of the partitions of this node. */
     public PartitionReader(Broker broker) {
         this.broker = broker;
         this.replicas = new Replicas(broker.partitions());
         this.near = new NearReplicas(broker);
+        this.logs = new LogReader(broker.logDirs());
     }
 
     /** Reads what there is now. */
@@ -60,7 +62,10 @@ public final class PartitionReader {
             LogView log = replica.view().log();
             OptionalInt nearer = replica.view().leads() ? near.find(topic, partition, consumer) : OptionalInt.empty();
             long limit = consumer.committedOnly() ? log.lastStableOffset() : log.highWatermark();
-            Optional<PartitionRead> read = LogReader.read(
+            if (position.offset() >= limit && replica.handle().sendsClientsAway()) {
+                break;
+            }
+            Optional<PartitionRead> read = logs.read(
                     replica.handle(),
                     log,
                     position,

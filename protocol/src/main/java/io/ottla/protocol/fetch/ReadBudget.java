@@ -1,5 +1,12 @@
 package io.ottla.protocol.fetch;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
 /**
  * How much one response may still carry. The first partition that has records returns at least one whole batch, however
  * large (KIP-74), so that a consumer with small limits is never stuck. Of one response, by one thread.
@@ -7,6 +14,9 @@ package io.ottla.protocol.fetch;
 public final class ReadBudget {
     private final int maxBytes;
     private long spentBytes;
+    private List<Load> loads = List.of();
+
+    private record Load(CompletableFuture<Boolean> ended, int bytes) {}
 
     /** A budget of so many bytes. */
     public ReadBudget(int maxBytes) {
@@ -16,6 +26,34 @@ public final class ReadBudget {
     /** How much a partition that wants up to {@code maxBytes} may read. */
     int grant(int maxBytes) {
         return Math.min(bytesLeft(), Math.max(0, maxBytes));
+    }
+
+    /** The most that such a partition could ever read. */
+    int largestGrant(int maxBytes) {
+        return Math.min(this.maxBytes, Math.max(0, maxBytes));
+    }
+
+    /** So many bytes are being read ahead for this response. */
+    void loads(CompletableFuture<Boolean> ended, int bytes) {
+        loads = loads.isEmpty() ? new ArrayList<>() : loads;
+        loads.add(new Load(ended, bytes));
+    }
+
+    /** The newest read ahead, if those under way would fill the response. */
+    @Nullable
+    CompletableFuture<Boolean> loadInTheWay() {
+        List<Load> open = loads.stream().filter(load -> !load.ended().isDone()).toList();
+        return open.isEmpty() || open.stream().mapToLong(Load::bytes).sum() < bytesLeft()
+                ? null
+                : open.get(open.size() - 1).ended();
+    }
+
+    /** Completes when all that was read ahead for this response has been read; empty if nothing was. */
+    public Optional<CompletionStage<?>> loaded() {
+        return loads.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        CompletableFuture.allOf(loads.stream().map(Load::ended).toArray(CompletableFuture<?>[]::new)));
     }
 
     /** Whether the next records may be one batch larger than what is granted. */

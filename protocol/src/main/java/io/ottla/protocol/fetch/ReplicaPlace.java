@@ -1,7 +1,7 @@
 package io.ottla.protocol.fetch;
 
 import io.ottla.actors.partition.PartitionHandle;
-import io.ottla.actors.partition.ViewListener;
+import io.ottla.actors.partition.readers.FollowerSession;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One partition in a follower's session: its fetch position and the state last sent.
  *
- * <p>Belongs to the session's event loop; only {@link #changed} is called by others.
+ * <p>Belongs to the session's event loop; others call only the methods of {@link FollowerSession}.
  */
-final class ReplicaPlace implements ViewListener {
+final class ReplicaPlace implements FollowerSession {
     private static final long NOTHING_TOLD = -1;
 
     private final ReplicaSession session;
@@ -83,6 +83,16 @@ final class ReplicaPlace implements ViewListener {
         if (queued.compareAndSet(false, true)) {
             session.enqueue(this);
         }
+    }
+
+    @Override
+    public int follower() {
+        return session.follower().replica();
+    }
+
+    @Override
+    public long heardAtMs() {
+        return session.heardAtMs();
     }
 
     /** Is about to be looked at: what changes from now on counts anew. */

@@ -25,11 +25,13 @@ public final class ReplicaReader {
     private final Broker broker;
     private final Replicas replicas;
     private final ReplicationThrottle throttle;
+    private final LogReader logs;
 
     /** A reader of the partitions that this node leads. */
     public ReplicaReader(Broker broker) {
         this.broker = broker;
         this.replicas = new Replicas(broker.partitions());
+        this.logs = new LogReader(broker.logDirs());
         this.throttle = new ReplicationThrottle(
                 ReplicationThrottle.Side.LEADER,
                 broker.nodeId(),
@@ -143,11 +145,11 @@ public final class ReplicaReader {
     }
 
     /** Empty when a segment went while it was read; the view that shows so is there already. */
-    private static Optional<PartitionRead> read(
+    private Optional<PartitionRead> read(
             PartitionHandle handle, LogView log, FetchPosition position, ReadBudget budget) {
         boolean moved = position.offset() < log.localStartOffset();
         long limit = moved || position.maxBytes() == Follower.NO_ROOM ? position.offset() : log.logEndOffset();
-        Optional<PartitionRead> read = LogReader.read(handle, log, position, limit, false, budget);
+        Optional<PartitionRead> read = logs.read(handle, log, position, limit, false, budget);
         read.filter(found -> moved && !found.isUrgent())
                 .ifPresent(found -> found.data()
                         .setErrorCode(Errors.OFFSET_MOVED_TO_TIERED_STORAGE.code())

@@ -2,6 +2,7 @@ package io.ottla.protocol.fetch;
 
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.reply.WakeUps;
+import io.ottla.actors.time.Uptime;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,7 +35,8 @@ public final class ReplicaSession {
     private final Queue<ReplicaPlace> changed = new ConcurrentLinkedQueue<>();
     private final Set<ReplicaPlace> deferred = new LinkedHashSet<>();
     private final Set<ReplicaPlace> passedOver = new LinkedHashSet<>();
-    private Follower follower;
+    private volatile Follower follower;
+    private volatile long heardAtMs;
     private int epoch;
     /** The heap for all partitions that the metadata did not have when they were added. */
     private long unknownBytes;
@@ -71,6 +73,10 @@ public final class ReplicaSession {
         return follower;
     }
 
+    long heardAtMs() {
+        return heardAtMs;
+    }
+
     /** How many partitions are in it. */
     public int size() {
         return places.size();
@@ -87,6 +93,7 @@ public final class ReplicaSession {
         }
         epoch = FetchMetadata.nextEpoch(epoch);
         follower = from;
+        heardAtMs = Uptime.ms();
         for (FetchRequestData.ForgottenTopic topic : request.forgottenTopicsData()) {
             for (int partition : topic.partitions()) {
                 forget(FetchKey.of(version, topic.topicId(), topic.topic(), partition));
@@ -177,7 +184,9 @@ public final class ReplicaSession {
         // The first batch comes whole, however large: if even then there is none, it is not for want of room.
         boolean mayLackRoom = !answer.budget().firstBatchDue();
         reader.read(place, this, answer.budget()).ifPresent(read -> {
-            if (mayLackRoom && read.leavesAll(place.position().offset())) {
+            if (read.isLoading()) {
+                read.awaited().flatMap(PartitionRead.Awaited::load).ifPresent(load -> load.thenRun(place::changed));
+            } else if (mayLackRoom && read.leavesAll(place.position().offset())) {
                 passedOver.add(place);
             }
             if (read.bytes() > 0 || read.isUrgent() || !place.knows(read.data())) {

@@ -56,6 +56,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     /** A connection may hold half of what requests may hold before no new one is read, but this much in any case. */
     private static final long MIN_BYTES_IN_FLIGHT = 1024 * 1024;
 
+    /** A client that can reach no other node comes back, and needs a moment to read before it is sent elsewhere again. */
+    private static final long LEAST_AGE_MS = 2_000;
+
+    private final long openedMs = Uptime.ms();
+
     private enum Phase {
         SERVING,
         DRAINING,
@@ -173,6 +178,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     @Override
     public void closeAfterReplies() {
         tasks.onEventLoop(() -> enter(Phase.CLOSING));
+    }
+
+    @Override
+    public void sendElsewhere() {
+        if (Uptime.ms() - openedMs >= LEAST_AGE_MS) {
+            tasks.onEventLoop(() -> enter(Phase.DRAINING));
+        }
     }
 
     @Override

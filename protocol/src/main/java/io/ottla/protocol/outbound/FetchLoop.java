@@ -43,7 +43,7 @@ final class FetchLoop extends NodeLoop<Delivery> {
      */
     private static final Duration PATIENCE = Duration.ofMillis(10);
 
-    private static final Duration LOOK_FOR_SILENCE_EVERY = Duration.ofSeconds(5);
+    private static final Duration LOOK_FOR_SILENCE_EVERY = Duration.ofSeconds(1);
 
     private final LeaderStream stream;
 
@@ -193,7 +193,10 @@ final class FetchLoop extends NodeLoop<Delivery> {
 
         /** Whether the leader's node has yet to hear that the last of its followers is gone: it would count on it. */
         private boolean mustReportRemovedPartitions() {
-            return inSession && plan.hasNews();
+            return inSession
+                    && plan.hasNews()
+                    && (outstanding.size() < MAX_OUTSTANDING
+                            || stream.silentSinceMs().isEmpty());
         }
 
         /** One fetch is always under way; a second one only to say something, as soon as there is a session to say it in. */
@@ -228,6 +231,7 @@ final class FetchLoop extends NodeLoop<Delivery> {
         public void onTimer(Object timer) {
             if (timer == Timer.SILENCE) {
                 failIfSilent();
+                fetchIfDue();
             } else if (timer == Timer.RETRY) {
                 retryWhenDue();
                 fetchIfDue();

@@ -19,6 +19,7 @@ import io.ottla.protocol.outbound.connection.Sockets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,6 +44,7 @@ final class LeaderStream extends NodeStream {
     private final Queue<FollowedPartition> wishes = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean called = new AtomicBoolean();
     private volatile @Nullable FetchTrouble trouble;
+    private volatile OptionalLong silentSinceMs = OptionalLong.empty();
     private long pauseMs;
     private long heardMs = Long.MIN_VALUE;
     private long warnOfMemoryAtMs = Long.MAX_VALUE;
@@ -72,7 +74,23 @@ final class LeaderStream extends NodeStream {
 
     /** The leader's node has owed an answer since then. Of the connection's thread. */
     void silent(long sinceMs) {
-        noteTrouble(sinceMs, "no answer from the leader's node");
+        noteSilence(sinceMs, "no answer from the leader's node");
+    }
+
+    private void noteSilence(long sinceMs, String reason) {
+        noteTrouble(sinceMs, reason);
+        silentSinceMs = OptionalLong.of(silentSinceMs.orElse(sinceMs));
+    }
+
+    /** Since when followers have waited in vain for any byte from the leader's node. Any thread. */
+    OptionalLong silentSinceMs() {
+        return silentSinceMs;
+    }
+
+    private void endSilence() {
+        if (silentSinceMs.isPresent()) {
+            silentSinceMs = OptionalLong.empty();
+        }
     }
 
     /** A follower has left a wish. Any thread. */
@@ -96,6 +114,7 @@ final class LeaderStream extends NodeStream {
         if (!NodeConnections.open(context, carrier, node, new FetchLoop(this))) {
             // Its registration is on the way, or it is gone for good: what followers leave must not wait for it.
             noteTrouble(nowMs(), "the leader's node is not registered");
+            endSilence();
             takeWishes(limits().pauseMs());
             if (keepRunning()) {
                 again();
@@ -136,6 +155,7 @@ final class LeaderStream extends NodeStream {
     /** Warns at intervals while a response finds no memory. Runs on the connection's thread. */
     void reading(boolean hasMemory) {
         heardMs = nowMs();
+        endSilence();
         if (hasMemory) {
             warnOfMemoryAtMs = Long.MAX_VALUE;
         } else if (warnOfMemoryAtMs == Long.MAX_VALUE) {
@@ -159,6 +179,8 @@ final class LeaderStream extends NodeStream {
         if (keepRunning()) {
             cause.ifPresent(this::lost);
             again();
+        } else {
+            endSilence();
         }
     }
 
@@ -170,7 +192,7 @@ final class LeaderStream extends NodeStream {
     private void lost(Throwable cause) {
         broke(cause);
         String message = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
-        noteTrouble(nowMs(), "the connection failed: " + message);
+        noteSilence(nowMs(), "the connection failed: " + message);
         if (pauseMs == 0 && !(cause instanceof MisdirectedException)) {
             LOG.info("lost the connection to node {}, retrying: {}", node, cause.toString());
         }

@@ -1,6 +1,7 @@
 package io.ottla.protocol.outbound;
 
 import io.ottla.actors.node.extension.OutboundContext;
+import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.protocol.outbound.connection.WireCodec;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,20 +15,22 @@ import org.apache.kafka.common.protocol.ApiMessage;
  */
 final class NodeRequests {
     private final OutboundContext context;
+    private final Sockets sockets;
 
     /** Bounded by the brokers there have been, and the lanes. */
     private final ConcurrentMap<Way, RequestStream> streams = new ConcurrentHashMap<>();
 
     private record Way(int node, int lane) {}
 
-    NodeRequests(OutboundContext context) {
+    NodeRequests(OutboundContext context, Sockets sockets) {
+        this.sockets = sockets;
         this.context = context;
     }
 
-    /** The answer of a node; fails when it cannot be reached, or does not answer in time. Nothing is asked twice. */
+    /** The answer of a node; fails when it cannot be reached, is fenced, or does not answer in time. Nothing is asked twice. */
     CompletionStage<ApiMessage> ask(int node, int lane, WireCodec codec, ApiMessage request) {
         CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
-        streams.computeIfAbsent(new Way(node, lane), way -> new RequestStream(context, way.node()))
+        streams.computeIfAbsent(new Way(node, lane), way -> new RequestStream(context, sockets, way.node()))
                 .send(new Call(codec, request, answer));
         return answer;
     }

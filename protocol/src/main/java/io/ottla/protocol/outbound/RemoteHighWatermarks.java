@@ -1,6 +1,7 @@
 package io.ottla.protocol.outbound;
 
 import io.ottla.actors.node.extension.OutboundContext;
+import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.protocol.outbound.connection.WireCodec;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +25,8 @@ public final class RemoteHighWatermarks {
     private final NodeRequests nodes;
 
     /** Connects to no node yet. The connections end with the context's actor system. */
-    public RemoteHighWatermarks(OutboundContext context) {
-        this.nodes = new NodeRequests(context);
+    public RemoteHighWatermarks(OutboundContext context, Sockets sockets) {
+        this.nodes = new NodeRequests(context, sockets);
     }
 
     /** The high watermarks of those partitions that the node leads. Fails if the node is unreachable. */

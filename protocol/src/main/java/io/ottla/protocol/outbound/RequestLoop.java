@@ -4,10 +4,8 @@ import akka.NotUsed;
 import akka.stream.Attributes;
 import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.GraphStageLogic;
-import akka.util.ByteString;
+import io.ottla.protocol.outbound.connection.Delivery;
 import io.ottla.protocol.outbound.connection.Frame;
-import io.ottla.protocol.outbound.connection.FrameAssembler;
-import io.ottla.protocol.outbound.connection.FrameBuffers;
 import io.ottla.protocol.outbound.connection.WireCodec;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,13 +17,10 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Questions and answers on one connection, any number at a time; answers come in the order of the questions. */
-final class RequestLoop extends NodeLoop<ByteString> {
-    /** Each answer is done with before the next is taken in, so that there is room for one always. */
-    private static final int KEPT_BYTES = 1024 * 1024;
-
+final class RequestLoop extends NodeLoop<Delivery> {
     private static final long ANSWER_TIMEOUT_MS = 30_000;
     private static final long IDLE_MS = 60_000;
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
     private final RequestStream stream;
 
@@ -42,19 +37,19 @@ final class RequestLoop extends NodeLoop<ByteString> {
     private record Asked(int correlationId, Call call, long sentMs) {}
 
     private final class Loop extends Logic {
-        private final FrameAssembler frames =
-                new FrameAssembler(new FrameBuffers(KEPT_BYTES), this::answersOldest, this::onResponse);
+        private final Departure departure = new Departure(stream.node, stream.image(), stream.nowMs());
         private final Deque<Asked> asked = new ArrayDeque<>();
         private final ErrorStreak errors = new ErrorStreak();
         private int lastCorrelationId;
+        private boolean waits = true;
         private long usedMs = stream.nowMs();
 
         @Override
-        void onArrival(ByteString arrived) {
+        void onArrival(Delivery response) {
             try {
-                frames.feed(arrived);
-                pull(in);
-            } catch (RuntimeException | OutOfMemoryError failure) {
+                response.open(this::onResponse);
+                tryPull(in);
+            } catch (RuntimeException failure) {
                 fail(failure);
             }
         }
@@ -74,32 +69,23 @@ final class RequestLoop extends NodeLoop<ByteString> {
 
         @Override
         public void postStop() {
-            frames.close();
             Throwable failure = failureCause().orElseGet(() -> new IOException("the connection was closed"));
             asked.forEach(each -> each.call().answer().completeExceptionally(failure));
             stream.ended(failureCause());
         }
 
-        /** Everything that waits goes in one write. */
         private void send() {
-            if (!isAvailable(out)) {
-                return;
+            if (!waits && stream.hasWork()) {
+                waits = true;
+                departure.waitFrom(stream.image(), stream.nowMs());
             }
-            ByteString bytes = ByteString.emptyByteString();
-            for (Call call = stream.next(); call != null; call = stream.next()) {
+            Call call = isAvailable(out) ? stream.next() : null;
+            if (call != null) {
                 lastCorrelationId++;
-                asked.add(new Asked(lastCorrelationId, call, stream.nowMs()));
-                bytes = bytes.concat(call.codec().encode(stream.clientId(), lastCorrelationId, call.request()));
-            }
-            if (!bytes.isEmpty()) {
                 usedMs = stream.nowMs();
-                push(out, bytes);
+                asked.add(new Asked(lastCorrelationId, call, usedMs));
+                push(out, call.codec().encode(stream.clientId(), lastCorrelationId, call.request()));
             }
-        }
-
-        private boolean answersOldest(int correlationId) {
-            Asked oldest = asked.peek();
-            return oldest != null && oldest.correlationId() == correlationId;
         }
 
         private void onResponse(Frame frame) {
@@ -107,6 +93,8 @@ final class RequestLoop extends NodeLoop<ByteString> {
             if (oldest == null) {
                 throw new IllegalStateException("an answer to no question");
             }
+            waits = !asked.isEmpty() || stream.hasWork();
+            departure.waitFrom(stream.image(), stream.nowMs());
             try {
                 WireCodec.Response response = oldest.call().codec().decode(frame.buffer());
                 if (response.correlationId() != oldest.correlationId()) {
@@ -136,7 +124,9 @@ final class RequestLoop extends NodeLoop<ByteString> {
             Asked oldest = asked.peek();
             if (oldest != null && now - oldest.sentMs() > ANSWER_TIMEOUT_MS) {
                 fail(new TimeoutException("no answer for " + ANSWER_TIMEOUT_MS + " ms"));
-            } else if (oldest == null && now - usedMs > IDLE_MS) {
+            } else if (waits) {
+                departure.find(stream.image(), now, stream.silenceMs()).ifPresent(why -> fail(new IOException(why)));
+            } else if (now - usedMs > IDLE_MS) {
                 completeStage();
             }
         }

@@ -1,8 +1,13 @@
 package io.ottla.protocol.outbound;
 
+import io.ottla.actors.controller.state.liveness.LivenessTiming;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.protocol.outbound.connection.Carrier;
+import io.ottla.protocol.outbound.connection.FrameBuffers;
 import io.ottla.protocol.outbound.connection.NodeConnections;
+import io.ottla.protocol.outbound.connection.ResponseReader;
+import io.ottla.protocol.outbound.connection.Sockets;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Queue;
@@ -18,11 +23,16 @@ final class RequestStream extends NodeStream {
     /** More questions than this at once and the next fails. */
     private static final int MAX_CALLS = 10_000;
 
+    /** The memory for the answers of one connection; a single one may be larger. */
+    private static final int KEPT_BYTES = 1024 * 1024;
+
+    private final Sockets sockets;
     private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
     private final AtomicInteger open = new AtomicInteger();
 
-    RequestStream(OutboundContext context, int node) {
+    RequestStream(OutboundContext context, Sockets sockets, int node) {
         super(context, node);
+        this.sockets = sockets;
     }
 
     /** Asks. Any thread. */
@@ -39,7 +49,9 @@ final class RequestStream extends NodeStream {
 
     @Override
     void connect() {
-        if (!NodeConnections.open(context, Carrier.AKKA, node, new RequestLoop(this))) {
+        FrameBuffers buffers = new FrameBuffers(KEPT_BYTES, Sockets.allocator(context.system()));
+        ResponseReader.Memory memory = new ResponseReader.Memory(buffers, hasMemory -> {});
+        if (!NodeConnections.open(context, Carrier.of(sockets, memory), node, new RequestLoop(this))) {
             ended(Optional.of(new IOException("node " + node + " is not registered, or this node is stopping")));
         }
     }
@@ -67,6 +79,14 @@ final class RequestStream extends NodeStream {
     @Override
     boolean hasWork() {
         return !calls.isEmpty();
+    }
+
+    MetadataImage image() {
+        return context.metadata().image();
+    }
+
+    long silenceMs() {
+        return context.settings().get().getLong(LivenessTiming.SETTING);
     }
 
     String clientId() {

@@ -1,6 +1,5 @@
 package io.ottla.protocol.outbound;
 
-import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.LeaderFeeds;
@@ -8,6 +7,8 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.outbound.connection.FrameBuffers;
 import io.ottla.protocol.outbound.connection.Sockets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
@@ -25,9 +26,8 @@ final class TcpLeaderFeeds implements LeaderFeeds {
     TcpLeaderFeeds(OutboundContext context, Sockets sockets) {
         this.sockets = sockets;
         this.context = context;
-        this.buffers = new FrameBuffers(
-                DirectMemory.ofThisProcess().leadersAnswers(),
-                context.system().dispatchers().lookup(DispatcherSelector.fromConfig(Sockets.DISPATCHER)));
+        this.buffers =
+                new FrameBuffers(DirectMemory.ofThisProcess().leadersAnswers(), Sockets.allocator(context.system()));
         this.throttle = new FollowerThrottle(context);
     }
 
@@ -35,5 +35,12 @@ final class TcpLeaderFeeds implements LeaderFeeds {
     public LeaderFeed open(int leader, int leaderEpoch, PartitionHandle follower) {
         return streams.computeIfAbsent(leader, node -> new LeaderStream(context, sockets, node, throttle, buffers))
                 .open(leaderEpoch, follower);
+    }
+
+    @Override
+    public Map<Integer, Long> silentLeaders() {
+        Map<Integer, Long> silent = new HashMap<>();
+        streams.forEach((leader, stream) -> stream.silentSinceMs().ifPresent(sinceMs -> silent.put(leader, sinceMs)));
+        return silent;
     }
 }

@@ -11,18 +11,19 @@ import io.ottla.protocol.outbound.connection.Sockets;
 public final class TcpOutbound {
     private TcpOutbound() {}
 
-    /** The streams of a node; they connect when they are needed. Followers fetch over {@code replication}. */
-    public static OutboundStreams create(OutboundContext context, Sockets replication) {
+    /** The streams of a node; they connect when they are needed. */
+    public static OutboundStreams create(OutboundContext context, Sockets sockets) {
         return new OutboundStreams(
-                new TcpLeaderFeeds(context, replication),
+                new TcpLeaderFeeds(context, sockets),
                 new SourceLinks(context, link -> new TcpSourceNetwork(context, link)));
     }
 
     /** The coordinators of a node, with their own connections to other nodes. */
-    public static NodeCoordinators coordinators(CoordinationContext context) {
+    public static NodeCoordinators coordinators(CoordinationContext context, Sockets sockets) {
         return NodeCoordinators.create(
                 context,
-                new TcpTransactions(new NodeRequests(context.node())),
-                new TcpShares(new NodeRequests(context.node()), new RemoteHighWatermarks(context.node())));
+                new TcpTransactions(new NodeRequests(context.node(), sockets)),
+                new TcpShares(
+                        new NodeRequests(context.node(), sockets), new RemoteHighWatermarks(context.node(), sockets)));
     }
 }

@@ -4,6 +4,7 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.records.DataHandlers;
@@ -55,8 +56,13 @@ public final class DataNode implements AutoCloseable {
 
     /** A node whose reads that may wait for the disk run here. */
     public DataNode(Path folder, Executor diskReads) {
+        this(Disk.real(), folder, diskReads);
+    }
+
+    /** The same on this disk. */
+    public DataNode(Disk disk, Path folder, Executor diskReads) {
         this.diskReads = diskReads;
-        directory = LogDirectory.open(Disk.real(), folder, LogDirectoryOptions.DEFAULT);
+        directory = LogDirectory.open(disk, folder, LogDirectoryOptions.DEFAULT);
         for (int partition = 0; partition < 2; partition++) {
             TopicIdPartition id = new TopicIdPartition(TOPIC_ID, partition, TOPIC);
             cluster.partitions.add(TestReplica.leading(TestBroker.SYSTEM, directory, id));
@@ -66,6 +72,10 @@ public final class DataNode implements AutoCloseable {
                 KafkaPortSettings.defaults(List.of(new Listener("PLAINTEXT", "127.0.0.1", 0))),
                 ApiHandlers.advertised(broker, DataHandlers.create(broker, metrics.traffic())),
                 metrics);
+    }
+
+    public PartitionRegistry partitions() {
+        return cluster.partitions;
     }
 
     public WireClient connect() {
@@ -167,7 +177,7 @@ public final class DataNode implements AutoCloseable {
                 broker.authorizer(),
                 broker.settings(),
                 diskReads,
-                broker.logDirs(),
+                new TestLogDirs(diskReads),
                 broker.quorum(),
                 broker.clock());
     }

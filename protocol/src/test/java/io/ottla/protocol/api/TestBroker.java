@@ -38,7 +38,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -175,17 +174,7 @@ public final class TestBroker {
                 authorizer,
                 () -> BrokerSettings.of(settings),
                 Runnable::run,
-                new LogDirs() {
-                    @Override
-                    public List<Description> describe() {
-                        return List.copyOf(logDirs);
-                    }
-
-                    @Override
-                    public CompletionStage<Map<TopicPartition, Errors>> move(Map<TopicPartition, String> wanted) {
-                        return CompletableFuture.completedFuture(moves.apply(wanted));
-                    }
-                },
+                new TestLogDirs(logDirs, wanted -> moves.apply(wanted), Runnable::run),
                 () -> CompletableFuture.completedFuture(quorum),
                 Clock.systemUTC());
     }

@@ -27,11 +27,13 @@ import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandlers;
+import io.ottla.protocol.api.TestLogDirs;
 import io.ottla.protocol.api.records.DataHandlers;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.KafkaPort;
 import io.ottla.protocol.net.KafkaPortSettings;
 import io.ottla.protocol.net.Listener;
+import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.LogView;
 import io.ottla.storage.ReadResult;
@@ -172,6 +174,10 @@ final class ConnectedNodes implements AutoCloseable {
         node.partitions.add(handle);
     }
 
+    Sockets sockets(int id) {
+        return nodes.get(id).port.sockets();
+    }
+
     OutboundContext context(int id, LongSupplier clockMs) {
         return new OutboundContext(
                 system,
@@ -282,7 +288,7 @@ final class ConnectedNodes implements AutoCloseable {
                 (caller, operation, resource) -> true,
                 () -> BrokerSettings.of(Map.of()),
                 Runnable::run,
-                null,
+                new TestLogDirs(Runnable::run),
                 () -> CompletableFuture.failedFuture(new IllegalStateException("no journal")),
                 Clock.systemUTC());
     }

@@ -11,11 +11,16 @@ import akka.stream.stage.AsyncCallback;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.MoveRates;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.protocol.Sizes;
+import io.ottla.protocol.metrics.RequestMetrics;
+import io.ottla.protocol.net.KafkaPort;
+import io.ottla.protocol.net.KafkaPortSettings;
+import io.ottla.protocol.net.Listener;
 import io.ottla.protocol.outbound.connection.WireCodec;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -56,11 +62,14 @@ class NodeRequestsTest {
             lost::add,
             new MoveRates(),
             () -> System.nanoTime() / 1_000_000);
-    private final NodeRequests requests = new NodeRequests(outbound);
+    private final KafkaPort port = KafkaPort.bind(
+            KafkaPortSettings.defaults(List.of(new Listener("PLAINTEXT", "127.0.0.1", 0))), new RequestMetrics());
+    private final NodeRequests requests = new NodeRequests(outbound, port.sockets());
 
     @AfterEach
     void stop() {
         kit.shutdownTestKit();
+        port.close();
     }
 
     @Test
@@ -94,32 +103,39 @@ class NodeRequestsTest {
         }
     }
 
-    /** A stream logs when its connection breaks, and the log file's disk may stall. */
     @Test
-    void streamsRunApartFromTheHeartbeats() throws Exception {
-        CompletableFuture<String> thread = new CompletableFuture<>();
-        OutboundContext context = new OutboundContext(
-                kit.system(),
-                "cluster-id",
-                1,
-                metadata,
-                () -> BrokerSettings.of(Map.of()),
-                node -> thread.complete(Thread.currentThread().getName()),
-                new MoveRates(),
-                () -> System.nanoTime() / 1_000_000);
-        otherListensOn(freePort());
+    void aQuestionToASilentNodeFailsWhenThatIsFenced() throws Exception {
+        assertFailsAfter(new MetadataEvent.BrokerFenced(OTHER), "node 2 is fenced");
+    }
 
-        new NodeRequests(context)
-                .ask(OTHER, 0, new WireCodec(ApiKeys.WRITE_TXN_MARKERS, (short) 2), new WriteTxnMarkersRequestData());
+    @Test
+    void aQuestionToASilentNodeFailsWhenThatLosesALeadership() throws Exception {
+        Uuid topic = Uuid.randomUuid();
+        publish(new MetadataEvent.TopicCreated("orders", topic, 2, List.of(List.of(OTHER, 1))));
+        PartitionChange elected = new PartitionChange(topic, 0, 1, true, List.of(1));
 
-        assertThat(thread.get(20, TimeUnit.SECONDS)).contains("node-streams-dispatcher");
+        assertFailsAfter(new MetadataEvent.PartitionsChanged(List.of(elected)), "has lost leaderships");
+    }
+
+    private void assertFailsAfter(MetadataEvent event, String why) throws IOException {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            otherListensOn(other.getLocalPort());
+            CompletableFuture<ApiMessage> answer = ask();
+            try (Socket silent = other.accept()) {
+                assertThat(silent.getInputStream().read()).isNotNegative();
+
+                publish(event);
+
+                assertThatThrownBy(() -> answer.get(20, TimeUnit.SECONDS)).hasMessageContaining(why);
+            }
+        }
     }
 
     @Test
     void questionsBeyondTheLimitFailUntilOneIsAnswered() throws Exception {
         int limit = Sizes.constant("outbound.RequestStream", "MAX_CALLS");
         Sizes.ofLimit("outbound.RequestStream", "MAX_CALLS", (count, within) -> {
-            RequestStream stream = new RequestStream(outbound, OTHER);
+            RequestStream stream = new RequestStream(outbound, port.sockets(), OTHER);
             stream.attach(new BusyConnection());
 
             List<CompletableFuture<ApiMessage>> answers =
@@ -180,15 +196,21 @@ class NodeRequestsTest {
     private void otherListensOn(int port) {
         metadata.publish(MetadataReplay.replay(
                 metadata.image(),
-                List.of(new MetadataEvent.BrokerRegistered(
-                        OTHER,
-                        new UUID(0, OTHER),
-                        "127.0.0.1",
-                        port,
-                        Optional.empty(),
-                        NodeAddress.UNKNOWN,
-                        new UUID(1, OTHER),
-                        List.of()))));
+                List.of(
+                        new MetadataEvent.BrokerRegistered(
+                                OTHER,
+                                new UUID(0, OTHER),
+                                "127.0.0.1",
+                                port,
+                                Optional.empty(),
+                                NodeAddress.UNKNOWN,
+                                new UUID(1, OTHER),
+                                List.of()),
+                        new MetadataEvent.BrokerUnfenced(OTHER))));
+    }
+
+    private void publish(MetadataEvent event) {
+        metadata.publish(MetadataReplay.replay(metadata.image(), event));
     }
 
     private static int freePort() throws IOException {

@@ -66,7 +66,7 @@ class WrongNodeTest {
     void aRequestIsNotSentToAnotherNode() {
         try (ConnectedNodes nodes = cluster("ours")) {
             nodes.advertise(1, nodes.port(3));
-            RemoteHighWatermarks remote = new RemoteHighWatermarks(nodes.context(2, Uptime::ms));
+            RemoteHighWatermarks remote = new RemoteHighWatermarks(nodes.context(2, Uptime::ms), nodes.sockets(2));
 
             assertThatThrownBy(() -> read(remote, 1)).hasCauseInstanceOf(MisdirectedException.class);
         }
@@ -76,7 +76,7 @@ class WrongNodeTest {
     void requestsThatOnlyEverReachAFollowerGetANewConnection() throws Exception {
         try (ConnectedNodes nodes = cluster("ours")) {
             AtomicLong clockMs = new AtomicLong();
-            RemoteHighWatermarks remote = new RemoteHighWatermarks(nodes.context(2, clockMs::get));
+            RemoteHighWatermarks remote = new RemoteHighWatermarks(nodes.context(2, clockMs::get), nodes.sockets(2));
             assertThat(read(remote, 3)).isEmpty();
             assertThat(read(remote, 3)).isEmpty();
             assertThat(nodes.lost).isEmpty();

@@ -66,6 +66,13 @@ public final class BrokerHealth implements HealthCheck {
                 || broker.metadata().image().liveNode(broker.nodeId()).isEmpty()) {
             return Health.notReady("waiting for the controller");
         }
+        if (broker.logDirs().allStalled()) {
+            return Health.notReady("all log directories are stalled");
+        }
+        int isolated = broker.partitions().isolatedLeaders();
+        if (isolated > 0) {
+            return Health.notReady("partitions that hear neither a controller nor their followers: " + isolated);
+        }
         int behind = stillCatchingUp();
         return behind == 0 ? Health.ready() : Health.notReady("replicas that are still catching up: " + behind);
     }

@@ -16,6 +16,7 @@ import io.ottla.protocol.metrics.ApiMetrics;
 import io.ottla.protocol.metrics.LatencyHistogram;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.outbound.RemoteHighWatermarks;
+import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.tier.TierAdmin;
 import io.ottla.web.metrics.BrokerStats;
 import io.ottla.web.metrics.BrokerStats.Cluster;
@@ -67,11 +68,12 @@ public final class NodeStats implements BrokerStats {
     /**
      * The figures of this broker and its Kafka port.
      *
-     * @param system runs the connections over which other nodes are asked for their high watermarks
+     * @param sockets carries the connections over which other nodes are asked for their high watermarks
      */
     public NodeStats(
             ActorSystem<?> system,
             BrokerNode<NodeCoordinators> node,
+            Sockets sockets,
             RequestMetrics requests,
             Supplier<Optional<TierAdmin>> tiers) {
         this.tiers = tiers;
@@ -91,7 +93,7 @@ public final class NodeStats implements BrokerStats {
                 lost -> {},
                 broker.partitions().moveRates(),
                 Uptime::ms);
-        this.groups = new GroupStats(broker, new HighWatermarks(broker, new RemoteHighWatermarks(links)));
+        this.groups = new GroupStats(broker, new HighWatermarks(broker, new RemoteHighWatermarks(links, sockets)));
     }
 
     @Override

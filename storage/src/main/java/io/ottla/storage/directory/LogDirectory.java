@@ -14,8 +14,11 @@ import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.DiskWatch;
+import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.LogDirLockedException;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.disk.WatchedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +55,7 @@ public final class LogDirectory implements AutoCloseable {
     private static final String CHECK_FILE = ".disk-check";
 
     private final LogContext context;
+    private final DiskWatch watch;
     private final Path path;
     private final AutoCloseable lock;
     private final boolean cleanBefore;
@@ -68,7 +72,8 @@ public final class LogDirectory implements AutoCloseable {
     private volatile boolean othersMissing;
     private volatile boolean hadRoomForCheckpoints = true;
 
-    private LogDirectory(LogContext context, Path path, AutoCloseable lock) throws IOException {
+    private LogDirectory(LogContext context, DiskWatch watch, Path path, AutoCloseable lock) throws IOException {
+        this.watch = watch;
         this.context = context;
         this.path = path;
         this.lock = lock;
@@ -95,7 +100,8 @@ public final class LogDirectory implements AutoCloseable {
         try {
             disk.createDirectories(path);
             lock = disk.lock(path.resolve(LOCK_FILE));
-            return new LogDirectory(LogContext.create(disk, path, options), path, lock);
+            DiskWatch watch = new DiskWatch();
+            return new LogDirectory(LogContext.create(new WatchedDisk(disk, watch), path, options), watch, path, lock);
         } catch (IOException failure) {
             StorageException failed = new StorageException(path + ": the log directory cannot be opened", failure);
             unlock(lock).ifPresent(failed::addSuppressed);
@@ -109,6 +115,11 @@ public final class LogDirectory implements AutoCloseable {
     /** The folder. */
     public Path path() {
         return path;
+    }
+
+    /** Sees the calls to its disk that have not returned. */
+    public DiskWatch watch() {
+        return watch;
     }
 
     /** Whether it was shut down cleanly before, so that logs need no recovery. */
@@ -154,8 +165,8 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * Whether this failure is the disk's, and not only that of one log. Where the failure does not tell, the disk is asked: a file is written, forced
-     * and deleted, which waits for it.
+     * Whether this failure is the disk's, and not only that of one log. Where the failure does not tell, the disk is asked: a file is written, forced,
+     * read and deleted, which waits for it.
      */
     public boolean isFailedBy(Throwable failure) {
         return DiskErrors.isOfTheDisk(failure) || !works();
@@ -165,6 +176,7 @@ public final class LogDirectory implements AutoCloseable {
         synchronized (checking) {
             try {
                 AtomicFile.replaceDurably(context.disk(), path, CHECK_FILE, "writable\n");
+                Io.readFile(context.disk(), path.resolve(CHECK_FILE));
                 context.disk().delete(path.resolve(CHECK_FILE));
                 return true;
             } catch (IOException failure) {

@@ -27,6 +27,11 @@ public final class OpenFile {
         return channel;
     }
 
+    /** The system's own channel, which {@code sendfile} needs. No {@link DiskWatch} sees its calls. */
+    public FileChannel systemChannel() {
+        return WatchedChannel.unwatched(channel);
+    }
+
     /** Something was written through this file. */
     public void written() {
         unforced = true;
@@ -55,7 +60,7 @@ public final class OpenFile {
             return false;
         }
         used = true;
-        return channel.isOpen();
+        return systemChannel().isOpen();
     }
 
     public void release() {

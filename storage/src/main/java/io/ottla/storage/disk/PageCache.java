@@ -34,8 +34,13 @@ public final class PageCache {
         return passedBytes.addAndGet(bytes);
     }
 
-    /** Whether what was the last of so many bytes in all is likely still there; {@code moreBytes} came after it, too. */
-    boolean keeps(long passedThen, long moreBytes) {
-        return passedBytes.get() - passedThen + moreBytes <= keptBytes;
+    /** Whether what came after so many bytes in all is likely still there. */
+    boolean keeps(long passedThen) {
+        return passedBytes.get() - passedThen <= keptBytes;
+    }
+
+    /** Whether that has had half of its time in the cache. */
+    boolean isHalfGone(long passedThen) {
+        return passedBytes.get() - passedThen > keptBytes / 2;
     }
 }

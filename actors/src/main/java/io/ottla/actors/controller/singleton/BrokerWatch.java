@@ -12,7 +12,9 @@ import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.HeartbeatAnswer;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.DamagedLog;
+import io.ottla.actors.controller.StallReport;
 import io.ottla.actors.controller.state.KnownDamage;
+import io.ottla.actors.controller.state.KnownStalls;
 import io.ottla.actors.controller.state.liveness.LivenessBook;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.controller.state.partition.ReportedLogs;
@@ -57,6 +59,9 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
 
     /** The logs with a hole, of each process that checks its logs and has opened them all. */
     private final Map<UUID, List<DamagedLog>> damage = new HashMap<>();
+
+    /** What the processes cannot do, as of their last answers. */
+    private final Map<UUID, StallReport> stalls = new HashMap<>();
 
     private MetadataImage image = MetadataImage.EMPTY;
     private long tendAtMs = nowMs() + TEND_EVERY_MS;
@@ -147,6 +152,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
                             .map(BrokerImage::incarnation)
                             .toList());
             damage.keySet().retainAll(reads.keySet());
+            stalls.keySet().retainAll(reads.keySet());
         }
         tellBalancer();
         if (first) {
@@ -187,6 +193,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         questions.due(image, now).forEach(id -> image.node(id).ifPresent(this::askForLogs));
         if (now >= tendAtMs) {
             tendAtMs = now + TEND_EVERY_MS;
+            guardian.tell(new KnownStalls(now, timing.stallMs(), stalls));
             guardian.tell(new Controller.Tend(now, reads, book.answering(now)));
             if (damage.values().stream().anyMatch(logs -> !logs.isEmpty())) {
                 guardian.tell(new KnownDamage(damage));
@@ -257,6 +264,9 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         if (answer.ready() && answer.level() >= ReportedLogs.LEVEL) {
             damage.put(broker.incarnation(), answer.damaged());
         }
+        answer.stalls()
+                .ifPresentOrElse(
+                        report -> stalls.put(broker.incarnation(), report), () -> stalls.remove(broker.incarnation()));
         feed.tell(new MetadataFeed.BrokerHas(broker.id(), broker.incarnation(), answer.has()));
         if (answer.ready()
                 && !broker.inControlledShutdown()

@@ -48,6 +48,11 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
     private static final Backoff BACKOFF = new Backoff(200, 3_000);
     private static final double BACK_OFF_JITTER = 0.2;
 
+    /** The longest decisions take a few seconds. */
+    private static final int STUCK_AFTER_STALLS = 4;
+
+    private static final Duration LOOK_AT_WRITER_EVERY = Duration.ofSeconds(1);
+
     private final ControllerHost host;
     private final ControllerDecisions decisions;
 
@@ -59,6 +64,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
     private long pauseMs;
     private @Nullable ControllerSession session;
     private boolean writerIsFree;
+    private long writerBusyMs;
     private boolean nodeStops;
     private boolean journalTooNew;
     private long supersededBy;
@@ -96,6 +102,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
                         probe,
                         () -> LivenessTiming.DEFAULT,
                         Set::of,
+                        () -> {},
                         BrokerSettings.defaults()),
                 decisions,
                 newer -> {});
@@ -130,6 +137,9 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
     /** It is time to take over again. */
     record TakeOverAgain() implements Controller.Internal {}
 
+    /** It is time to look whether the writer has finished its commands. */
+    record LookAtWriter() implements Controller.Internal {}
+
     /** The journal's session has ended. */
     record SessionEnded(JournalSession session, RuntimeException cause) implements Controller.Internal {}
 
@@ -146,6 +156,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
                 .onMessage(TakeOverAgain.class, this::onTakeOverAgain)
                 .onMessage(MayTakeOver.class, this::onMayTakeOver)
                 .onMessage(WriterIsFree.class, this::onWriterIsFree)
+                .onMessage(LookAtWriter.class, this::onLookAtWriter)
                 .onMessage(Controller.RequestPart.class, this::onRequestPart)
                 .onMessage(Controller.MetadataMissing.class, this::onMetadataMissing)
                 .onMessage(Controller.DescribeBalance.class, this::onDescribeBalance)
@@ -231,6 +242,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
             return this;
         }
         writerIsFree = true;
+        timers.cancel(LookAtWriter.class);
         pauseMs = 0;
         return handOver();
     }
@@ -256,6 +268,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
         current.end(getContext());
         session = null;
         writerIsFree = false;
+        timers.cancel(LookAtWriter.class);
         return retryLater();
     }
 
@@ -330,6 +343,23 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
             session.writer().tell(new MetadataWriter.Decide(List.copyOf(waiting)));
             waiting.clear();
             writerIsFree = false;
+            writerBusyMs = 0;
+            timers.startTimerWithFixedDelay(LookAtWriter.class, new LookAtWriter(), LOOK_AT_WRITER_EVERY);
+        }
+        return this;
+    }
+
+    /**
+     * A writer that stays busy although the voters answer stands still, and only another node can replace its thread (safety rule M11).
+     * Counting the looks leaves out pauses of the process.
+     */
+    private Behavior<Controller.Command> onLookAtWriter(LookAtWriter look) {
+        boolean waitsForVoters = session == null || journal.lacksMajority(session.epoch());
+        writerBusyMs = waitsForVoters ? 0 : writerBusyMs + LOOK_AT_WRITER_EVERY.toMillis();
+        if (writerBusyMs >= STUCK_AFTER_STALLS * host.timing().get().stallMs()) {
+            timers.cancel(LookAtWriter.class);
+            getContext().getLog().error("the controller has decided nothing for {} s", writerBusyMs / 1_000);
+            host.giveWay().run();
         }
         return this;
     }

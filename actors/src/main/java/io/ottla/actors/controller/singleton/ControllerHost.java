@@ -15,6 +15,7 @@ import java.util.function.Supplier;
  * @param probe looks whether a process is gone
  * @param timing when silence means that a broker is gone; it may change while the controller runs
  * @param downed the addresses of the nodes that were just downed
+ * @param giveWay has the controller moved to another node, if there is one
  * @param settings those that the node was started with
  */
 public record ControllerHost(
@@ -23,4 +24,5 @@ public record ControllerHost(
         PeerProbe probe,
         Supplier<LivenessTiming> timing,
         Supplier<Set<NodeAddress>> downed,
+        Runnable giveWay,
         BrokerSettings settings) {}

@@ -29,6 +29,7 @@ import io.ottla.actors.mirror.LinkSecrets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -52,6 +53,7 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
 
     private boolean recovering = true;
     private Optional<String> healingPause = Optional.empty();
+    private Map<Integer, String> stalled = Map.of();
 
     private MetadataWriter(ActorContext<Command> context, Term term, ControllerDecisions decisions) {
         super(ID);
@@ -181,6 +183,7 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
     private Effect<MetadataEvent, MetadataImage> onDecide(MetadataImage image, Decide decide) {
         DecidedBatch batch = DecidedBatch.of(image, decide.commands(), decisions::decide, this::logMistake);
         tellOfHealing();
+        tellOfStalls();
         List<MetadataEvent> events = batch.events();
         Answers answers = new Answers(decide.commands(), batch.verdicts());
         if (events.isEmpty()) {
@@ -200,6 +203,19 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
                     why -> context.getLog().warn("replacing replicas is paused: {}", why),
                     () -> context.getLog().info("replacing replicas has resumed"));
         }
+    }
+
+    private void tellOfStalls() {
+        Map<Integer, String> now = decisions.stalledBrokers();
+        now.forEach((broker, why) -> {
+            if (!stalled.containsKey(broker)) {
+                context.getLog().warn("broker {} gives way to the replicas that are well: {}", broker, why);
+            }
+        });
+        stalled.keySet().stream()
+                .filter(broker -> !now.containsKey(broker))
+                .forEach(broker -> context.getLog().info("broker {} no longer counts as stalled", broker));
+        stalled = now;
     }
 
     /** Never the command as a whole: it may hold secrets, and megabytes. */

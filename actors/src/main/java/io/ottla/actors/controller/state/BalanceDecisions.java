@@ -114,7 +114,7 @@ public final class BalanceDecisions {
         List<Integer> order = new ArrayList<>(replicas);
         Collections.swap(order, 0, order.indexOf(move.to()));
         draft.assigned(order, List.of(), List.of());
-        return (elects ? draft.preferFirst() : draft).change();
+        return (elects ? draft.preferFirstIfRested() : draft).change();
     }
 
     /** The new replica stands just before the one that it replaces. So the order stays, whether the move ends or is cancelled. */

@@ -6,6 +6,7 @@ import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.ReportedLogs;
+import io.ottla.actors.controller.state.partition.StallBook;
 import io.ottla.actors.controller.state.placement.BrokerLoads;
 import io.ottla.actors.controller.state.placement.KnownDisks;
 import io.ottla.actors.controller.state.upkeep.Upkeep;
@@ -39,6 +40,8 @@ public final class ControllerDecisions {
     private final IsrDecisions isrs;
     private final ElectionDecisions elections;
     private final ReportedLogs reportedLogs = new ReportedLogs();
+    private final StallBook stallBook = new StallBook();
+    private final StallDecisions stalls;
     private final LogDecisions logs;
     private final DamageDecisions damages;
     private final ReassignmentDecisions reassignments;
@@ -69,7 +72,8 @@ public final class ControllerDecisions {
     public ControllerDecisions(ControllerDefaults defaults, RandomGenerator random, int firstNodes) {
         this.firstNodes = firstNodes;
         PartitionRules rules = new PartitionRules(
-                defaults.rules().minInSync(), defaults.rules().unclean(), reportedLogs);
+                defaults.rules().minInSync(), defaults.rules().unclean(), reportedLogs, stallBook);
+        stalls = new StallDecisions(rules);
         logs = new LogDecisions(rules, defaults.upkeep());
         damages = new DamageDecisions(rules);
         topics = new TopicDecisions(defaults, random, loads);
@@ -94,6 +98,11 @@ public final class ControllerDecisions {
     /** Why lost copies are not made anew, as of the last {@link Controller.Tend}; nothing while they are, or would be. */
     public Optional<String> whyHealingIsPaused() {
         return upkeep.whyHealingIsPaused();
+    }
+
+    /** The brokers that give their leaderships away, each with the reason, as of the last {@link KnownStalls}. */
+    public Map<Integer, String> stalledBrokers() {
+        return stallBook.reasons();
     }
 
     /** Decides one command against this image. */
@@ -129,6 +138,7 @@ public final class ControllerDecisions {
         withoutReply(Controller.Tend.class, this::tend);
         withoutReply(LogsReported.class, logs::reported);
         withoutReply(KnownDamage.class, damages::decide);
+        withoutReply(KnownStalls.class, stalls::decide);
         withoutReply(KnownDisks.class, this::knowDisks);
     }
 

@@ -72,6 +72,9 @@ final class IsrDecisions {
         if (refusal != Errors.NONE) {
             return refusal;
         }
+        if (addsStalled(partition, proposal)) {
+            return Errors.INELIGIBLE_REPLICA;
+        }
         Optional<PartitionChange> change = new PartitionDraft(
                         proposal.topicId(),
                         partition,
@@ -82,6 +85,15 @@ final class IsrDecisions {
         change.ifPresent(changes::add);
         // A hand-over or the end of a reassignment takes the leadership away from the one who proposed.
         return change.map(PartitionChange::newLeaderEpoch).orElse(false) ? Errors.NEW_LEADER_ELECTED : Errors.NONE;
+    }
+
+    /** A replica whose reads hang may still fetch, and would be taken out again at once (safety rule M11). */
+    private boolean addsStalled(PartitionImage partition, IsrProposal proposal) {
+        TopicPlace place = new TopicPlace(proposal.topicId(), proposal.partition());
+        return proposal.isr().stream()
+                .map(ReplicaState::brokerId)
+                .anyMatch(
+                        id -> !partition.isr().contains(id) && defaults.stalls().isStalled(id, place));
     }
 
     private static Errors refusal(PartitionImage partition, BrokerStates brokers, int leader, IsrProposal proposal) {

@@ -10,6 +10,8 @@ public enum WarningKind {
     TOO_FEW_VOTERS,
     /** A log directory has failed, or was absent at the start. */
     LOG_DIRECTORY,
+    /** A read or write in a log directory has not returned for some seconds. */
+    STALLED_DIRECTORY,
     /** A replica cannot use its log. */
     OFFLINE_REPLICA,
     /** A replica's log has a hole. */

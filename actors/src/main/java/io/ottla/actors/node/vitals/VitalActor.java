@@ -35,6 +35,9 @@ public enum VitalActor {
     /** Puts together what the controller sends of the metadata. */
     METADATA(BrokerLink.METADATA),
 
+    /** Finds stalled log directories, unreachable leaders and isolated partitions. */
+    SELF_CHECK("ottla-self-check"),
+
     /** Takes the leaders' proposals for in-sync replicas to the controller. */
     ISR_PROPOSER("isr-proposer"),
 

@@ -33,8 +33,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.Errors;
@@ -58,6 +60,9 @@ class ControllerOverNodesTest {
     private final ScriptedProbe probe = new ScriptedProbe();
     private final AtomicReference<LivenessTiming> timing = new AtomicReference<>(LivenessTiming.DEFAULT);
     private final AtomicReference<Set<NodeAddress>> downed = new AtomicReference<>(Set.of());
+    private final Random random = new Random(1);
+    private final CompletableFuture<Boolean> gaveWay = new CompletableFuture<>();
+    private volatile boolean decisionsHang;
     private ActorTestKit first;
     private ActorTestKit second;
     private ActorRef<Controller.Command> guardian;
@@ -83,10 +88,24 @@ class ControllerOverNodesTest {
         gate.belongTo("cluster");
         return first.spawn(
                 ControllerGuardian.create(
-                        new ControllerHost(1, gate, probe, timing::get, downed::get, BrokerSettings.defaults()),
-                        new ControllerDecisions(new ControllerDefaults(1, 1, 20_000), new Random(1)),
+                        new ControllerHost(
+                                1,
+                                gate,
+                                probe,
+                                timing::get,
+                                downed::get,
+                                () -> gaveWay.complete(true),
+                                BrokerSettings.defaults()),
+                        new ControllerDecisions(new ControllerDefaults(1, 1, 20_000), this::draw),
                         newer -> {}),
                 name);
+    }
+
+    private long draw() {
+        if (decisionsHang) {
+            gaveWay.orTimeout(60, TimeUnit.SECONDS).join();
+        }
+        return random.nextLong();
     }
 
     private ActorTestKit node(String name) {
@@ -97,6 +116,17 @@ class ControllerOverNodesTest {
     void stop() {
         second.shutdownTestKit();
         first.shutdownTestKit();
+    }
+
+    @Test
+    void aControllerWhoseDecisionsStandStillGivesWay() throws Exception {
+        timing.set(LivenessTiming.ofSilence(150));
+        decisionsHang = true;
+
+        new ControllerClient(fromSecond, second.system(), new MetadataCache())
+                .createTopics(List.of(new Controller.NewTopic("orders", 1, 1, Map.of(), Map.of())), false, TIMEOUT);
+
+        assertThat(gaveWay.get(50, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test

@@ -120,7 +120,8 @@ public final class ListeningBroker {
                             true,
                             Feature.OTTLA_VERSION.max(),
                             heartbeat.to(),
-                            List.of()));
+                            List.of(),
+                            Optional.empty()));
         }
     }
 

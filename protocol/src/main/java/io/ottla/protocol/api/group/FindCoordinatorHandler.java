@@ -14,6 +14,7 @@ import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.LaterReply;
 import io.ottla.protocol.api.RequestContext;
+import io.ottla.protocol.api.WrongLeader;
 import io.ottla.protocol.api.topic.AutoTopicCreation;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     @Override
     public void handle(
             RequestContext context, FindCoordinatorRequestData request, Reply<FindCoordinatorResponseData> reply) {
+        WrongLeader.leaveIfIsolated(broker, context);
         List<String> keys = context.version() >= BATCHED_SINCE ? request.coordinatorKeys() : List.of(request.key());
         ClusterView cluster = ClusterView.now(broker, access(broker, context));
         boolean knowsShares = context.version() >= SHARE_SINCE && Feature.SHARE_VERSION.isOffered(cluster.image());

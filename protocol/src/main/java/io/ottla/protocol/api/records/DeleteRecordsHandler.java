@@ -83,10 +83,12 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
         Optional<PartitionHandle> handle = topic.flatMap(known -> replicas.find(known, partition.partitionIndex()));
         if (refusal != Errors.NONE) {
             reply.complete(new Partition.RecordsDeleted(refusal, UNKNOWN));
-        } else if (handle.isEmpty()) {
+        } else if (handle.isEmpty() || handle.get().sendsClientsAway()) {
             reply.complete(new Partition.RecordsDeleted(Errors.NOT_LEADER_OR_FOLLOWER, UNKNOWN));
         } else {
-            handle.get().tell(new Partition.DeleteRecords(partition.offset(), patience, reply));
+            Reply<Partition.RecordsDeleted> once = handle.get()
+                    .untilSentAway(reply, new Partition.RecordsDeleted(Errors.NOT_LEADER_OR_FOLLOWER, UNKNOWN));
+            handle.get().tell(new Partition.DeleteRecords(partition.offset(), patience, once));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.ottla.protocol.api.records;
 
-import io.ottla.actors.partition.DataWaiter;
 import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.readers.DataWaiter;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.reply.WakeUps;
 import io.ottla.actors.time.Uptime;
@@ -9,7 +9,6 @@ import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ClientConnection;
 import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.WrongLeader;
-import io.ottla.protocol.fetch.ColdReads;
 import io.ottla.protocol.fetch.Consumer;
 import io.ottla.protocol.fetch.FetchContext;
 import io.ottla.protocol.fetch.FetchPosition;
@@ -19,6 +18,9 @@ import io.ottla.protocol.fetch.ReadBudget;
 import io.ottla.protocol.metrics.TrafficMetrics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -34,6 +36,9 @@ import org.slf4j.LoggerFactory;
  */
 final class PendingFetch {
     private static final Logger LOG = LoggerFactory.getLogger(PendingFetch.class);
+
+    /** A fetch waits so long for the reads from disk that it has begun, so that their records share a response. */
+    private static final int DISK_PATIENCE_MS = 250;
 
     private final Broker broker;
     private final PartitionReader reader;
@@ -71,7 +76,28 @@ final class PendingFetch {
 
     /** Reads for the first time. */
     void start() {
-        List<PartitionRead> reads = readAll();
+        ReadBudget budget = new ReadBudget(limits.maxBytes());
+        List<PartitionRead> reads = readAll(budget);
+        Optional<CompletionStage<?>> loaded = budget.loaded();
+        if (loaded.isEmpty()) {
+            begin(reads);
+            return;
+        }
+        reads.forEach(PartitionRead::release);
+        CompletableFuture<Boolean> due = new CompletableFuture<>();
+        ClientConnection.Cancellable patience =
+                context.connection().schedule(() -> due.complete(true), DISK_PATIENCE_MS);
+        loaded.get().thenRun(() -> due.complete(true));
+        due.minimalCompletionStage()
+                .thenRunAsync(
+                        () -> {
+                            patience.cancel();
+                            unlessAnswered(() -> begin(readAll()));
+                        },
+                        context.connection().eventLoop());
+    }
+
+    private void begin(List<PartitionRead> reads) {
         int maxWaitMs = maxWaitMs(reads);
         if (maxWaitMs <= 0 || isEnough(reads)) {
             answer(reads);
@@ -125,7 +151,10 @@ final class PendingFetch {
     }
 
     private List<PartitionRead> readAll() {
-        ReadBudget budget = new ReadBudget(limits.maxBytes());
+        return readAll(new ReadBudget(limits.maxBytes()));
+    }
+
+    private List<PartitionRead> readAll(ReadBudget budget) {
         List<PartitionRead> reads = new ArrayList<>(positions.size());
         try {
             for (FetchPosition position : positions) {
@@ -148,7 +177,7 @@ final class PendingFetch {
             bytes += read.bytes();
             loading |= read.isLoading();
         }
-        // A client that asks for no least size would spin while tiered storage is read.
+        // A client that asks for no least size would spin while records are loaded.
         return reads.isEmpty() || (bytes >= limits.minBytes() && (bytes > 0 || !loading));
     }
 
@@ -163,10 +192,6 @@ final class PendingFetch {
 
     private void answer(List<PartitionRead> reads) {
         end();
-        ColdReads.readAhead(reads, broker.diskReads(), context.connection().eventLoop(), () -> send(reads));
-    }
-
-    private void send(List<PartitionRead> reads) {
         long bytes = 0;
         for (PartitionRead read : reads) {
             bytes += read.bytes();

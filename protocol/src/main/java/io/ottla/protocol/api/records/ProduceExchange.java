@@ -2,6 +2,7 @@ package io.ottla.protocol.api.records;
 
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.partition.AppendReply;
+import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
@@ -40,6 +41,9 @@ final class ProduceExchange {
      * of clients who do not want to wait.
      */
     private static final int LEAST_TIMEOUT_MS = 1_000;
+
+    /** How often a request that waits looks whether its partitions send their clients away. */
+    private static final int LOOK_EVERY_MS = 1_000;
 
     private static final long UNKNOWN = -1L;
     private static final int FIRST_WITH_LEADER_HINTS = 10;
@@ -85,10 +89,21 @@ final class ProduceExchange {
 
     /** Every part has been added, and completed or sent to its partition. */
     void allSent() {
-        if (request.acks() == ACKS_ALL && !replied.get()) {
-            timeout = context.connection().schedule(this::reply, Math.max(LEAST_TIMEOUT_MS, request.timeoutMs()));
+        if (!replied.get()) {
+            timeout = context.connection().schedule(this::look, LOOK_EVERY_MS);
         }
         missing.came();
+    }
+
+    /** A partition whose disk hangs does not answer, and one that is isolated cannot (safety rules M11, M12). */
+    private void look() {
+        long leftMs = request.acks() == ACKS_ALL ? deadlineMs - Uptime.ms() : LOOK_EVERY_MS;
+        if (leftMs <= 0
+                || topics.stream().flatMap(topic -> topic.parts.stream()).anyMatch(Part::isSentAway)) {
+            reply();
+        } else if (!replied.get()) {
+            timeout = context.connection().schedule(this::look, Math.min(leftMs, LOOK_EVERY_MS));
+        }
     }
 
     /** The topic of some parts. */
@@ -116,6 +131,7 @@ final class ProduceExchange {
         private final int partition;
         private final int bytes;
         private final AtomicReference<@Nullable AppendReply> outcome = new AtomicReference<>();
+        private @Nullable PartitionHandle replica;
 
         Part(String topic, int partition, int bytes) {
             this.topic = topic;
@@ -134,6 +150,15 @@ final class ProduceExchange {
         /** The {@link Uptime} at which the request times out. */
         long deadlineMs() {
             return deadlineMs;
+        }
+
+        /** The batch goes to this replica. */
+        void goesTo(PartitionHandle target) {
+            replica = target;
+        }
+
+        private boolean isSentAway() {
+            return outcome.get() == null && replica != null && replica.sendsClientsAway();
         }
 
         @Override
@@ -155,7 +180,9 @@ final class ProduceExchange {
 
         private AppendReply outcomeByNow() {
             AppendReply answer = outcome.get();
-            return answer != null ? answer : AppendReply.Refused.of(Errors.REQUEST_TIMED_OUT);
+            return answer != null
+                    ? answer
+                    : AppendReply.Refused.of(isSentAway() ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.REQUEST_TIMED_OUT);
         }
     }
 
@@ -184,7 +211,6 @@ final class ProduceExchange {
     }
 
     private ProduceResponseData response() {
-
         LeaderHints hints = new LeaderHints(broker.metadata().image(), context.version() >= FIRST_WITH_LEADER_HINTS);
         ProduceResponseData response = new ProduceResponseData();
         for (TopicPart topic : topics) {

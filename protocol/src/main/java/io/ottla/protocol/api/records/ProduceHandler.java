@@ -155,12 +155,13 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         Optional<PartitionHandle> handle = topic.flatMap(known -> replicas.find(known, target.partition()));
         if (invalid.isPresent()) {
             target.complete(invalid.get());
-        } else if (handle.isEmpty()) {
+        } else if (handle.isEmpty() || handle.get().sendsClientsAway()) {
             target.complete(AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
         } else {
             MemoryRecords batches = (MemoryRecords) records;
             TransactionCheck check =
                     startsTransactional(batches) ? check(context.version(), request, target, batches) : null;
+            target.goesTo(handle.get());
             handle.get()
                     .tell(new Partition.Append(
                             batches,

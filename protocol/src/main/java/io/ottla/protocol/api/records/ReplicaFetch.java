@@ -4,7 +4,6 @@ import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ClientConnection;
 import io.ottla.protocol.api.RequestContext;
-import io.ottla.protocol.fetch.ColdReads;
 import io.ottla.protocol.fetch.FetchContext;
 import io.ottla.protocol.fetch.PartitionRead;
 import io.ottla.protocol.fetch.ReplicaAnswer;
@@ -135,10 +134,6 @@ final class ReplicaFetch {
         List<PartitionRead> news = found.reads();
         session.tell(news);
         reader.sent(session, news);
-        ColdReads.readAhead(news, broker.diskReads(), context.connection().eventLoop(), () -> send(news));
-    }
-
-    private void send(List<PartitionRead> news) {
         for (int i = 0; i < news.size(); i++) {
             traffic.replicated(news.get(i).bytes());
         }

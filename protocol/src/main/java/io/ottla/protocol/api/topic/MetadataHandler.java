@@ -8,6 +8,7 @@ import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.LaterReply;
 import io.ottla.protocol.api.RequestContext;
+import io.ottla.protocol.api.WrongLeader;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +45,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
 
     @Override
     public void handle(RequestContext context, MetadataRequestData request, Reply<MetadataResponseData> reply) {
+        WrongLeader.leaveIfIsolated(broker, context);
         if (!isAll(context, request) && !request.topics().stream().allMatch(topic -> isNamed(context, topic))) {
             reply.complete(failed(request, Errors.INVALID_REQUEST));
             return;

@@ -113,7 +113,7 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
         TopicPartition offsets = new TopicPartition(
                 Topic.GROUP_METADATA_TOPIC_NAME, partition.get().partition());
         PartitionHandle handle = broker.partitions().find(offsets);
-        if (handle == null) {
+        if (handle == null || handle.sendsClientsAway()) {
             reply.complete(Errors.NOT_COORDINATOR);
             return;
         }
@@ -125,7 +125,7 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
                         offsets,
                         context.version() >= ADDS_SINCE,
                         context.version() >= ABORTABLE_SINCE),
-                reply));
+                handle.untilSentAway(reply, Errors.NOT_COORDINATOR)));
     }
 
     private static TxnOffsetCommitResponseTopic add(TxnOffsetCommitRequestTopic asked, OffsetCommitExchange offsets) {

@@ -12,6 +12,7 @@ import java.io.IOException;
  */
 final class SliceRegion extends DefaultFileRegion {
     private final LogSlice slice;
+    private long copied;
 
     /** Takes the slice over. */
     SliceRegion(LogSlice slice) {
@@ -40,6 +41,7 @@ final class SliceRegion extends DefaultFileRegion {
                 }
             }
             checkNotTruncated();
+            copied += length;
             return chunk.retain();
         } finally {
             chunk.release();
@@ -55,6 +57,9 @@ final class SliceRegion extends DefaultFileRegion {
     /** Gives the slice back instead of closing its file, which others read too. */
     @Override
     protected void deallocate() {
+        if (super.transferred() + copied < count()) {
+            slice.failed();
+        }
         slice.release();
     }
 }

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole response to a fetch, or some bytes of a login, on their way through a stream. A stream that ends drops its elements unseen, so the {@link ResponseReader} releases
+ * A whole response, or some bytes of a login, on their way through a stream. A stream that ends drops its elements unseen, so the {@link ResponseReader} releases
  * those that nobody has opened. Confined to the connection's event loop.
  */
 public final class Delivery {

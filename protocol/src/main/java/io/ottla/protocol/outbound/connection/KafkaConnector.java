@@ -71,9 +71,12 @@ public final class KafkaConnector implements AutoCloseable {
     }
 
     /** Runs a conversation with a node of this cluster. It fails with a {@link MisdirectedException} if another broker answers. */
-    <T> void converse(
-            ActorSystem<?> system, Carrier<T> carrier, Destination node, Flow<T, ByteString, ?> conversation) {
-        Sockets.Socket<T> socket = carrier.sockets()
+    void converse(
+            ActorSystem<?> system,
+            Carrier<Delivery> carrier,
+            Destination node,
+            Flow<Delivery, ByteString, ?> conversation) {
+        Sockets.Socket<Delivery> socket = carrier.sockets()
                 .apply(system, target(node.address().host(), node.address().port()));
         login(system, carrier, node, node.address().host())
                 .join(socket.flow())

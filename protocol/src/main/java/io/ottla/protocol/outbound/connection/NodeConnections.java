@@ -39,8 +39,11 @@ public final class NodeConnections {
      *
      * @return false when the metadata does not yet tell how to reach the node, or this node is stopping
      */
-    public static <T> boolean open(
-            OutboundContext context, Carrier<T> carrier, int node, Graph<FlowShape<T, ByteString>, ?> conversation) {
+    public static boolean open(
+            OutboundContext context,
+            Carrier<Delivery> carrier,
+            int node,
+            Graph<FlowShape<Delivery, ByteString>, ?> conversation) {
         MetadataImage image = context.metadata().image();
         BrokerImage broker = image.brokers().get(node);
         if (broker == null) {

@@ -4,18 +4,22 @@ import akka.util.ByteString;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns what one connection reads into {@link Delivery deliveries}. It takes only responses to the requests that were sent, in their
- * order. Only responses to fetches use the shared memory: a login must not wait for it, and a peer that has not logged in must not hold it.
+ * order. Only responses after the login use the shared memory: a login must not wait for it, and a peer that has not logged in must not hold it.
  * Confined to the connection's event loop.
  */
 public final class ResponseReader {
     /** In a request, behind its length, API key and version. */
     private static final int CORRELATION_ID_AT = Integer.BYTES + 2 * Short.BYTES;
+
+    private static final Set<Short> LOGIN =
+            Set.of(ApiKeys.API_VERSIONS.id, ApiKeys.SASL_HANDSHAKE.id, ApiKeys.SASL_AUTHENTICATE.id);
 
     /** Told whenever the connection has read something or tried again. */
     public interface Progress {
@@ -56,10 +60,10 @@ public final class ResponseReader {
         this.frames = new FrameAssembler(memory.buffers, this::isAwaited, this::onFrame);
     }
 
-    /** Notes one whole request, with its length. Any other than a fetch is part of a login, and is sent only when all are answered. */
+    /** Notes one whole request, with its length. One of a login is sent only when all are answered. */
     public void sent(ByteString request) {
         ByteBuffer header = request.asByteBuffer();
-        isLoggingIn = header.getShort(Integer.BYTES) != ApiKeys.FETCH.id;
+        isLoggingIn = LOGIN.contains(header.getShort(Integer.BYTES));
         loginBytes = 0;
         if (!isLoggingIn) {
             awaited.add(header.getInt(CORRELATION_ID_AT));

@@ -2,18 +2,20 @@ package io.ottla.protocol.outbound.connection;
 
 import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import akka.stream.Attributes;
 import akka.stream.javadsl.Flow;
 import akka.util.ByteString;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** Carries followers' connections: whole requests out, whole responses in. Thread-safe. */
+/** Carries the connections between nodes: whole requests out, whole responses in. Thread-safe. */
 public interface Sockets {
-    /** The dispatcher of streams to other nodes that do not run on an event loop. */
+    /** The dispatcher of the streams of links, which do not run on an event loop. */
     String DISPATCHER = "ottla.node-streams-dispatcher";
 
     /**
@@ -29,6 +31,11 @@ public interface Sockets {
 
     /** Gives the stages of a stream the timers of its event loop, which are finer than Akka's and wake no other thread. */
     record Timers(ScheduledExecutorService loop) implements Attributes.Attribute {}
+
+    /** Where the memory for responses is allocated, which may wait for the garbage collector. */
+    static Executor allocator(ActorSystem<?> system) {
+        return system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
+    }
 
     /** Does not block. */
     Socket<Delivery> to(ActorSystem<?> system, Target target, ResponseReader.Memory memory);

@@ -103,7 +103,7 @@ class FetchHandlerTest {
         node = new DataNode(folder, disk::add);
         client = node.connect();
 
-        client.send(BY_NAME, fetch(BY_NAME, 0, 0));
+        client.send(BY_NAME, fetch(BY_NAME, 0, 0).setMaxWaitMs(LONG_WAIT_MS));
         Awaitility.await().until(() -> disk.size() == 1);
         node.write(1, 1);
         disk.remove().run();

@@ -24,6 +24,11 @@ public record LivenessTiming(
         return new LivenessTiming(intervalMs, silenceMs - intervalMs, silenceMs / 5, 1_000, 60_000, 300_000);
     }
 
+    /** For how long a disk or a Kafka port must stand still to count as stalled (safety rule M11). */
+    public long stallMs() {
+        return 5 * silenceMs();
+    }
+
     /** The longest silence of a broker that lives. */
     public long silenceMs() {
         return intervalMs + pauseMs;

@@ -213,6 +213,24 @@ public final class PartitionDraft {
         return this;
     }
 
+    /** The same, unless its broker has been stalled lately (safety rule M11). */
+    public PartitionDraft preferFirstIfRested() {
+        return rules.stalls().hasRested(replicas.get(0)) ? preferFirst() : this;
+    }
+
+    /** Stalled replicas leave the ISR, if it has one on a broker that is well (safety rule M11). */
+    public PartitionDraft withoutStalled() {
+        StallBook stalls = rules.stalls();
+        List<Integer> well = isr.stream()
+                .filter(id -> brokers.isActive(id) && stalls.isWell(id))
+                .toList();
+        if (well.isEmpty()) {
+            return this;
+        }
+        isr = isr.stream().filter(id -> !stalls.isStalled(id, place())).toList();
+        return isr.contains(leader) ? this : ledByOneOf(well);
+    }
+
     /** An operator accepts that records are lost. */
     public PartitionDraft uncleanly() {
         unclean = true;

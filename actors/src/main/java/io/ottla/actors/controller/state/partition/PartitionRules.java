@@ -12,8 +12,9 @@ import java.util.function.Function;
  * @param minInSync min.insync.replicas as configured; {@link io.ottla.actors.metadata.PartitionImage#minInSync} clamps it
  * @param unclean whether a replica that misses records may lead when nobody else is left
  * @param logs what elections know of the replicas' logs
+ * @param stalls what they know of the brokers that cannot serve
  */
-public record PartitionRules(int minInSync, boolean unclean, ReportedLogs logs) {
+public record PartitionRules(int minInSync, boolean unclean, ReportedLogs logs, StallBook stalls) {
     static final String MIN_IN_SYNC = "min.insync.replicas";
     static final String UNCLEAN = "unclean.leader.election.enable";
 
@@ -22,9 +23,9 @@ public record PartitionRules(int minInSync, boolean unclean, ReportedLogs logs) 
     /** Kafka's defaults. */
     public static final PartitionRules DEFAULT = new PartitionRules(1, false);
 
-    /** Rules that know of no log. */
+    /** Rules that know of no log and no stall. */
     public PartitionRules(int minInSync, boolean unclean) {
-        this(minInSync, unclean, ReportedLogs.NONE);
+        this(minInSync, unclean, ReportedLogs.NONE, StallBook.NONE);
     }
 
     /** The rules of a topic: its own values over those of the cluster over this node's. */
@@ -34,7 +35,8 @@ public record PartitionRules(int minInSync, boolean unclean, ReportedLogs logs) 
         return new PartitionRules(
                 find(MIN_IN_SYNC, own, cluster, Integer::valueOf).orElse(minInSync),
                 find(UNCLEAN, own, cluster, Boolean::valueOf).orElse(unclean),
-                logs);
+                logs,
+                stalls);
     }
 
     /** Whether partitions have to be looked at again when a setting of this name changes. */

@@ -33,7 +33,7 @@ public final class LeaderBalance {
                 boolean elsewhere = partition.leader() != partition.replicas().get(0);
                 if (elsewhere && changes.size() < MAX_AT_ONCE) {
                     new PartitionDraft(topic.id(), partition, rules, brokers)
-                            .preferFirst()
+                            .preferFirstIfRested()
                             .change()
                             .ifPresent(changes::add);
                 }

@@ -1,4 +1,4 @@
-package io.ottla.actors.partition;
+package io.ottla.actors.partition.readers;
 
 /**
  * A fetch that waits for a partition to reach its {@code min.bytes}.

@@ -1,4 +1,4 @@
-package io.ottla.actors.partition;
+package io.ottla.actors.partition.readers;
 
 /** Receives every view that a replica publishes. It runs on the replica's thread, so it must only forward the view. */
 @FunctionalInterface

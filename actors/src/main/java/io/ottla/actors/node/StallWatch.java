@@ -1,0 +1,85 @@
+package io.ottla.actors.node;
+
+import io.ottla.actors.controller.StallReport;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.PartitionHandle;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds what this node cannot do: log directories that are stalled, and leaders that it cannot reach (safety rule M11). Part of
+ * {@link SelfCheck}.
+ */
+final class StallWatch {
+    private final int nodeId;
+    private final BrokerParts parts;
+    private final Dismissals dismissals;
+
+    /** For how long each leader's node has not answered, without the pauses of this process. */
+    private final Map<Integer, Long> unreachedMs = new HashMap<>();
+
+    StallWatch(int nodeId, BrokerParts parts, Dismissals dismissals) {
+        this.nodeId = nodeId;
+        this.parts = parts;
+        this.dismissals = dismissals;
+    }
+
+    /** What to tell the controller; nothing while all is well. */
+    Optional<StallReport> look(MetadataImage image, long nowMs, long elapsedMs, long stallMs) {
+        Set<Path> stalled = parts.disks().findStalled(elapsedMs, stallMs);
+        List<StallReport.Replica> replicas = stalled.isEmpty() ? List.of() : giveWay(image, stalled);
+        List<Integer> unreachable = unreachable(nowMs, elapsedMs, stallMs);
+        if (stalled.isEmpty()) {
+            return unreachable.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new StallReport(StallReport.Disks.NONE, List.of(), unreachable));
+        }
+        return Optional.of(
+                parts.disks().allStalled()
+                        ? new StallReport(StallReport.Disks.ALL, List.of(), unreachable)
+                        : new StallReport(StallReport.Disks.SOME, replicas, unreachable));
+    }
+
+    /**
+     * The actors of a stalled directory may not get to the news that another replica leads, so their clients are sent away here. Returns
+     * the replicas that others wait for.
+     */
+    private List<StallReport.Replica> giveWay(MetadataImage image, Set<Path> stalled) {
+        List<StallReport.Replica> leaders = new ArrayList<>();
+        List<StallReport.Replica> followers = new ArrayList<>();
+        for (PartitionHandle replica : parts.partitions().all()) {
+            Path directory = replica.directory();
+            PartitionImage partition = replica.in(image).orElse(null);
+            if (partition == null || directory == null || !stalled.contains(directory)) {
+                continue;
+            }
+            if (partition.leader() != nodeId && replica.supersede(partition.leaderEpoch())) {
+                dismissals.dismiss(replica);
+            }
+            if (partition.isr().contains(nodeId) && partition.isr().size() > 1) {
+                (partition.leader() == nodeId ? leaders : followers)
+                        .add(new StallReport.Replica(replica.id().topicId(), partition.partition()));
+            }
+        }
+        leaders.addAll(followers);
+        return leaders.subList(0, Math.min(leaders.size(), StallReport.MAX_REPLICAS));
+    }
+
+    private List<Integer> unreachable(long nowMs, long elapsedMs, long stallMs) {
+        Map<Integer, Long> silent = parts.replication().leaders().silentLeaders();
+        unreachedMs.keySet().retainAll(silent.keySet());
+        silent.forEach((leader, sinceMs) ->
+                unreachedMs.merge(leader, 0L, (before, unused) -> Math.min(before + elapsedMs, nowMs - sinceMs)));
+        return unreachedMs.entrySet().stream()
+                .filter(leader -> leader.getValue() >= stallMs)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,144 @@
+package io.ottla.actors.partition.readers;
+
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reads that bring one replica's records into the page cache, so that no event loop waits for its disk (safety rule R5). They run
+ * one at a time: a file that hangs takes one thread. Thread-safe.
+ */
+public final class ReadAheads {
+    /** The most that wait. As many are remembered after their end. */
+    static final int MAX = 64;
+
+    /** For so long what was read counts as cached. */
+    static final long FRESH_MS = 10_000;
+
+    /** After this time a failed read is tried again, and those who wait for a hanging one look again. */
+    static final long RETRY_MS = 1_000;
+
+    private final LongSupplier nowMs;
+    private final Map<Range, Read> reads = new LinkedHashMap<>();
+
+    /** The first one runs. */
+    private final Queue<Job> jobs = new ArrayDeque<>(0);
+
+    /** What a fetch asks for. */
+    public record Range(long offset, int maxBytes, boolean committedOnly) {}
+
+    /** What is known of a range. */
+    public enum State {
+        UNKNOWN,
+        LOADING,
+        CACHED,
+        FAILED
+    }
+
+    /** Fetches wait for {@code ended} while it is loading. */
+    private record Read(State state, long expiresMs, CompletableFuture<Boolean> ended) {}
+
+    private record Job(Range range, BooleanSupplier work, Executor disk) {}
+
+    public ReadAheads(LongSupplier nowMs) {
+        this.nowMs = nowMs;
+    }
+
+    /** What is known of this range now. */
+    public synchronized State state(Range range) {
+        Read read = reads.get(range);
+        return read == null || (read.state() != State.LOADING && nowMs.getAsLong() >= read.expiresMs())
+                ? State.UNKNOWN
+                : read.state();
+    }
+
+    /**
+     * Has a range read, unless that is under way.
+     *
+     * @param work reads it on a thread of {@code disk}, and returns whether that succeeded
+     * @return completes when it is worth asking for the {@link #state} again
+     */
+    public CompletableFuture<Boolean> load(Range range, BooleanSupplier work, Executor disk) {
+        Job job = new Job(range, work, disk);
+        Read before;
+        Read read;
+        boolean first;
+        synchronized (this) {
+            Range awaited = jobs.size() < MAX || state(range) == State.LOADING
+                    ? range
+                    : jobs.element().range();
+            before = reads.get(awaited);
+            boolean loading = before != null && before.state() == State.LOADING;
+            if (before != null && loading && nowMs.getAsLong() < before.expiresMs()) {
+                return before.ended();
+            }
+            first = jobs.isEmpty();
+            if (!loading) {
+                jobs.add(job);
+            }
+            read = note(awaited, State.LOADING, RETRY_MS);
+        }
+        // Otherwise every fetch that ever waited for a hanging read would stay in memory.
+        wake(before);
+        if (first) {
+            start(job);
+        }
+        return read.ended();
+    }
+
+    private Read note(Range range, State state, long forMs) {
+        Read read = new Read(state, nowMs.getAsLong() + forMs, new CompletableFuture<>());
+        reads.remove(range);
+        reads.put(range, read);
+        for (Iterator<Read> oldest = reads.values().iterator(); reads.size() > 2 * MAX; ) {
+            if (oldest.next().state() != State.LOADING) {
+                oldest.remove();
+            }
+        }
+        return read;
+    }
+
+    private void start(Job job) {
+        try {
+            job.disk().execute(() -> {
+                boolean succeeded = false;
+                try {
+                    succeeded = job.work().getAsBoolean();
+                } finally {
+                    ended(job, succeeded);
+                }
+            });
+        } catch (RejectedExecutionException closing) {
+            ended(job, false);
+        }
+    }
+
+    private void ended(Job job, boolean succeeded) {
+        Read before;
+        Job next;
+        synchronized (this) {
+            before = reads.get(job.range());
+            note(job.range(), succeeded ? State.CACHED : State.FAILED, succeeded ? FRESH_MS : RETRY_MS);
+            jobs.remove();
+            next = jobs.peek();
+        }
+        if (next != null) {
+            start(next);
+        }
+        wake(before);
+    }
+
+    private static void wake(@Nullable Read read) {
+        if (read != null) {
+            read.ended().complete(true);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.ottla.actors.partition.state;
+
+import io.ottla.actors.metadata.PartitionImage;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntToLongFunction;
+
+/**
+ * Decides whether a leader must assume that another has replaced it (safety rule M12).
+ *
+ * @param controllerSilenceMs since its node last heard a controller
+ * @param limitMs the silence that counts
+ * @param closed the brokers whose ports refuse connections: they lead nothing
+ */
+public record Isolation(int nodeId, long controllerSilenceMs, long limitMs, Set<Integer> closed) {
+    /** Whether this node leads the partition, and hears none of the replicas that could have been elected in its place. */
+    public boolean isolates(PartitionImage partition, IntToLongFunction followerSilenceMs) {
+        if (partition.leader() != nodeId || controllerSilenceMs < limitMs) {
+            return false;
+        }
+        List<Integer> rivals = partition.isr().stream()
+                .filter(id -> id != nodeId && !closed.contains(id))
+                .toList();
+        return !rivals.isEmpty() && rivals.stream().allMatch(id -> followerSilenceMs.applyAsLong(id) >= limitMs);
+    }
+}

@@ -1,0 +1,274 @@
+package io.ottla.actors.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.controller.StallReport;
+import io.ottla.actors.membership.PeerProbe;
+import io.ottla.actors.metadata.MetadataCache;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.actors.metadata.MetadataUpdate;
+import io.ottla.actors.partition.IsrProposals;
+import io.ottla.actors.partition.LeaderFeed;
+import io.ottla.actors.partition.LeaderFeeds;
+import io.ottla.actors.partition.PartitionEvents;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionRegistry;
+import io.ottla.actors.partition.Replication;
+import io.ottla.actors.partition.readers.FollowerSession;
+import io.ottla.actors.remote.ClusterGate;
+import io.ottla.actors.remote.NodeAddress;
+import io.ottla.actors.time.Uptime;
+import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.simulated.FileAccess;
+import io.ottla.storage.simulated.InMemoryDisk;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Safety rules M11 and M12 on node 1, which has two log directories. It leads partition 0 with the followers 2 and 3, and partition 1
+ * alone.
+ */
+class SelfCheckTest {
+    private static final long STALL_MS = 7_500;
+    private static final Uuid TOPIC = Uuid.randomUuid();
+    private static final UUID PROCESS = UUID.randomUUID();
+
+    private final InMemoryDisk first = new InMemoryDisk();
+    private final CompletableFuture<Boolean> diskWorks = new CompletableFuture<>();
+    private final List<String> events = new CopyOnWriteArrayList<>();
+    private final Map<Integer, Long> silentLeaders = new HashMap<>();
+    private final ControllerContact contact = new ControllerContact(PROCESS, new ClusterGate(), epoch -> false);
+    private boolean portsAreClosed;
+    private ActorTestKit kit;
+    private BrokerParts parts;
+    private SelfCheck check;
+    private long nowMs = Uptime.ms();
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        kit = ActorTestKit.create(NodeConfig.of("127.0.0.1", 0, folder, 2));
+        Disks disks = new Disks(
+                List.of(
+                        LogDirectory.open(first, Path.of("/first"), LogDirectoryOptions.DEFAULT),
+                        LogDirectory.open(new InMemoryDisk(), Path.of("/second"), LogDirectoryOptions.DEFAULT)),
+                1);
+        parts = new BrokerParts(
+                new MetadataCache(),
+                new PartitionRegistry(),
+                new LiveSettings(1, BrokerSettings.defaults()),
+                disks,
+                new Replication(new Leaders(), IsrProposals.NONE, Replication.ALONE.brokers()),
+                new Coordinators(),
+                deleted -> {},
+                new CompletableFuture<>(),
+                Clock.systemUTC());
+        for (int id = 1; id <= 3; id++) {
+            publish(new MetadataEvent.BrokerRegistered(
+                    id,
+                    UUID.randomUUID(),
+                    "host",
+                    9092,
+                    Optional.empty(),
+                    NodeAddress.UNKNOWN,
+                    new UUID(0, id),
+                    List.of()));
+            publish(new MetadataEvent.BrokerUnfenced(id));
+        }
+        publish(new MetadataEvent.TopicCreated("orders", TOPIC, 3, List.of(List.of(1, 2, 3), List.of(1))));
+        kit.spawn(Behaviors.<NodeActor.Command>setup(context -> {
+            new LocalReplicas(context, 1, parts)
+                    .update(
+                            parts.metadata().image(),
+                            new MetadataUpdate.ImageLoaded(1, parts.metadata().image()),
+                            true);
+            return Behaviors.ignore();
+        }));
+        await().until(() -> events.size() == 2);
+        events.clear();
+        check = new SelfCheck(1, parts, contact, new Ports());
+    }
+
+    @AfterEach
+    void stop() {
+        diskWorks.complete(true);
+        kit.shutdownTestKit();
+    }
+
+    @Test
+    void aHungDirectoryIsReportedWithItsReplicasAndWarnedOfUntilItWorks() {
+        hangFirstDirectory();
+        run(STALL_MS - 500);
+        assertThat(contact.stalls()).isEmpty();
+
+        run(1_000);
+
+        assertThat(contact.stalls())
+                .contains(
+                        new StallReport(StallReport.Disks.SOME, List.of(new StallReport.Replica(TOPIC, 0)), List.of()));
+        assertThat(warnings()).singleElement().asString().contains("writing /first/", "for 7 s");
+        diskWorks.complete(true);
+        await().until(() -> {
+            run(500);
+            return contact.stalls().isEmpty();
+        });
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aPauseOfTheProcessIsNeitherAStallNorIsolation() {
+        hangFirstDirectory();
+        silentLeaders.put(2, nowMs);
+        run(1_000);
+
+        nowMs += 60_000;
+        run(1_000);
+
+        assertThat(contact.stalls()).isEmpty();
+        assertThat(parts.partitions().isolatedLeaders()).isZero();
+    }
+
+    @Test
+    void aHungLeaderThatWasReplacedSendsItsClientsAwayAndEndsItsCoordinator() {
+        hangFirstDirectory();
+        publish(new MetadataEvent.PartitionsChanged(
+                List.of(new MetadataEvent.PartitionChange(TOPIC, 0, 2, true, List.of(2, 3)))));
+
+        run(2 * STALL_MS);
+
+        assertThat(replica(0).view().leads()).isFalse();
+        assertThat(replica(1).sendsClientsAway()).isFalse();
+        assertThat(events).containsExactly("0 resigned");
+    }
+
+    @Test
+    void aLeaderIsUnreachableOnlyAfterOneUnbrokenSilence() {
+        silentLeaders.put(2, nowMs);
+        silentLeaders.put(3, nowMs);
+        run(STALL_MS / 2);
+        silentLeaders.put(3, nowMs);
+
+        run(STALL_MS / 2 + 1_000);
+
+        assertThat(contact.stalls().orElseThrow().unreachable()).containsExactly(2);
+    }
+
+    @Test
+    void aLeaderThatHearsNobodyIsIsolatedUntilAFollowerFetches() {
+        run(STALL_MS - 500);
+        assertThat(replica(0).sendsClientsAway()).isFalse();
+
+        run(1_000);
+
+        assertThat(replica(0).leadingView()).isNull();
+        assertThat(replica(1).sendsClientsAway()).isFalse();
+        assertThat(parts.partitions().isolatedLeaders()).isEqualTo(1);
+
+        replica(0).listen(new Fetching(3, nowMs));
+        run(500);
+
+        assertThat(parts.partitions().isolatedLeaders()).isZero();
+        assertThat(events).containsExactly("0 resigned", "0 leads");
+    }
+
+    @Test
+    void aLeaderWhoseFollowersHaveEndedServesOn() {
+        portsAreClosed = true;
+
+        run(2 * STALL_MS);
+
+        assertThat(events).isEmpty();
+    }
+
+    private void hangFirstDirectory() {
+        CompletableFuture<Boolean> hangs = new CompletableFuture<>();
+        first.beforeNext(FileAccess.WRITE, "", file -> {
+            hangs.complete(true);
+            diskWorks.join();
+        });
+        parts.disks().checkpoint();
+        hangs.join();
+    }
+
+    private void run(long forMs) {
+        for (long endMs = nowMs + forMs; nowMs < endMs; ) {
+            nowMs += 500;
+            check.look(nowMs);
+        }
+    }
+
+    private List<String> warnings() {
+        List<String> reasons = new ArrayList<>();
+        parts.disks().look(Uptime.ms(), finding -> reasons.add(finding.reason()));
+        return reasons;
+    }
+
+    private PartitionHandle replica(int partition) {
+        return parts.partitions().find(new TopicPartition("orders", partition));
+    }
+
+    private void publish(MetadataEvent event) {
+        parts.metadata().publish(MetadataReplay.replay(parts.metadata().image(), event));
+    }
+
+    private record Fetching(int follower, long heardAtMs) implements FollowerSession {
+        @Override
+        public void changed() {}
+    }
+
+    private final class Coordinators implements PartitionEvents {
+        @Override
+        public void leading(PartitionHandle partition, int leaderEpoch) {
+            events.add(partition.id().partition() + " leads");
+        }
+
+        @Override
+        public void resigned(PartitionHandle partition) {
+            events.add(partition.id().partition() + " resigned");
+        }
+    }
+
+    private final class Leaders implements LeaderFeeds {
+        @Override
+        public LeaderFeed open(int leader, int leaderEpoch, PartitionHandle follower) {
+            return LeaderFeed.NONE;
+        }
+
+        @Override
+        public Map<Integer, Long> silentLeaders() {
+            return silentLeaders;
+        }
+    }
+
+    private final class Ports implements PeerProbe {
+        @Override
+        public CompletionStage<Boolean> gone(NodeAddress kafka, NodeAddress control) {
+            return gone(control);
+        }
+
+        @Override
+        public CompletionStage<Boolean> gone(NodeAddress control) {
+            return CompletableFuture.completedFuture(portsAreClosed);
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package io.ottla.protocol.api.records;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.protocol.api.DataNode;
+import io.ottla.protocol.api.WireClient;
+import io.ottla.storage.simulated.FileAccess;
+import io.ottla.storage.simulated.InMemoryDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What clients get from a leader whose disk hangs or fails, or that is isolated (safety rules R5, M11, M12). */
+class SickLeaderTest {
+    private static final int VERSION = DataNode.LAST_BY_NAME;
+    private static final int LONG_MS = 600_000;
+
+    private final InMemoryDisk disk = new InMemoryDisk();
+    private final Queue<Runnable> diskThread = new ConcurrentLinkedQueue<>();
+    private final CompletableFuture<Boolean> diskWorks = new CompletableFuture<>();
+    private DataNode node;
+    private WireClient client;
+    private WireClient consumer;
+
+    /** Partition 0 has three records that are not cached. */
+    @BeforeEach
+    void start() {
+        try (DataNode earlier = new DataNode(disk, Path.of("/logs"), Runnable::run)) {
+            earlier.write(0, 3);
+        }
+        node = new DataNode(disk, Path.of("/logs"), diskThread::add);
+        client = node.connect();
+        consumer = node.connect();
+    }
+
+    @AfterEach
+    void stop() {
+        diskWorks.complete(true);
+        client.close();
+        consumer.close();
+        node.close();
+    }
+
+    @Test
+    void aReadThatHangsHoldsUpNeitherTheEventLoopNorOtherPartitions() {
+        List<String> readers = new CopyOnWriteArrayList<>();
+        disk.beforeNext(
+                FileAccess.READ,
+                "orders-0/00000000000000000000.log",
+                file -> readers.add(Thread.currentThread().getName()));
+        node.write(1, 1);
+        FetchRequestData both = fetch(0, 1);
+        both.topics().get(0).partitions().add(position(1, 0));
+
+        for (int attempt = 0; attempt < 3; attempt++) {
+            FetchResponseData response = client.ask(VERSION, both);
+            assertThat(response.responses().get(0).partitions())
+                    .extracting(partition -> partition.records().sizeInBytes() > 0)
+                    .containsExactly(false, true);
+        }
+        assertThat(readers).isEmpty();
+        assertThat(diskThread).hasSize(1);
+
+        diskThread.remove().run();
+
+        assertThat(readers).containsExactly(Thread.currentThread().getName());
+        assertThat(read(0, 1).records().sizeInBytes()).isPositive();
+    }
+
+    @Test
+    void aReadThatFailsIsAnErrorForTheClientAndReachesTheDirectory() {
+        disk.beforeNext(FileAccess.READ, ".log", file -> {
+            throw new IOException("Input/output error");
+        });
+        client.send(VERSION, fetch(0, 0));
+        await().until(() -> !diskThread.isEmpty());
+
+        assertThatThrownBy(diskThread.remove()::run).hasRootCauseMessage("Input/output error");
+
+        assertThat(only(client.receive(ApiKeys.FETCH, VERSION)).errorCode())
+                .isEqualTo(Errors.KAFKA_STORAGE_ERROR.code());
+    }
+
+    @ParameterizedTest
+    @ValueSource(shorts = {1, -1})
+    void thoseWhoWaitForAHungLeaderAreSentAwayOnceAnotherLeads(short acks) {
+        CompletableFuture<Boolean> hangs = new CompletableFuture<>();
+        disk.beforeNext(FileAccess.WRITE, ".log", file -> {
+            hangs.complete(true);
+            diskWorks.join();
+        });
+        client.send(
+                VERSION,
+                DataNode.produce(DataNode.TOPIC, 0, DataNode.batch("a"))
+                        .setAcks(acks)
+                        .setTimeoutMs(LONG_MS));
+        consumer.send(VERSION, fetch(0, 3));
+        CompletableFuture<String> marker = new CompletableFuture<>();
+        leader().untilSentAway(marker::complete, "refused");
+        hangs.join();
+
+        assertThat(leader().supersede(1)).isTrue();
+
+        assertThat(error(client.receive(ApiKeys.PRODUCE, VERSION))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(marker).isCompletedWithValue("refused");
+        assertThat(only(consumer.receive(ApiKeys.FETCH, VERSION)).errorCode())
+                .isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
+        assertThat(write(0)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void anIsolatedLeaderServesOnlyReadsBelowItsWatermark() {
+        node.write(0, 1);
+
+        leader().setIsolated(true);
+
+        assertThat(write(0)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(read(0, 4).errorCode()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
+        assertThat(read(0, 3).records().sizeInBytes()).isPositive();
+        assertThat(write(1)).isEqualTo(Errors.NONE);
+
+        leader().setIsolated(false);
+
+        assertThat(write(0)).isEqualTo(Errors.NONE);
+    }
+
+    private PartitionHandle leader() {
+        return node.partitions().find(new TopicPartition(DataNode.TOPIC, 0));
+    }
+
+    private Errors write(int partition) {
+        return error(client.ask(VERSION, DataNode.produce(DataNode.TOPIC, partition, DataNode.batch("b"))));
+    }
+
+    private PartitionData read(int partition, long offset) {
+        return only(client.ask(VERSION, fetch(partition, offset)));
+    }
+
+    private static Errors error(ProduceResponseData response) {
+        return Errors.forCode(response.responses()
+                .iterator()
+                .next()
+                .partitionResponses()
+                .get(0)
+                .errorCode());
+    }
+
+    private static PartitionData only(FetchResponseData response) {
+        return response.responses().get(0).partitions().get(0);
+    }
+
+    private static FetchRequestData fetch(int partition, long offset) {
+        FetchRequestData.FetchTopic topic = new FetchRequestData.FetchTopic().setTopic(DataNode.TOPIC);
+        topic.partitions().add(position(partition, offset));
+        return new FetchRequestData()
+                .setMaxWaitMs(LONG_MS)
+                .setMinBytes(1)
+                .setSessionEpoch(-1)
+                .setTopics(List.of(topic));
+    }
+
+    private static FetchRequestData.FetchPartition position(int partition, long offset) {
+        return new FetchRequestData.FetchPartition()
+                .setPartition(partition)
+                .setFetchOffset(offset)
+                .setPartitionMaxBytes(1_000_000);
+    }
+}

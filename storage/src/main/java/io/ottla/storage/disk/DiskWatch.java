@@ -1,0 +1,91 @@
+package io.ottla.storage.disk;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls to one disk that have not returned (safety rule M11). Reads and writes count on every thread. Forces, renames and the like
+ * can take long on a busy disk that works, so they count only on threads that clients wait for.
+ *
+ * <p>Calls come from any thread; one thread at a time looks.
+ */
+public final class DiskWatch {
+    /** A call that finds all places taken is not watched. So many others hang then. */
+    static final int PLACES = 128;
+
+    private static final int UNWATCHED = -1;
+    private static final ThreadLocal<Boolean> AWAITED = ThreadLocal.withInitial(() -> false);
+
+    private final AtomicReferenceArray<@Nullable Call> calls = new AtomicReferenceArray<>(PLACES);
+
+    /** A call that has not returned; {@code action} is what it does, such as "reading". */
+    public record Waiting(String action, Path file, long waitedMs) {}
+
+    interface Operation<T> {
+        T run() throws IOException;
+    }
+
+    private static final class Call {
+        final String action;
+        final Path file;
+        boolean seen;
+        long waitedMs;
+
+        Call(String action, Path file) {
+            this.action = action;
+            this.file = file;
+        }
+    }
+
+    /** Clients wait for whatever the calling thread does with a disk, from now on. */
+    public static void clientsAwaitThisThread() {
+        AWAITED.set(true);
+    }
+
+    /** The call that has waited longest. A call is counted from the look that first sees it, so a pause of the process is no wait. */
+    public Optional<Waiting> look(long msSinceLastLook) {
+        Call longest = null;
+        for (int place = 0; place < PLACES; place++) {
+            Call call = calls.get(place);
+            if (call != null) {
+                call.waitedMs += call.seen ? msSinceLastLook : 0;
+                call.seen = true;
+                longest = longest == null || call.waitedMs > longest.waitedMs ? call : longest;
+            }
+        }
+        return Optional.ofNullable(longest).map(call -> new Waiting(call.action, call.file, call.waitedMs));
+    }
+
+    /** Notes a read or a write. The result is for {@link #end}. */
+    int begin(String action, Path file) {
+        Call call = new Call(action, file);
+        // Threads start in different cache lines.
+        int first = (int) Thread.currentThread().getId() * 17;
+        for (int step = 0; step < PLACES; step++) {
+            int place = Math.floorMod(first + step, PLACES);
+            if (calls.compareAndSet(place, null, call)) {
+                return place;
+            }
+        }
+        return UNWATCHED;
+    }
+
+    void end(int place) {
+        if (place != UNWATCHED) {
+            calls.setRelease(place, null);
+        }
+    }
+
+    /** Runs a call that counts only on a thread that clients wait for. */
+    <T> T ifAwaited(String action, Path file, Operation<T> operation) throws IOException {
+        int place = AWAITED.get() ? begin(action, file) : UNWATCHED;
+        try {
+            return operation.run();
+        } finally {
+            end(place);
+        }
+    }
+}
