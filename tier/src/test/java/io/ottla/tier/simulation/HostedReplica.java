@@ -136,6 +136,11 @@ final class HostedReplica implements SimulatedHost.Surroundings {
             settings = now;
             tier = pointer;
             host.tell(new Partition.Configure(settingsWith(tier)));
+            if (world.faulty && links.answerNow()) {
+                // An answer for the old pointer gets into the mailbox before the new role does.
+                after(1, process::applyMetadata);
+                return;
+            }
         }
         PartitionImage partition = topic.partitions().get(0);
         if (partition.partitionEpoch() == partitionEpoch) {
@@ -274,6 +279,7 @@ final class HostedReplica implements SimulatedHost.Surroundings {
             fetched(answer);
         } else if (SimulatedHost.isHandover(command) && cut) {
             world.note(leader == process.nodeId() ? World.Event.LEADER_REBUILD : World.Event.FOLLOWER_REBUILD, this);
+            invariants.rebuilt(this);
         } else if (SimulatedHost.isHandover(command) && log().logEndOffset() > before.logEndOffset()) {
             world.note(World.Event.MARKERS, this);
         } else if (!cut && log().localStartOffset() > before.localStartOffset()) {

@@ -110,7 +110,7 @@ final class NodeProcess implements WorkerHost {
         after(25 + (behind > 0 ? world.delayMs() / 3 : 25), this::catchUp);
     }
 
-    private void applyMetadata() {
+    void applyMetadata() {
         MetadataImage image = image();
         Optional<TopicImage> topic = image.topics().topic(Journal.TOPIC);
         if (replica != null && !topic.map(TopicImage::id).equals(Optional.of(replica.id.topicId()))) {

@@ -48,9 +48,28 @@ final class ReplicaInvariants {
                 .forEach(replica.oracle::written);
     }
 
+    /** A handover says nothing of a store that was cut, emptied or adopted after it was asked for. */
+    void rebuilt(HostedReplica replica) {
+        TierPointer tier = replica.tier;
+        world.check(
+                tier.history() == replica.links.askedFor.history()
+                        && tier.hasRecords()
+                        && tier.cut().isEmpty(),
+                T9_REBUILDS_LOSE_NOTHING,
+                "{} has rebuilt from {} under {}",
+                replica,
+                replica.links.askedFor,
+                tier);
+    }
+
     /** The replica leads in a new epoch, perhaps after it has appended markers. */
     void began(HostedReplica leader) {
         opened(leader);
+        world.check(
+                leader.log().logEndOffset() >= leader.tier.next(),
+                T7_LEADERS_CONTINUE_THE_STORE,
+                "{} ends before the store",
+                leader);
         if (leader.isCurrent()) {
             tookOver(leader);
         }

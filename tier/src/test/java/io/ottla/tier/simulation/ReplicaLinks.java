@@ -18,6 +18,8 @@ import io.ottla.tier.store.Priority;
 import io.ottla.tier.work.Lane;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -28,6 +30,10 @@ final class ReplicaLinks implements SimulatedFeed.Link, Brokers, Tiering {
     /** Until then the follower's fetches get lost. */
     long cutUntilMs;
 
+    /** The pointer that the newest handover was asked for. */
+    TierPointer askedFor = TierPointer.NONE;
+
+    private final List<Runnable> onTheirWay = new ArrayList<>();
     private final NodeProcess process;
     private final TopicIdPartition id;
     private final World world;
@@ -119,6 +125,7 @@ final class ReplicaLinks implements SimulatedFeed.Link, Brokers, Tiering {
 
     @Override
     public CompletableFuture<Handover> handover(TopicIdPartition partition, TierPointer pointer, long leastOffset) {
+        askedFor = pointer;
         return ask(indexes -> {
             Handover whole = indexes.handover(pointer, leastOffset);
             return world.breaks(BrokenRule.A_REBUILD_FORGETS_THE_PRODUCERS)
@@ -133,6 +140,14 @@ final class ReplicaLinks implements SimulatedFeed.Link, Brokers, Tiering {
                 new Comparison(indexes, indexes.catalog(pointer.manifest().orElseThrow()), log).firstDifference());
     }
 
+    /** Lets the store's answers arrive that are on their way. Returns whether there were any. */
+    boolean answerNow() {
+        List<Runnable> arrivals = List.copyOf(onTheirWay);
+        onTheirWay.clear();
+        arrivals.forEach(Runnable::run);
+        return !arrivals.isEmpty();
+    }
+
     private interface Question<T> {
         T ask(Indexes indexes) throws IOException;
     }
@@ -144,7 +159,12 @@ final class ReplicaLinks implements SimulatedFeed.Link, Brokers, Tiering {
             try {
                 if (!result.isDone()) {
                     T answer = question.ask(process.binding.forReads(Priority.REBUILD));
-                    after(world.fault(0.3) ? world.random.nextInt(2_500) : 0, () -> result.complete(answer));
+                    Runnable arrival = () -> result.complete(answer);
+                    onTheirWay.add(arrival);
+                    after(world.fault(0.5) ? world.random.nextInt(3_000) : 0, () -> {
+                        onTheirWay.remove(arrival);
+                        arrival.run();
+                    });
                 }
             } catch (IOException failure) {
                 world.trace("NO_HANDOVER", nodeId(), failure.getMessage());

@@ -22,11 +22,11 @@ final class CommittedReader {
         return committed;
     }
 
-    /** Reads on; what lies before the stable offset has its end before the watermark. */
+    /** Reads on; what lies before the stable offset has its marker in the log. After a restart that marker may be above the watermark. */
     void read(ReplicaAccess leadership) {
         long stableOffset = leadership.log().lastStableOffset();
         Map<Long, List<Consumer<Boolean>>> open = new HashMap<>();
-        for (long offset = position; offset < leadership.log().highWatermark(); offset++) {
+        for (long offset = position; offset < leadership.log().logEndOffset(); offset++) {
             Payload payload = history.payload(leadership.at(offset));
             if (payload instanceof Payload.Output output && offset < stableOffset) {
                 open.computeIfAbsent(output.producer().id(), unused -> new ArrayList<>())

@@ -32,8 +32,11 @@ final class TransactionsWorld implements Workload {
     private static final int PARTITIONS = 4;
     private static final long QUESTION_PATIENCE_MS = 150;
     private static final int LATEST_COPY_MS = 2_000;
-    private static final int SLOW_FOR_MS = 700;
+    private static final int SLOW_FOR_MS = 1_500;
     private static final int LATEST_MS = 1_000;
+
+    /** Few transactions get far while nodes fail, so answers stay late for so long after that. */
+    private static final int SLOW_IN_PEACE_MS = 4_000;
 
     final History history = new History();
     private final Set<Rule> broken;
@@ -46,6 +49,8 @@ final class TransactionsWorld implements Workload {
 
     /** The node that gets its markers and the answers of coordinators late; 0 for none. */
     private int slowNode;
+
+    private long slowUntilMs = Long.MAX_VALUE;
 
     private record Place(int node, int partition) implements Comparable<Place> {
         @Override
@@ -102,13 +107,14 @@ final class TransactionsWorld implements Workload {
 
     private void changeSlowNode() {
         Random random = cluster().random();
-        slowNode =
-                peace || random.nextBoolean() ? 0 : 1 + random.nextInt(cluster().nodes());
+        slowNode = cluster().leaderOf(OFFSETS + random.nextInt(PARTITIONS - OFFSETS));
         cluster().time().after(SLOW_FOR_MS, this::changeSlowNode);
     }
 
     private int lateMs(int node) {
-        return node == slowNode ? cluster().random().nextInt(LATEST_MS) : 0;
+        return node == slowNode && now().steadyMs() < slowUntilMs
+                ? cluster().random().nextInt(LATEST_MS)
+                : 0;
     }
 
     @Override
@@ -210,6 +216,7 @@ final class TransactionsWorld implements Workload {
     @Override
     public void peace() {
         peace = true;
+        slowUntilMs = now().steadyMs() + SLOW_IN_PEACE_MS;
         workers.makePeace();
     }
 
