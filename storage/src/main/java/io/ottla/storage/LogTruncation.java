@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.ForceFailedException;
 import io.ottla.storage.disk.OpenFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Truncates a log in a crash-safe order: publish the shorter view, lower the checkpoints, then truncate the files. Used
+ * Truncates a log in a crash-safe order: publish the shorter view, lower the checkpoints, then truncate the files and force that. Used
  * by the log's single writer.
  */
 final class LogTruncation {
@@ -61,7 +62,19 @@ final class LogTruncation {
         }
         deleteNewestFirst(behind.subList(1, behind.size()));
         last.truncateTo(cut.position, cut.endOffset);
+        force(last);
         finish();
+    }
+
+    private static void force(Segment segment) throws IOException {
+        OpenFile file = segment.log().acquire();
+        try {
+            file.force();
+        } catch (IOException failure) {
+            throw new ForceFailedException(segment.log().path() + ": fsync failed", failure);
+        } finally {
+            file.release();
+        }
     }
 
     /** Leaves nothing at all; the log goes on at this offset. */
@@ -113,7 +126,6 @@ final class LogTruncation {
         log.changeEpochs(LeaderEpochs.of(handover.epochs()).truncateFromEnd(offset));
         log.highWatermark = offset;
         finish();
-        disk.syncDirectory(log.directory);
     }
 
     /** Shows readers an empty log at this offset. Returns the segments to delete. */
@@ -160,11 +172,13 @@ final class LogTruncation {
         log.context.checkpoints().lower(log.partition, log.flush.recoveryPoint(), log.startOffset, log.highWatermark);
     }
 
+    /** Records that a power failure brought back would lie below a newer watermark, and pass for those of a newer epoch. */
     private void finish() throws IOException {
         log.flush.namesChanged();
         log.replay.deleteSnapshotsAfter(log.endOffset);
         log.producers = log.replay.load(log.segments, log.endOffset);
         log.tryWriteEpochs();
+        log.context.disk().syncDirectory(log.directory);
         log.publish();
     }
 
