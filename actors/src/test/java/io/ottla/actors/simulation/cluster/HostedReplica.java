@@ -2,6 +2,7 @@ package io.ottla.actors.simulation.cluster;
 
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.Images;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.PartitionHandle;
@@ -54,7 +55,7 @@ final class HostedReplica implements SimulatedHost.Surroundings {
         this.process = node.incarnation();
         this.log = node.log(id.partition());
         this.link = new ReplicaLink(world, node, id.partition());
-        this.checks = new ReplicaChecks(world.invariants, node.id(), id.partition(), log);
+        this.checks = new ReplicaChecks(world.invariants, node.id(), id.partition(), log, node.disk());
         this.minInSync = minInSync;
         this.settings = world.rules.settings(minInSync, false);
         checks.configured(minInSync);
@@ -92,8 +93,14 @@ final class HostedReplica implements SimulatedHost.Surroundings {
         }
         if (told == null || told.partitionEpoch() != partition.partitionEpoch()) {
             told = partition;
-            host.tell(leads ? new Partition.Lead(partition) : new Partition.Follow(partition));
+            host.tell(leads ? new Partition.Lead(partition) : new Partition.Follow(asFollowersHear(partition)));
         }
+    }
+
+    private PartitionImage asFollowersHear(PartitionImage whole) {
+        return world.rules.keeps(Rule.TELL_OF_UNCLEAN_ELECTIONS)
+                ? whole
+                : Images.of(whole.leader(), whole.leaderEpoch(), whole.partitionEpoch(), whole.replicas(), whole.isr());
     }
 
     /** Its node has heard that it is fenced (rule M7). */

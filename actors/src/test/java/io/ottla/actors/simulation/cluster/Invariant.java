@@ -12,6 +12,8 @@ enum Invariant {
     ACKNOWLEDGED_IS_KEPT,
     /** R1: no replica cuts its log below its own watermark. */
     NOTHING_COMMITTED_IS_CUT,
+    /** R12: after an election that has lost committed records, a replica that cuts them keeps them in a stray log. */
+    CUT_IS_SET_ASIDE,
     /** R2: a leader's watermark moves only while enough are in sync and nobody else is eligible. */
     WATERMARK_STANDS_WHILE_TOO_FEW_ARE_IN_SYNC,
     /** R7, R10, G1, L1: a leader writes no batch that too few replicas would get, of another epoch, to a read-only topic, or during a hand-over. */

@@ -79,6 +79,12 @@ final class Invariants {
         }
     }
 
+    /** Whether this record was below a watermark while the partition's promises held. */
+    boolean wasShown(int partition, long offset, SeenLog.Entry entry) {
+        List<SeenLog.@Nullable Entry> all = shown.getOrDefault(partition, List.of());
+        return offset < all.size() && entry.equals(all.get((int) offset));
+    }
+
     /** {@link Invariant#NOTHING_COMMITTED_IS_CUT}. */
     void cuts(int partition, int node, long offset, long highWatermark) {
         if (offset < highWatermark && !excused.contains(partition)) {

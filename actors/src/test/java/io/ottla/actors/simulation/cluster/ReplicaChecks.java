@@ -6,6 +6,7 @@ import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.IsrChange;
 import io.ottla.storage.LogView;
 import io.ottla.storage.append.AppendOrigin;
+import io.ottla.storage.simulated.InMemoryDisk;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +16,14 @@ final class ReplicaChecks {
     private final int node;
     private final int partition;
     private final SeenLog log;
+    private final InMemoryDisk disk;
     private Partition.@Nullable Lead lead;
     private int minInSync;
     private boolean handsOver;
     private long shownTo;
 
-    ReplicaChecks(Invariants invariants, int node, int partition, SeenLog log) {
+    ReplicaChecks(Invariants invariants, int node, int partition, SeenLog log, InMemoryDisk disk) {
+        this.disk = disk;
         this.invariants = invariants;
         this.node = node;
         this.partition = partition;
@@ -50,8 +53,7 @@ final class ReplicaChecks {
     void after(Partition.Command command, @Nullable PartitionView before, PartitionView now) {
         if (before == null || before.log().truncations() != now.log().truncations()) {
             if (before != null) {
-                invariants.cuts(
-                        partition, node, now.log().logEndOffset(), before.log().highWatermark());
+                checkCut(now.log().logEndOffset(), before.log().highWatermark());
             }
             log.forget();
             shownTo = 0;
@@ -71,6 +73,20 @@ final class ReplicaChecks {
         }
         if (command instanceof Partition.FromLeader) {
             invariants.holds(partition, node, log);
+        }
+    }
+
+    private void checkCut(long newEnd, long highWatermark) {
+        invariants.cuts(partition, node, newEnd, highWatermark);
+        for (long offset = newEnd; offset < log.endOffset(); offset++) {
+            SeenLog.Entry entry = log.at(offset);
+            boolean committed = offset < highWatermark || invariants.wasShown(partition, offset, entry);
+            if (committed && !SeenLog.isSetAside(disk, partition, offset, entry)) {
+                throw new Invariants.Violation(
+                        Invariant.CUT_IS_SET_ASIDE,
+                        "node " + node + " destroys the committed " + entry + " at offset " + offset + " of partition "
+                                + partition);
+            }
         }
     }
 

@@ -24,6 +24,8 @@ enum Rule {
     COUNT_WHAT_THE_DISK_HAS(Invariant.ACKNOWLEDGED_IS_KEPT),
     /** R5: with flush.messages=1 a follower fetches on when its disk has what it was sent. */
     FETCH_ONCE_FORCED(Invariant.ACKNOWLEDGED_IS_KEPT),
+    /** R12: a follower knows that an election was unclean, because its own watermark lags. */
+    TELL_OF_UNCLEAN_ELECTIONS(Invariant.CUT_IS_SET_ASIDE),
     /** G1: a coordinator's batch names the leader epoch that it was decided in. */
     NAME_THE_EPOCH(Invariant.REFUSED_IS_NOT_WRITTEN),
     /** R3: a producer that sends batches again numbers them. */

@@ -63,13 +63,33 @@ final class SeenLog {
         }
     }
 
+    /** Whether a stray log of this partition on the disk has the record. */
+    static boolean isSetAside(InMemoryDisk disk, int partition, long offset, Entry entry) {
+        return disk.files().stream()
+                .filter(file -> file.toString().matches(".*-" + partition + "\\..*-stray/.*\\.log"))
+                .anyMatch(file -> holds(ByteBuffer.wrap(disk.content(file)), offset, entry));
+    }
+
+    private static boolean holds(ByteBuffer batches, long offset, Entry entry) {
+        for (int at = 0; isIntact(batches, at); at += BatchHeader.sizeInBytes(batches, at)) {
+            if (BatchHeader.baseOffset(batches, at) == offset) {
+                return entryAt(batches, at).equals(entry);
+            }
+        }
+        return false;
+    }
+
+    private static Entry entryAt(ByteBuffer batches, int at) {
+        return new Entry(BatchHeader.leaderEpoch(batches, at), BatchHeader.maxTimestamp(batches, at));
+    }
+
     /** Returns whether all batches were intact and continued the log. */
     private boolean addWhole(ByteBuffer batches) {
         for (int at = 0; at < batches.limit(); at += BatchHeader.sizeInBytes(batches, at)) {
             if (!isIntact(batches, at) || BatchHeader.baseOffset(batches, at) != endOffset()) {
                 return false;
             }
-            entries.add(new Entry(BatchHeader.leaderEpoch(batches, at), BatchHeader.maxTimestamp(batches, at)));
+            entries.add(entryAt(batches, at));
         }
         return true;
     }

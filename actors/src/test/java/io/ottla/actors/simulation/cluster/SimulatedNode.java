@@ -114,6 +114,10 @@ final class SimulatedNode implements Brokers {
         return image;
     }
 
+    InMemoryDisk disk() {
+        return disk;
+    }
+
     LogDirectory directory() {
         return Objects.requireNonNull(directory);
     }

@@ -45,7 +45,6 @@ final class TransactionsWorld implements Workload {
     private final Workers workers = new Workers(this);
     private final Coordination coordination = new Coordination(this);
     private Optional<SimulatedCluster> begun = Optional.empty();
-    private boolean peace;
 
     /** The node that gets its markers and the answers of coordinators late; 0 for none. */
     private int slowNode;
@@ -180,7 +179,7 @@ final class TransactionsWorld implements Workload {
 
     /** Now and then a copy of a question is long on its way, and finds another leader, or another transaction. */
     <T> void sendLateCopy(int from, int partition, BiConsumer<Terms, Reply<T>> question) {
-        if (!peace && cluster().random().nextInt(20) == 0) {
+        if (now().steadyMs() < slowUntilMs && cluster().random().nextInt(20) == 0) {
             long delayMs = cluster().random().nextInt(LATEST_COPY_MS);
             cluster().time().after(delayMs, () -> ask(from, partition, question, ignored -> {}));
         }
@@ -215,7 +214,7 @@ final class TransactionsWorld implements Workload {
 
     @Override
     public void peace() {
-        peace = true;
+
         slowUntilMs = now().steadyMs() + SLOW_IN_PEACE_MS;
         workers.makePeace();
     }
