@@ -48,7 +48,7 @@ groups:
         expr: ottla_warnings{kind="damaged_replica"} > 0
         for: 2m
         labels: {severity: critical}
-        annotations: {summary: '{{ $value }} replicas of {{ $labels.instance }} have lost a segment and are not copied again'}
+        annotations: {summary: '{{ $value }} replicas of {{ $labels.instance }} are damaged and not repaired'}
       - alert: OttlaFlushFailing
         expr: ottla_warnings{kind="flush"} > 0
         for: 2m

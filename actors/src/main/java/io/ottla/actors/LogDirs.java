@@ -1,5 +1,6 @@
 package io.ottla.actors;
 
+import io.ottla.actors.checking.LogChecks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,11 @@ public interface LogDirs {
     /** Whether every directory that has not failed is stalled (safety rule M11). Asks no disk. */
     boolean allStalled();
 
-    /** The threads that read for clients in this directory, or in any if it is unknown. A read that throws has the disk checked. */
+    /** The threads that read for clients in this directory, or in any if it is unknown. */
     Executor reads(@Nullable Path directory);
+
+    /** The checks of the logs in all directories. */
+    LogChecks checks();
 
     /**
      * Moves replicas of this node to other log directories, each while it goes on working (KIP-113). Completes when the moves have begun, with

@@ -86,6 +86,7 @@ public class ArchitectureTest {
             .layer("controller and partitions")
             .definedBy(packages(
                     "access",
+                    "checking",
                     "cleaning",
                     "config",
                     "controller",

@@ -16,6 +16,7 @@ import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.server.address.HostAndPort;
+import io.ottla.server.check.CheckPart;
 import io.ottla.server.health.LoginsCheck;
 import io.ottla.server.health.OwnNameCheck;
 import io.ottla.server.health.WarningsCheck;
@@ -123,6 +124,7 @@ final class NodeHttp {
         List<RouteSource> routes = new ArrayList<>();
         List<Part> selected = new ArrayList<>(Roles.select(settings.broker()));
         selected.add(new TierPart(Broker.of(broker), tiers::admin));
+        selected.add(new CheckPart(Broker.of(broker)));
         for (Part part : selected) {
             Part.Running running = parts.start(part, clients, advertised);
             checks.add(running.health());

@@ -6,6 +6,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
@@ -26,6 +28,7 @@ public final class BatchCursor {
     private int position;
     private int next;
     private boolean intact = true;
+    private List<Hole> skipped = List.of();
 
     public BatchCursor(FileChannel channel, int start, int end, int windowBytes) {
         this(channel, start, end, ByteBuffer.allocate(Math.max(BatchHeader.BYTES, Math.min(windowBytes, end - start))));
@@ -41,8 +44,18 @@ public final class BatchCursor {
         this.window = window.limit(0);
     }
 
+    /** Has it pass over the damaged bytes of these holes, which are in order. */
+    BatchCursor skipping(List<Hole> holes) {
+        skipped = holes;
+        return this;
+    }
+
     /** Moves to the next batch. */
     public boolean next() throws IOException {
+        for (int index = 0; index < skipped.size(); index++) {
+            Hole.Damage damage = Objects.requireNonNull(skipped.get(index).damage());
+            next = next == damage.start() ? damage.end() : next;
+        }
         position = next;
         if (position >= end) {
             return false;
@@ -140,15 +153,24 @@ public final class BatchCursor {
         }
     }
 
+    /**
+     * Whether the next batch shows that the current one's base offset is damaged. Behind a gap of compaction the offsets go on rising; behind
+     * a damaged base offset they fall back towards the {@code expected} one.
+     */
+    boolean isContradicted(long expected) throws IOException {
+        long following = peekNextBaseOffset().orElse(Long.MAX_VALUE);
+        return following >= expected && following <= lastOffset() && isNextIntact();
+    }
+
     /** The base offset of the batch behind the current one; empty at the end of the range. */
-    OptionalLong peekNextBaseOffset() throws IOException {
+    private OptionalLong peekNextBaseOffset() throws IOException {
         return end - next < BatchHeader.BYTES
                 ? OptionalLong.empty()
                 : OptionalLong.of(BatchHeader.baseOffset(slice(next, BatchHeader.BYTES), 0));
     }
 
     /** Whether a batch with the right checksum follows the current one. */
-    boolean isNextIntact() throws IOException {
+    private boolean isNextIntact() throws IOException {
         BatchCursor behind = new BatchCursor(channel, next, end, LOOKUP_WINDOW);
         return behind.next() && behind.crcMatches();
     }

@@ -69,9 +69,10 @@ final class KeptRecords {
         for (int index = segments.size() - 1; index >= 0; index--) {
             Segment segment = segments.get(index);
             segment.markGone();
-            disk.rename(
-                    SegmentFiles.path(directory, segment.baseOffset(), SegmentFiles.LOG),
-                    SegmentFiles.path(folder, segment.baseOffset(), SegmentFiles.LOG));
+            Path file = SegmentFiles.path(directory, segment.baseOffset(), SegmentFiles.LOG);
+            if (disk.exists(file)) {
+                disk.rename(file, SegmentFiles.path(folder, segment.baseOffset(), SegmentFiles.LOG));
+            }
         }
         disk.syncDirectory(folder);
     }

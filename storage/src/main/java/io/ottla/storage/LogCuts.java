@@ -53,7 +53,9 @@ public final class LogCuts {
      */
     public void cutDamage(long nowMs) {
         log.view().holes().stream().findFirst().ifPresent(hole -> {
-            long offset = log.config.isCompacted() ? log.startOffset : Math.max(hole.from(), log.startOffset);
+            // A damaged file is set aside as a whole, which reads nothing of it.
+            long first = hole.damage() == null ? hole.from() : hole.damage().segment();
+            long offset = log.config.isCompacted() ? log.startOffset : Math.max(first, log.startOffset);
             try {
                 LogTruncation truncation = new LogTruncation(
                         log,

@@ -120,7 +120,11 @@ final class LogLoader {
                 keepProducers(producers, segments.get(index).baseOffset());
             }
             long next = segments.nextOffset(index, Long.MAX_VALUE);
-            intact = recovery.recover(segments.get(index), endOffset, next);
+            intact = recovery.recover(segments.get(index), endOffset, next, (whole, position, offset) -> {
+                if (offset < flushedTo) {
+                    keepTail(whole, position, offset);
+                }
+            });
             if (!intact && index + 1 < segments.size() && next <= flushedTo) {
                 // The later segments may be the last copies of their records (safety rule R11).
                 cut.add(segments.get(index).baseOffset());
@@ -139,6 +143,15 @@ final class LogLoader {
                 segments.firstOffset(),
                 endOffset,
                 wasForced ? from : Long.MAX_VALUE);
+    }
+
+    /** Flushed records may follow the damage, and this may be their last copy (safety rule R12). */
+    private void keepTail(SegmentView segment, int position, long offset) throws IOException {
+        String why = "the segment " + segment.baseOffset() + " is damaged at offset " + offset
+                + ", and loses its records from there on";
+        KeptRecords kept = new KeptRecords(context, partition, directory, why, nowMs);
+        kept.copy(segment, position, offset);
+        kept.move(List.of());
     }
 
     /** Any segment of a tiered log may soon be its first, and then only its snapshot tells of the earlier producers. */

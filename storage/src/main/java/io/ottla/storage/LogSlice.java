@@ -102,6 +102,16 @@ public final class LogSlice {
         segment.segment().pageCache().read(position, end);
     }
 
+    /** As {@link #readAhead}, of a segment whose records end at this offset. Returns whether the batches are intact. */
+    boolean checkAhead(long endOffset) throws IOException {
+        FileChannel channel = Objects.requireNonNull(file).channel();
+        boolean intact = new SegmentCheck(segment, channel, endOffset, bytes -> {}).isIntact((int) position, length);
+        if (intact) {
+            segment.segment().pageCache().read(position, position + length);
+        }
+        return intact;
+    }
+
     /** It could not be sent. The next reader has it read ahead, which shows whether the disk is to blame. */
     public void failed() {
         segment.segment().pageCache().doubt(position);

@@ -33,9 +33,10 @@ public final class LogTiering {
 
     /** Trims the log past the holes whose records the store has, so that they are read from there (safety rule R11). */
     public List<Deletion> trimStoredHoles() {
-        long stored = LogRetention.storedEnd(log.view());
-        long end = log.view().holes().stream()
-                .mapToLong(Hole::to)
+        LogView view = log.view();
+        long stored = LogRetention.storedEnd(view);
+        long end = view.holes().stream()
+                .mapToLong(hole -> hole.damage() == null ? hole.to() : view.nextOffset(view.floorIndex(hole.from())))
                 .filter(to -> to <= stored)
                 .max()
                 .orElse(0);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -152,8 +153,15 @@ final class LogTruncation {
             }
             long end = endOffset;
             // Before a hole the file may end within a batch.
-            boolean atHole = holes.stream().anyMatch(hole -> hole.from() == end);
-            return new Cut(atHole ? cursor.position() : segment.positionOf(file.channel(), offset), end);
+            Optional<Hole> atEnd =
+                    holes.stream().filter(hole -> hole.from() == end).findFirst();
+            if (atEnd.isEmpty()) {
+                return new Cut(segment.positionOf(file.channel(), offset), end);
+            }
+            Hole.Damage damage = atEnd.get().damage();
+            return new Cut(
+                    damage != null && damage.segment() == segment.baseOffset() ? damage.start() : cursor.position(),
+                    end);
         } finally {
             file.release();
         }

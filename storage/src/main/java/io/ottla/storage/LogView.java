@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +91,7 @@ public final class LogView {
         return logEndOffset;
     }
 
-    /** The offsets whose files are lost, in order. A log with any is damaged. */
+    /** The offsets that it cannot serve, in order. A log with any is damaged. */
     public List<Hole> holes() {
         return holes;
     }
@@ -190,11 +192,12 @@ public final class LogView {
      * Brings into the page cache whatever this {@link #read} needs; waits for the disk.
      *
      * @param committedOnly whether the reader will ask for the aborted transactions
+     * @throws StorageException if the records are damaged or cannot be read
      */
     public void readAhead(long offset, int maxBytes, long maxOffsetExclusive, boolean committedOnly) {
         if (read(offset, maxBytes, maxOffsetExclusive, true) instanceof ReadResult.Read read) {
             try {
-                read.slice().readAhead();
+                readAhead(read.slice(), offset);
                 if (committedOnly) {
                     abortedTransactions(offset, read.slice(), maxOffsetExclusive);
                 }
@@ -202,6 +205,47 @@ public final class LogView {
                 read.slice().release();
             }
         }
+    }
+
+    /** The records of a local segment are checked on the way, so that no reader gets damaged ones. */
+    private void readAhead(LogSlice slice, long offset) {
+        if (slice.isEmpty() || offset < localStartOffset) {
+            slice.readAhead();
+            return;
+        }
+        try {
+            if (!slice.checkAhead(endOfRecords(floorIndex(slice.segmentBaseOffset()))) && !isOutdated()) {
+                throw new StorageException(active.segment().log().path().getParent() + ": a batch behind offset "
+                        + offset + " is damaged or unreadable");
+            }
+        } catch (IOException failure) {
+            throw failed("reading ahead from offset " + offset, failure);
+        }
+    }
+
+    /** The offset behind a segment's last record: where the next segment begins, or the hole before that. */
+    long endOfRecords(int index) {
+        long next = nextOffset(index);
+        for (Hole hole : holes) {
+            if (hole.damage() == null && hole.to() == next) {
+                return hole.from();
+            }
+        }
+        return next;
+    }
+
+    /** The size of each local segment by its base offset, in order. */
+    public SortedMap<Long, Integer> segmentBytes() {
+        SortedMap<Long, Integer> bytes = new TreeMap<>();
+        for (int index = 0; index <= sealed.length; index++) {
+            bytes.put(segment(index).baseOffset(), segment(index).size());
+        }
+        return bytes;
+    }
+
+    /** Whether it is a view of the log with this count, which has not been cut since. */
+    boolean isCurrent(Truncations ofLog) {
+        return ofLog == truncationsNow && !isOutdated();
     }
 
     /** Whether the log has been cut since: what stands in its files is no longer what this view tells. */
@@ -410,7 +454,7 @@ public final class LogView {
         boolean handedOver = false;
         try {
             int start = segment.positionOf(file.channel(), offset);
-            int end = endPosition(segment, index, file, maxOffsetExclusive);
+            int end = Math.min(segment.intactUpTo(start), endPosition(segment, index, file, maxOffsetExclusive));
             int length = Math.min(Math.max(0, maxBytes), end - start);
             if (start < end && length < end - start) {
                 length = wholeFirstBatch(segment, file, start, end, length, minOneBatch);

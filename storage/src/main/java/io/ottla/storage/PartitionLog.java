@@ -8,6 +8,7 @@ import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.batch.Validation;
 import io.ottla.storage.compaction.Cleanable;
+import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.StorageException;
@@ -300,6 +301,22 @@ public final class PartitionLog implements AutoCloseable {
             return new SegmentSwap(log).replace(compacted);
         } catch (IOException failure) {
             throw log.failed("putting compacted segments in place", failure);
+        }
+    }
+
+    /** Checks and repairs this log on another thread; from any thread. */
+    public LogRepair repair(LogRepair.Owner owner, CompactionThrottle pace) {
+        return new LogRepair(log, owner, pace);
+    }
+
+    /** Makes a change that a {@link LogRepair} asks for. Returns false if it is void, or if the disk is full. */
+    public boolean mend(LogMend mend, long nowMs) {
+        requireOpen();
+        try {
+            return new LogMending(log, writer).apply(mend, nowMs);
+        } catch (IOException failure) {
+            log.failUnlessOutOfSpace("repairing the log", failure);
+            return false;
         }
     }
 

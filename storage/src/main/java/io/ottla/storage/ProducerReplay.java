@@ -156,7 +156,8 @@ final class ProducerReplay {
         OpenFile file = segment.acquire();
         try {
             int start = segment.positionOf(file.channel(), from);
-            BatchCursor cursor = new BatchCursor(file.channel(), start, segment.size(), BatchCursor.SCAN_WINDOW);
+            BatchCursor cursor = new BatchCursor(file.channel(), start, segment.size(), BatchCursor.SCAN_WINDOW)
+                    .skipping(segment.holes());
             while (cursor.next() && cursor.baseOffset() < endOffset) {
                 apply(cursor, producers);
                 if (cursor.lastOffset() + 1 == endOffset) {

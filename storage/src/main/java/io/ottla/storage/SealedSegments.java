@@ -7,17 +7,20 @@ import io.ottla.storage.disk.DiskErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Finds and remembers the holes of a log (safety rule R11). Rolls, truncations and compactions end each sealed segment where the next
- * begins, so a segment that ends earlier has lost its tail or its successor. Used by the log's single writer.
+ * begins, so a segment that ends earlier has lost its tail or its successor. Holes within a segment are found by a {@link SegmentCheck}. Used by the log's single writer.
  *
  * <p>The {@link SealedSegmentsFile} names the exceptions, and saves reading the tails of unchanged segments. Without it the log is
  * believed once: it may come from an older version or from Kafka, whose compaction leaves gaps.
@@ -71,13 +74,46 @@ final class SealedSegments {
                 found.add(new Hole(tail.endOffset(), next, undecided));
             }
         }
-        holes = List.copyOf(found);
+        known.ifPresent(content -> content.damaged().stream()
+                .filter(hole -> isStillThere(hole, whole, segments))
+                .forEach(found::add));
+        setHoles(found, segments);
+        sealed = segments.sealedViews();
         holes.forEach(hole -> LOG.error("{}: {}", directory, hole.describe()));
         if (known.isPresent() && known.get().equals(content(segments, 0))) {
             noted = sealed;
         } else if (known.isPresent() || sealed.length > 0) {
             write(segments, 0);
         }
+    }
+
+    /** Damage is remembered for a file that has its old size. In any other, the next check finds it again. */
+    private static boolean isStillThere(Hole hole, Set<Whole> whole, SegmentList segments) {
+        int index = segments.floorIndex(hole.from());
+        Segment segment = segments.get(index);
+        return segment.baseOffset() == Objects.requireNonNull(hole.damage()).segment()
+                && whole.contains(ending(segment, segments.nextOffset(index, -1)));
+    }
+
+    private void setHoles(List<Hole> all, SegmentList segments) {
+        if (!all.isEmpty() || !holes.isEmpty()) {
+            holes = all.stream().sorted(Comparator.comparingLong(Hole::from)).toList();
+            IntStream.range(0, segments.size())
+                    .forEach(index -> segments.get(index).takeHoles(holes));
+            segments.refreshViews();
+        }
+    }
+
+    /** A check or a repair has shown that the log has the holes {@code now} in the place of those {@code before}. */
+    void replace(List<Hole> before, List<Hole> now, SegmentList segments) throws IOException {
+        List<Hole> all = new ArrayList<>(holes);
+        all.removeAll(before);
+        all.addAll(now);
+        now.stream()
+                .filter(hole -> before.stream().noneMatch(old -> old.from() <= hole.from() && hole.to() <= old.to()))
+                .forEach(hole -> LOG.error("{}: {}", directory, hole.describe()));
+        setHoles(all, segments);
+        write(segments, 0);
     }
 
     private void believe(long end, long next) {
@@ -113,7 +149,7 @@ final class SealedSegments {
         Content content = content(segments, 0);
         Set<Whole> whole = new HashSet<>(content.whole());
         whole.add(ending(segments.active(), nextOffset));
-        file.write(new Content(content.start(), whole, content.gaps()));
+        file.write(new Content(content.start(), whole, content.gaps(), content.damaged()));
         noted = segments.sealedViews();
     }
 
@@ -167,7 +203,7 @@ final class SealedSegments {
 
     private Content content(SegmentList segments, int first) {
         Set<Long> behindHoles = new HashSet<>();
-        holes.forEach(hole -> behindHoles.add(hole.to()));
+        holes.stream().filter(hole -> hole.damage() == null).forEach(hole -> behindHoles.add(hole.to()));
         Set<Whole> whole = new HashSet<>();
         for (int index = first; index + 1 < segments.size(); index++) {
             Segment segment = segments.get(index);
@@ -181,6 +217,10 @@ final class SealedSegments {
         long start = holes.isEmpty()
                 ? firstOffset
                 : Math.min(firstOffset, holes.get(0).from());
-        return new Content(start, whole, Set.copyOf(gaps));
+        return new Content(
+                start,
+                whole,
+                Set.copyOf(gaps),
+                holes.stream().filter(hole -> hole.damage() != null).toList());
     }
 }

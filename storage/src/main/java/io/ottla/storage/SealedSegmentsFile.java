@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -20,6 +22,7 @@ import java.util.Set;
  * start 0                  the first segment's offset
  * whole 0 1048201 977      a segment's offset and bytes, and the offset of the next one
  * gap 5000000000           the segment before this offset may end earlier
+ * damage 0 4096 8192 5 9   a segment's offset, its damaged bytes, and the offsets that they held
  * end
  * </pre>
  *
@@ -37,7 +40,7 @@ final class SealedSegmentsFile {
     record Whole(long baseOffset, int bytes, long nextOffset) {}
 
     /** What the file says. */
-    record Content(long start, Set<Whole> whole, Set<Long> gaps) {}
+    record Content(long start, Set<Whole> whole, Set<Long> gaps, List<Hole> damaged) {}
 
     SealedSegmentsFile(Disk disk, Path directory) {
         this.disk = disk;
@@ -60,17 +63,22 @@ final class SealedSegmentsFile {
         List<String[]> lines = text.lines().map(line -> line.split(" ")).toList();
         Set<Whole> whole = new HashSet<>();
         Set<Long> gaps = new HashSet<>();
+        List<Hole> damaged = new ArrayList<>();
         for (String[] words : lines.subList(1, lines.size() - 1)) {
             if (words[0].equals("gap")) {
                 gaps.add(Long.parseLong(words[1]));
+            } else if (words[0].equals("damage")) {
+                Hole.Damage bytes = new Hole.Damage(
+                        Long.parseLong(words[1]), Integer.parseInt(words[2]), Integer.parseInt(words[3]));
+                damaged.add(new Hole(Long.parseLong(words[4]), Long.parseLong(words[5]), bytes));
             } else {
                 whole.add(new Whole(Long.parseLong(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3])));
             }
         }
-        return new Content(Long.parseLong(lines.get(0)[1]), whole, gaps);
+        return new Content(Long.parseLong(lines.get(0)[1]), whole, gaps, damaged);
     }
 
-    /** An older content does no harm unless it lacks a gap, so only a file with gaps is forced. */
+    /** An older content does no harm unless it lacks a gap or damage, so only a file with those is forced. */
     void write(Content content) throws IOException {
         StringBuilder text = new StringBuilder("start " + content.start() + "\n");
         content.whole().stream()
@@ -78,11 +86,16 @@ final class SealedSegmentsFile {
                 .forEach(one ->
                         text.append("whole " + one.baseOffset() + " " + one.bytes() + " " + one.nextOffset() + "\n"));
         content.gaps().stream().sorted().forEach(next -> text.append("gap " + next + "\n"));
+        for (Hole hole : content.damaged()) {
+            Hole.Damage bytes = Objects.requireNonNull(hole.damage());
+            text.append("damage " + bytes.segment() + " " + bytes.start() + " " + bytes.end() + " " + hole.from() + " "
+                    + hole.to() + "\n");
+        }
         AtomicFile.replace(
                 disk,
                 file,
                 StandardCharsets.UTF_8.encode(text + END),
-                !content.gaps().isEmpty());
+                !content.gaps().isEmpty() || !content.damaged().isEmpty());
     }
 
     void delete() throws IOException {

@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.FileHandle;
 import io.ottla.storage.disk.FileHandles;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,7 @@ final class Segment {
     private volatile long createdMs;
     private volatile long writtenMs;
     private int size;
+    private List<Hole> holes = List.of();
     private int bytesSinceIndexEntry;
     private @Nullable TimestampAndOffset max;
     private long firstTimestampMs = -1;
@@ -70,6 +73,19 @@ final class Segment {
                 SegmentFiles.path(directory, baseOffset, SegmentFiles.TRANSACTION_INDEX + suffix),
                 fileBytes.getOrDefault(SegmentFiles.TRANSACTION_INDEX, ABSENT));
         this.size = Math.toIntExact(fileBytes.getOrDefault(SegmentFiles.LOG, 0L));
+    }
+
+    /** The segment whose files are in this directory. */
+    static Segment found(LogContext context, Path directory, long baseOffset, long writtenMs) throws IOException {
+        Map<String, Long> bytes = new HashMap<>();
+        for (DirectoryEntry entry : context.disk().list(directory)) {
+            for (String kind : SegmentFiles.OF_COMPACTION) {
+                if (SegmentFiles.offset(entry.name(), kind).orElse(-1) == baseOffset) {
+                    bytes.put(kind, entry.bytes());
+                }
+            }
+        }
+        return new Segment(context.handles(), directory, baseOffset, "", bytes, writtenMs);
     }
 
     /** Makes the file of a new, empty segment. */
@@ -132,7 +148,25 @@ final class Segment {
     }
 
     SegmentView view() {
-        return new SegmentView(this, hints, size, offsets.entries(), times.entries(), aborted.count(), max);
+        return new SegmentView(this, hints, size, offsets.entries(), times.entries(), aborted.count(), max, holes);
+    }
+
+    /** The holes within the file, in order. */
+    List<Hole> holes() {
+        return holes;
+    }
+
+    /** Takes its own from the holes of its log. */
+    void takeHoles(List<Hole> ofLog) {
+        holes = ofLog.stream()
+                .filter(hole -> hole.damage() != null && hole.damage().segment() == baseOffset)
+                .toList();
+    }
+
+    /** Cuts what follows the last whole batch of a shortened file, whose records end at this offset. */
+    void cutStump(long endOffset) throws IOException {
+        truncateTo(view().tail().position(), endOffset);
+        flushIndexes();
     }
 
     /** Writes batches at the end, in one go; on failure the file may be longer than {@link #size}, see {@link #cutTo}. */
@@ -233,6 +267,7 @@ final class Segment {
         cutTo(position);
         // Positions noted by appends that are gone would mislead; the old views keep the old ones.
         hints = new PositionHints();
+        holes = holes.stream().filter(hole -> hole.to() <= offset).toList();
         offsets.truncateToValuesBelow(position);
         times.truncateToValuesBelow((int) Math.min(Integer.MAX_VALUE, offset - baseOffset));
         aborted.truncateToOffsetsBelow(offset);

@@ -1,5 +1,9 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.Io;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -43,5 +47,17 @@ public final class SegmentFiles {
             return OptionalLong.empty();
         }
         return OptionalLong.of(Long.parseLong(digits));
+    }
+
+    /** Forces a segment's records and indexes, whose names end in this suffix. */
+    static void force(Disk disk, Path directory, long baseOffset, String suffix) throws IOException {
+        for (String kind : OF_COMPACTION) {
+            Path file = path(directory, baseOffset, kind + suffix);
+            if (disk.exists(file)) {
+                try (FileChannel channel = disk.open(file, Disk.Mode.READ_WRITE)) {
+                    Io.force(channel, file);
+                }
+            }
+        }
     }
 }

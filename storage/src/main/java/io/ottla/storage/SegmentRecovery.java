@@ -25,6 +25,12 @@ final class SegmentRecovery {
         this.producers = producers;
     }
 
+    /** Is told before a file is cut. */
+    interface Cuts {
+        /** The file loses its bytes from this position on, where the batch of this offset was due. */
+        void before(SegmentView whole, int position, long offset) throws IOException;
+    }
+
     /** The epochs of all segments so far. */
     LeaderEpochs epochs() {
         return epochs;
@@ -42,7 +48,7 @@ final class SegmentRecovery {
      * <p>No checksum covers base offsets, so they have to make sense beside each other. Gaps are no damage: every log may have been compacted once, or be
      * a copy of one that was, whatever its settings are today.
      */
-    boolean recover(Segment segment, long previousEnd, long nextBase) throws IOException {
+    boolean recover(Segment segment, long previousEnd, long nextBase, Cuts cuts) throws IOException {
         int fileBytes = segment.size();
         endOffset = Math.max(previousEnd, segment.baseOffset());
         segment.resetToEmpty();
@@ -65,6 +71,7 @@ final class SegmentRecovery {
                 segment.size(),
                 fileBytes - segment.size(),
                 endOffset);
+        cuts.before(segment.view().cutTo(fileBytes), segment.size(), endOffset);
         segment.cutTo(segment.size());
         return false;
     }
@@ -95,13 +102,7 @@ final class SegmentRecovery {
                 || (gap > 0
                         && cursor.lastOffset() < nextBase
                         && cursor.lastOffset() - segmentBase <= Integer.MAX_VALUE
-                        && !isContradicted(cursor));
-    }
-
-    /** Behind a gap of compaction the offsets go on rising; behind a damaged base offset they fall back to what was due. */
-    private boolean isContradicted(BatchCursor cursor) throws IOException {
-        long next = cursor.peekNextBaseOffset().orElse(Long.MAX_VALUE);
-        return next >= endOffset && next <= cursor.lastOffset() && cursor.isNextIntact();
+                        && !cursor.isContradicted(endOffset));
     }
 
     private void takeIn(BatchCursor cursor, Segment segment) throws IOException {

@@ -1,15 +1,12 @@
 package io.ottla.storage;
 
-import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -36,6 +33,7 @@ final class SegmentSwap {
         List<Segment> replaced = compacted.replaced();
         int index = log.segments.indexOf(replaced);
         if (index < 0
+                || !log.view().holes().isEmpty()
                 || compaction.truncations() != log.truncations.count()
                 || compaction.firstOffset() != log.segments.firstOffset()
                 || !compacted.decide()) {
@@ -52,7 +50,10 @@ final class SegmentSwap {
             log.context.disk().delete(SegmentFiles.path(log.directory, segment.baseOffset(), SegmentFiles.SNAPSHOT));
         }
         rename(compacted, SegmentFiles.SWAP, "");
-        log.segments.replace(index, replaced.size(), open(compacted));
+        log.segments.replace(
+                index,
+                replaced.size(),
+                Segment.found(log.context, log.directory, compacted.baseOffset(), compacted.writtenMs()));
         log.flush.namesChanged();
         log.publish();
         return Optional.of(new Deletion(
@@ -102,19 +103,6 @@ final class SegmentSwap {
                                 SegmentFiles.path(log.directory, base, kind + to));
             }
         }
-    }
-
-    private Segment open(CompactedSegment compacted) throws IOException {
-        Map<String, Long> bytes = new HashMap<>();
-        for (DirectoryEntry entry : log.context.disk().list(log.directory)) {
-            for (String kind : SegmentFiles.OF_COMPACTION) {
-                if (SegmentFiles.offset(entry.name(), kind).orElse(-1) == compacted.baseOffset()) {
-                    bytes.put(kind, entry.bytes());
-                }
-            }
-        }
-        return new Segment(
-                log.context.handles(), log.directory, compacted.baseOffset(), "", bytes, compacted.writtenMs());
     }
 
     private void delete(List<Segment> replaced) {

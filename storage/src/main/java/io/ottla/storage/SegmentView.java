@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +26,7 @@ final class SegmentView {
     private final IndexEntries offsets;
     private final IndexEntries times;
     private final int abortedCount;
+    private final List<Hole> holes;
     // Unknown for a segment that was sealed when the log was opened, until somebody asks; the same whoever finds it
     // out.
     private volatile @Nullable TimestampAndOffset max;
@@ -36,7 +38,9 @@ final class SegmentView {
             IndexEntries offsets,
             IndexEntries times,
             int abortedCount,
-            @Nullable TimestampAndOffset max) {
+            @Nullable TimestampAndOffset max,
+            List<Hole> holes) {
+        this.holes = holes;
         this.segment = segment;
         this.hints = hints;
         this.size = size;
@@ -58,9 +62,34 @@ final class SegmentView {
         return size;
     }
 
+    /** The holes within the file, in order. */
+    List<Hole> holes() {
+        return holes;
+    }
+
+    /** Where the first damaged bytes at or behind this position begin; the segment's size if there are none. */
+    int intactUpTo(int position) {
+        for (int index = 0; index < holes.size(); index++) {
+            int start = Objects.requireNonNull(holes.get(index).damage()).start();
+            if (start >= position) {
+                return start;
+            }
+        }
+        return size;
+    }
+
+    /** The position of the first batch behind this one that the index names; the segment's size if there is none. */
+    int indexedAfter(int position) throws IOException {
+        return segment.offsets()
+                .ceilingByValue(offsets, position + 1)
+                .map(IndexEntry::value)
+                .filter(indexed -> indexed > position && indexed < size)
+                .orElse(size);
+    }
+
     /** The same segment cut to fewer bytes, for readers during a truncation. */
     SegmentView cutTo(int bytes) {
-        return new SegmentView(segment, hints, bytes, offsets, times, abortedCount, max);
+        return new SegmentView(segment, hints, bytes, offsets, times, abortedCount, max, holes);
     }
 
     /** The open file, which the caller must release. */
@@ -106,8 +135,21 @@ final class SegmentView {
         return cursorNear(channel, offset, ByteBuffer.allocate(BatchCursor.LOOKUP_WINDOW));
     }
 
+    /** The cursor passes over the holes. */
     private BatchCursor cursorNear(FileChannel channel, long offset, ByteBuffer window) throws IOException {
         Optional<IndexEntry> entry = segment.offsets().floor(offsets, offset - baseOffset());
+        for (int index = holes.size() - 1; index >= 0 && entry.isPresent(); index--) {
+            Hole hole = holes.get(index);
+            Hole.Damage damage = Objects.requireNonNull(hole.damage());
+            if (entry.get().value() >= damage.start() && entry.get().value() < damage.end()) {
+                entry = segment.offsets().floor(offsets, hole.from() - 1 - baseOffset());
+            }
+        }
+        return cursorAt(channel, entry, window).skipping(holes);
+    }
+
+    private BatchCursor cursorAt(FileChannel channel, Optional<IndexEntry> entry, ByteBuffer window)
+            throws IOException {
         if (entry.isEmpty() || entry.get().value() >= size) {
             return new BatchCursor(channel, 0, size, window);
         }
@@ -126,7 +168,7 @@ final class SegmentView {
     }
 
     /** Where the whole batches of a segment end, and whether nothing follows them. */
-    record Tail(long endOffset, boolean intact) {}
+    record Tail(long endOffset, int position, boolean intact) {}
 
     /** Reads the last batches. */
     Tail tail() throws IOException {
@@ -137,7 +179,7 @@ final class SegmentView {
             while (cursor.next()) {
                 end = cursor.lastOffset() + 1;
             }
-            return new Tail(end, cursor.isIntact());
+            return new Tail(end, cursor.position(), cursor.isIntact());
         } finally {
             file.release();
         }

@@ -1,8 +1,6 @@
 package io.ottla.tiernode;
 
 import akka.actor.Cancellable;
-import akka.http.javadsl.server.Directives;
-import akka.http.javadsl.server.Route;
 import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.health.Warnings;
 import io.ottla.parts.Part;
@@ -10,15 +8,13 @@ import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
 import io.ottla.protocol.Broker;
 import io.ottla.tier.TierAdmin;
-import io.ottla.web.RouteSource;
+import io.ottla.web.LazyRoutes;
 import io.ottla.web.endpoint.Endpoints;
-import io.ottla.web.health.Health;
-import io.ottla.web.health.HealthCheck;
+import io.ottla.web.health.AlwaysReady;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigDef;
-import org.jspecify.annotations.Nullable;
 
 /** Serves the operator's requests on every node, and saves the cluster's state. The node starts it, because it needs the node's store. */
 public final class TierPart implements Part {
@@ -62,53 +58,9 @@ public final class TierPart implements Part {
                             .scheduleWithFixedDelay(
                                     TICK, TICK, saver::tick, node.system().executionContext());
                 });
-        return new Running(new Routes(context), new Ready(), () -> timer.ifPresent(Cancellable::cancel));
-    }
-
-    /** A store that fails is a warning, and must not take the node out of service. */
-    private record Ready() implements HealthCheck {
-        @Override
-        public String name() {
-            return "tier";
-        }
-
-        @Override
-        public Health check() {
-            return Health.ready();
-        }
-
-        @Override
-        public boolean listedWhenReady() {
-            return false;
-        }
-    }
-
-    /** Creates the endpoints at their first call. */
-    private static final class Routes implements RouteSource {
-        private final TierContext context;
-        private @Nullable Route built;
-
-        Routes(TierContext context) {
-            this.context = context;
-        }
-
-        @Override
-        public boolean checksRights() {
-            return true;
-        }
-
-        @Override
-        public Route route() {
-            return Directives.extractRequest(
-                    request -> request.getUri().path().startsWith("/tier/") ? build() : Directives.reject());
-        }
-
-        private synchronized Route build() {
-            if (built == null) {
-                PartContext node = context.node();
-                built = new Endpoints(node.system(), node.observer(), new TierEndpoints(context).all()).route();
-            }
-            return built;
-        }
+        LazyRoutes routes = new LazyRoutes(
+                "/tier/",
+                () -> new Endpoints(node.system(), node.observer(), new TierEndpoints(context).all()).route());
+        return new Running(routes, new AlwaysReady(name()), () -> timer.ifPresent(Cancellable::cancel));
     }
 }

@@ -16,6 +16,17 @@ public final class ReplicaWork {
     private final WorkWatch compaction = new WorkWatch();
     private final WorkWatch rebuild = new WorkWatch();
 
+    private volatile boolean unfillable;
+
+    /** Whether the last repair has found that the other replicas' batches do not fit a hole of the log. */
+    public boolean isUnfillable() {
+        return unfillable;
+    }
+
+    public void unfillable(boolean isUnfillable) {
+        unfillable = isUnfillable;
+    }
+
     /** Watches the fsyncs of the log. */
     public WorkWatch flush() {
         return flush;

@@ -5,7 +5,8 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import io.ottla.actors.NodeServices;
 import io.ottla.actors.access.Authorizers;
-import io.ottla.actors.cleaning.LogCleaner;
+import io.ottla.actors.checking.LogChecker;
+import io.ottla.actors.checking.LogChecks;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Cordon;
 import io.ottla.actors.controller.BrokerLink;
@@ -55,7 +56,7 @@ public final class BrokerNode<C extends Coordination> {
     private final NodeServices services;
     private final C coordinators;
     private final ActorRef<NodeActor.Command> actor;
-    private final ActorRef<LogCleaner.Command> cleaner;
+    private final LogKeepers keepers;
     private final CompletionStage<@Nullable Void> serving;
     private final StallDetector stallDetector;
     private final Vitals vitals;
@@ -65,7 +66,7 @@ public final class BrokerNode<C extends Coordination> {
             NodeServices services,
             C coordinators,
             ActorRef<NodeActor.Command> actor,
-            ActorRef<LogCleaner.Command> cleaner,
+            LogKeepers keepers,
             CompletionStage<@Nullable Void> serving,
             StallDetector stallDetector,
             Vitals vitals,
@@ -73,7 +74,7 @@ public final class BrokerNode<C extends Coordination> {
         this.services = services;
         this.coordinators = coordinators;
         this.actor = actor;
-        this.cleaner = cleaner;
+        this.keepers = keepers;
         this.serving = serving;
         this.stallDetector = stallDetector;
         this.vitals = vitals;
@@ -139,8 +140,8 @@ public final class BrokerNode<C extends Coordination> {
                 Uptime::ms);
         CoordinationContext shared = new CoordinationContext(context, partitions, client, disks.reads(), clock);
         C coordinators = coordination.apply(shared);
-        Replication replication =
-                replication(system, identity, metadata, controller, outbound.create(context), tiers.apply(shared));
+        OutboundStreams streams = outbound.create(context);
+        Replication replication = replication(system, identity, metadata, controller, streams, tiers.apply(shared));
         BrokerParts parts = new BrokerParts(
                 metadata,
                 partitions,
@@ -153,6 +154,7 @@ public final class BrokerNode<C extends Coordination> {
                 clock);
         vitals.whenOneHasEnded(contact::silence);
         ActorRef<NodeActor.Command> actor = node(system, identity, parts, controller, contact, membership.probe());
+        LogChecks checks = new LogChecks();
         NodeServices services = new NodeServices(
                 identity.nodeId(),
                 identity.clusterId(),
@@ -163,15 +165,17 @@ public final class BrokerNode<C extends Coordination> {
                 Authorizers.of(started, metadata),
                 settings,
                 disks.reads(),
-                new LogDirsOfNode(disks, actor),
+                new LogDirsOfNode(disks, actor, checks),
                 () -> described(QuorumJournal.get(system.classicSystem()), metadata),
                 clock);
-        ActorRef<LogCleaner.Command> cleaner = system.systemActorOf(
-                LogCleaner.create(partitions, settings, clock), VitalActor.LOG_CLEANER.path(), Props.empty());
+        LogKeepers keepers = LogKeepers.start(
+                system,
+                new LogChecker.Node(
+                        identity.nodeId(), partitions, metadata, settings, streams.others(), checks, clock));
         StallDetector stallDetector =
                 StallDetector.start(system, settings::silenceMs, stood -> actor.tell(new NodeActor.StoodStill(stood)));
         watch(vitals);
-        return new BrokerNode<>(services, coordinators, actor, cleaner, serving, stallDetector, vitals, system);
+        return new BrokerNode<>(services, coordinators, actor, keepers, serving, stallDetector, vitals, system);
     }
 
     /** Tells the membership where the brokers are, and whom to tell when one looks gone. */
@@ -223,6 +227,7 @@ public final class BrokerNode<C extends Coordination> {
                 VitalActor.GROUPS,
                 VitalActor.TRANSACTIONS,
                 VitalActor.SHARE_STATES,
+                VitalActor.LOG_CHECKER,
                 VitalActor.LOG_CLEANER);
     }
 
@@ -308,17 +313,15 @@ public final class BrokerNode<C extends Coordination> {
      */
     public CompletionStage<Long> stop() {
         CompletableFuture<Long> done = new CompletableFuture<>();
-        CompletableFuture<Boolean> cleaned = new CompletableFuture<>();
         vitals.leave(ended -> {
-            boolean tooEarly = ended == VitalActor.BROKER || (ended == VitalActor.LOG_CLEANER && !cleaned.isDone());
+            boolean tooEarly = ended == VitalActor.BROKER || keepers.owesAnswer(ended);
             if (tooEarly) {
                 done.completeExceptionally(endedFirst(ended.path() + " has failed"));
             }
         });
         system.getWhenTerminated().thenRun(() -> done.completeExceptionally(endedFirst("its actor system has ended")));
         // No thread may work on a log's files after its replica is closed.
-        cleaned.thenRun(() -> actor.tell(new NodeActor.ShutDown(done::complete)));
-        cleaner.tell(new LogCleaner.Stop(cleaned::complete));
+        keepers.stop().thenRun(() -> actor.tell(new NodeActor.ShutDown(done::complete)));
         return done;
     }
 

@@ -2,6 +2,7 @@ package io.ottla.actors.node;
 
 import akka.actor.typed.ActorRef;
 import io.ottla.actors.LogDirs;
+import io.ottla.actors.checking.LogChecks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** The log directories for request handlers. It reads the disks directly and delegates moves to the node's actor. */
 final class LogDirsOfNode implements LogDirs {
     private final Disks disks;
+    private final LogChecks checks;
     private final ActorRef<NodeActor.Command> node;
 
-    LogDirsOfNode(Disks disks, ActorRef<NodeActor.Command> node) {
+    LogDirsOfNode(Disks disks, ActorRef<NodeActor.Command> node, LogChecks checks) {
+        this.checks = checks;
         this.disks = disks;
         this.node = node;
     }
@@ -25,6 +28,11 @@ final class LogDirsOfNode implements LogDirs {
     @Override
     public List<Description> describe() {
         return disks.describe();
+    }
+
+    @Override
+    public LogChecks checks() {
+        return checks;
     }
 
     @Override

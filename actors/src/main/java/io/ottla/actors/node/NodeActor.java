@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ottla.actors.checking.DamagedReplicas;
 import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.controller.BrokerLink;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
@@ -326,7 +327,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
 
     private Behavior<Command> onReplicaOpened(ReplicaOpened opened) {
         replicas.opened(opened.partition(), image);
-        if (damagedReplicas.opened(opened.partition())) {
+        if (DamagedReplicas.isDamaged(opened.partition())) {
             contact.damaged(damagedReplicas.named());
         }
         if (!replicas.hasUntoldLoss()) {

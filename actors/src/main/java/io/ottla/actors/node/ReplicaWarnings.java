@@ -21,7 +21,9 @@ record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
                         WarningKind.DAMAGED_REPLICA,
                         replica.id().topicPartition(),
                         view.log().holes().get(0).describe()
-                                + "; the log is copied again once an intact replica is in sync",
+                                + (replica.needsCopy()
+                                        ? "; the log is copied again once an intact replica is in sync"
+                                        : "; they are copied from any replica that has them"),
                         0));
             }
         }

@@ -42,6 +42,8 @@ abstract class OnlineReplica implements Role {
             return onExpireProducers(expire);
         } else if (command instanceof Partition.Compaction step) {
             return onCompaction(step);
+        } else if (command instanceof Partition.Mend mend) {
+            return onMend(mend);
         } else if (command instanceof Partition.Trim trim) {
             return onTrim(trim);
         } else if (command instanceof Partition.Move move) {
@@ -77,6 +79,19 @@ abstract class OnlineReplica implements Role {
         });
         if (after != this) {
             ErrorReplies.refuse(step, Errors.KAFKA_STORAGE_ERROR);
+        }
+        return after;
+    }
+
+    private Role onMend(Partition.Mend mend) {
+        Role after = guarded(() -> {
+            boolean made = log.mend(mend.mend());
+            publish();
+            log.flushes().startIfDue();
+            mend.reply().complete(made);
+        });
+        if (after != this) {
+            ErrorReplies.refuse(mend, Errors.KAFKA_STORAGE_ERROR);
         }
         return after;
     }

@@ -11,6 +11,7 @@ import io.ottla.actors.reply.Reply;
 import io.ottla.storage.CompactedSegment;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogCompaction;
+import io.ottla.storage.LogMend;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.directory.FoundFuture;
 import io.ottla.storage.directory.LogDirectory;
@@ -53,6 +54,7 @@ public final class Partition {
                     Trim,
                     ExpireProducers,
                     Compaction,
+                    Mend,
                     Move,
                     FailDisk,
                     Internal {}
@@ -269,6 +271,9 @@ public final class Partition {
      */
     public record Move(ReplicaLocation target, MovePace pace, Optional<FoundFuture> found, Reply<Errors> reply)
             implements Command {}
+
+    /** Makes a change that a check or a repair of the log asks for; false when it is void. */
+    public record Mend(LogMend mend, Reply<Boolean> reply) implements Command {}
 
     /** The disk of a log directory failed: a replica in it is offline, a move to it ends. */
     public record FailDisk(LogDirectory directory, Throwable cause) implements Command {}

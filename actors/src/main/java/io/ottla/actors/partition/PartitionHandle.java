@@ -10,9 +10,11 @@ import io.ottla.actors.partition.readers.ViewListener;
 import io.ottla.actors.partition.state.mirror.MirrorProgress;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
+import io.ottla.storage.LogRepair;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.compaction.Cleanable;
+import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.config.LogConfig;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -175,6 +177,16 @@ public final class PartitionHandle {
             return Optional.empty();
         }
         return Optional.of(current.cleanable(nowMs)).filter(found -> found.isDue(current.config()));
+    }
+
+    /** Checks and repairs the log on the caller's thread; empty while it is closed or being moved. */
+    public Optional<LogRepair> repair(LogRepair.Owner owner, CompactionThrottle pace) {
+        return Optional.ofNullable(log).map(open -> open.repair(owner, pace));
+    }
+
+    /** Whether the log's holes cannot be filled, so that it must be copied again (safety rule R11). */
+    public boolean needsCopy() {
+        return work.isUnfillable() || logConfig().filter(LogConfig::isCompacted).isPresent();
     }
 
     /** The settings of the log; empty while it is closed or being moved. */

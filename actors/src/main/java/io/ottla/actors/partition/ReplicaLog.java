@@ -11,6 +11,7 @@ import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.mirror.MirrorLog;
 import io.ottla.storage.Deletion;
+import io.ottla.storage.LogMend;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.append.AppendContext;
@@ -18,6 +19,7 @@ import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.FoundLog;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.util.List;
 import java.util.Optional;
@@ -161,8 +163,19 @@ final class ReplicaLog implements MirrorLog {
             log.cuts().giveUpLostStart();
         } else if (loss == Losses.OfDamage.FROM_THE_DAMAGE_ON) {
             log.cuts().cutDamage(replica.nowMs());
+            replica.handle().work().unfillable(false);
             cutCopy();
         }
+    }
+
+    /** Makes a change that a check or a repair asks for. What a failed disk cannot read is no damage of this log (safety rule R11). */
+    boolean mend(LogMend mend) {
+        if (mend.findsDamage() && !replica.home().directory().works()) {
+            throw new StorageException(log.directory() + ": reads fail, and so does a probe of the disk");
+        }
+        boolean made = log.mend(mend, replica.nowMs());
+        tiered.attach();
+        return made;
     }
 
     private void cutCopy() {

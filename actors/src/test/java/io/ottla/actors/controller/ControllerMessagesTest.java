@@ -138,7 +138,7 @@ class ControllerMessagesTest {
                         true,
                         2,
                         Optional.of(new BrokerLink.Addressee("cluster", 2, INCARNATION)),
-                        List.of(new DamagedLog(TOPIC, 3)),
+                        List.of(new DamagedLog(TOPIC, 3, true)),
                         Optional.of(new StallReport(
                                 StallReport.Disks.SOME, List.of(new StallReport.Replica(TOPIC, 4)), List.of(2)))),
                 new Controller.BalanceDescribed(

@@ -92,8 +92,8 @@ public final class WarningProblems {
             case "damaged_replica" ->
                 new Wording(
                         Diagnosis.CRITICAL,
-                        "A replica has lost a segment",
-                        "Start a node with an intact replica. Without one, put the file back or give the records up.");
+                        "A replica is damaged",
+                        "Start a node whose replica has these records. Without one, put the file back or give the records up.");
             case "stalled_follower" ->
                 new Wording(
                         Diagnosis.WARNING,

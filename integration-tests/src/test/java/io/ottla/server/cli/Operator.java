@@ -4,13 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.server.cli.output.Console;
 import io.ottla.testkit.OttlaCluster;
 import io.ottla.web.Json;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -34,15 +30,12 @@ record Operator(OttlaCluster cluster) {
 
     /** The same at a terminal, if there is something to type. */
     String typing(String answer, int exitCode, String line) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream both = new PrintStream(bytes, true, UTF_8);
-        Console console = new Console(new ByteArrayInputStream(answer.getBytes(UTF_8)), both, both, !answer.isEmpty());
         String addressed = line.contains(" --bootstrap") || line.startsWith("tier ")
                 ? line
                 : line + " -b " + cluster.bootstrapServers(1);
-        int actual = new OttlaCli(console, line.split(" ", 2)[0]).execute(addressed.split(" "));
-        assertThat(actual).as("%s: %s", line, bytes.toString(UTF_8)).isEqualTo(exitCode);
-        return bytes.toString(UTF_8).replaceAll(" +", " ");
+        Ran ran = Ran.command(addressed, answer);
+        assertThat(ran.exitCode()).as("%s: %s", line, ran.output()).isEqualTo(exitCode);
+        return ran.output().replaceAll(" +", " ");
     }
 
     /** Calls the console as a user. An empty body makes it a GET. Single quotes in the body stand for double ones. */

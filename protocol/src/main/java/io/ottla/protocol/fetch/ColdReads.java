@@ -5,13 +5,18 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.readers.ReadAheads;
 import io.ottla.storage.DamagedLogException;
 import io.ottla.storage.LogView;
+import io.ottla.storage.disk.StorageException;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Has a thread of the log's directory look up and read the records that are probably not cached. The fetch then reads them on its event
  * loop, without waiting for the disk (safety rule R5).
  */
 record ColdReads(LogDirs directories) {
+    private static final Logger LOG = LoggerFactory.getLogger(ColdReads.class);
+
     /**
      * Begins to read, unless that is under way or the response has enough reads under way.
      *
@@ -24,20 +29,27 @@ record ColdReads(LogDirs directories) {
         if (earlier != null) {
             return earlier;
         }
-        CompletableFuture<Boolean> load =
-                replica.readAheads().load(range, () -> read(log, range, limit), directories.reads(replica.directory()));
+        CompletableFuture<Boolean> load = replica.readAheads()
+                .load(range, () -> read(replica, log, range, limit), directories.reads(replica.directory()));
         if (isNew) {
             budget.loads(load, range.maxBytes());
         }
         return load;
     }
 
-    /** A failure of the disk is thrown, so that the directory looks into it. */
-    private static boolean read(LogView log, ReadAheads.Range range, long limit) {
+    private boolean read(PartitionHandle replica, LogView log, ReadAheads.Range range, long limit) {
         try {
             log.readAhead(range.offset(), range.maxBytes(), limit, range.committedOnly());
             return true;
         } catch (DamagedLogException hole) {
+            return false;
+        } catch (StorageException failure) {
+            LOG.warn(
+                    "reading failed partition={} offset={}: {}",
+                    replica.id().topicPartition(),
+                    range.offset(),
+                    failure.getMessage());
+            directories.checks().suspect(replica, range.offset());
             return false;
         }
     }

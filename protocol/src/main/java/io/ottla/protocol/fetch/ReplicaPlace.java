@@ -22,6 +22,8 @@ final class ReplicaPlace implements FollowerSession {
     private @Nullable PartitionHandle handle;
     private boolean owesPosition;
     private boolean unreported;
+    private boolean sentRecords;
+    private int refusals;
     private long toldHighWatermark = NOTHING_TOLD;
     private long toldLogStart = NOTHING_TOLD;
 
@@ -45,6 +47,9 @@ final class ReplicaPlace implements FollowerSession {
 
     /** The follower has said where it reads on. */
     void moveTo(FetchPosition next, long followersLogStart) {
+        boolean isRefused = sentRecords && next.offset() == position.offset() && next.maxBytes() != Follower.NO_ROOM;
+        refusals = isRefused ? refusals + 1 : 0;
+        sentRecords = false;
         position = next;
         logStartOffset = followersLogStart;
         owesPosition = false;
@@ -53,6 +58,11 @@ final class ReplicaPlace implements FollowerSession {
             // It fetches only to learn the watermark and the log start.
             toldLogStart = NOTHING_TOLD;
         }
+    }
+
+    /** Whether the follower has asked again and again for records that it was sent. It does so when their checksum is wrong. */
+    boolean refusesRecords() {
+        return refusals >= 2;
     }
 
     /** Whether the leader has yet to be told where the follower is. */
@@ -112,6 +122,7 @@ final class ReplicaPlace implements FollowerSession {
 
     /** The follower is being told this. */
     void tell(PartitionRead read) {
+        sentRecords = read.bytes() > 0;
         owesPosition = read.bytes() > 0 || read.isUrgent();
         toldHighWatermark = read.data().highWatermark();
         toldLogStart = read.data().logStartOffset();

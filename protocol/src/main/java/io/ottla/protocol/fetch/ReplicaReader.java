@@ -51,6 +51,10 @@ public final class ReplicaReader {
         Optional<PartitionHandle> handle = topic.filter(known -> isAssigned(known, key.partition(), session.follower()))
                 .flatMap(known -> replicas.find(known, key.partition()));
         place.listenTo(handle.orElse(null));
+        if (place.refusesRecords()) {
+            handle.ifPresent(leader ->
+                    broker.logDirs().checks().suspect(leader, place.position().offset()));
+        }
         PartitionView view = handle.map(PartitionHandle::view).orElse(null);
         if (view != null && Replicas.refusal(view, place.position().currentLeaderEpoch()) == Errors.NONE) {
             report(place, session, view);

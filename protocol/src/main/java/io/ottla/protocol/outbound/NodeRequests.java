@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
@@ -29,9 +30,15 @@ final class NodeRequests {
 
     /** The answer of a node; fails when it cannot be reached, is fenced, or does not answer in time. Nothing is asked twice. */
     CompletionStage<ApiMessage> ask(int node, int lane, WireCodec codec, ApiMessage request) {
+        return ask(node, lane, codec, request, Function.identity());
+    }
+
+    /** The same for an answer with records, which are valid only while {@code read} runs. */
+    <T> CompletionStage<T> ask(int node, int lane, WireCodec codec, ApiMessage request, Function<ApiMessage, T> read) {
         CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
+        CompletionStage<T> result = answer.thenApply(read);
         streams.computeIfAbsent(new Way(node, lane), way -> new RequestStream(context, sockets, way.node()))
                 .send(new Call(codec, request, answer));
-        return answer;
+        return result;
     }
 }

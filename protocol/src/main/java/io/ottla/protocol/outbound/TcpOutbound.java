@@ -15,7 +15,8 @@ public final class TcpOutbound {
     public static OutboundStreams create(OutboundContext context, Sockets sockets) {
         return new OutboundStreams(
                 new TcpLeaderFeeds(context, sockets),
-                new SourceLinks(context, link -> new TcpSourceNetwork(context, link)));
+                new SourceLinks(context, link -> new TcpSourceNetwork(context, link)),
+                new TcpOtherReplicas(new NodeRequests(context, sockets)));
     }
 
     /** The coordinators of a node, with their own connections to other nodes. */

@@ -12,6 +12,7 @@ import io.ottla.actors.access.Authorizers;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
+import io.ottla.actors.checking.LogChecks;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.client.ControllerClient;
@@ -174,7 +175,7 @@ public final class TestBroker {
                 authorizer,
                 () -> BrokerSettings.of(settings),
                 Runnable::run,
-                new TestLogDirs(logDirs, wanted -> moves.apply(wanted), Runnable::run),
+                new TestLogDirs(logDirs, wanted -> moves.apply(wanted), Runnable::run, new LogChecks()),
                 () -> CompletableFuture.completedFuture(quorum),
                 Clock.systemUTC());
     }

@@ -1,6 +1,7 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.LogDirs;
+import io.ottla.actors.checking.LogChecks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +16,11 @@ import org.apache.kafka.common.protocol.Errors;
 public record TestLogDirs(
         List<Description> describe,
         Function<Map<TopicPartition, String>, Map<TopicPartition, Errors>> moves,
-        Executor reads)
+        Executor reads,
+        LogChecks checks)
         implements LogDirs {
     public TestLogDirs(Executor reads) {
-        this(List.of(), wanted -> Map.of(), reads);
+        this(List.of(), wanted -> Map.of(), reads, new LogChecks());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ottla.server.stats;
 
+import io.ottla.actors.checking.LogChecks;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
@@ -47,6 +48,7 @@ final class ReplicaStats {
         }
         Collection<PartitionHandle> hosted = broker.partitions().all();
         PartitionChangeCounts changes = broker.metadata().changeCounts();
+        LogChecks.Figures checks = broker.logDirs().checks().figures();
         return new Replicas(
                 hosted.size(),
                 led.size(),
@@ -59,7 +61,10 @@ final class ReplicaStats {
                 changes.isrExpands(),
                 broker.partitions().replicationBytesIn(),
                 replicationBytesOut,
-                hosted.stream().mapToLong(PartitionHandle::followerLag).max().orElse(0));
+                hosted.stream().mapToLong(PartitionHandle::followerLag).max().orElse(0),
+                checks.checkedBytes(),
+                checks.holesFound(),
+                checks.holesRepaired());
     }
 
     Collection<ReplicaLog> logs() {

@@ -172,7 +172,8 @@ public final class LogDirectory implements AutoCloseable {
         return DiskErrors.isOfTheDisk(failure) || !works();
     }
 
-    private boolean works() {
+    /** Probes the disk, and waits for it. A failed read fails the directory only if this fails too (safety rule R11). */
+    public boolean works() {
         synchronized (checking) {
             try {
                 AtomicFile.replaceDurably(context.disk(), path, CHECK_FILE, "writable\n");

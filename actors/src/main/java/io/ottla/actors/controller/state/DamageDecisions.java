@@ -5,6 +5,7 @@ import io.ottla.actors.controller.state.partition.BrokerStates;
 import io.ottla.actors.controller.state.partition.PartitionDraft;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.PartitionSweep;
+import io.ottla.actors.controller.state.partition.TopicPlace;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
@@ -19,7 +20,7 @@ import java.util.Set;
 
 /**
  * Decides about replicas with a hole (safety rule R11). While no intact replica is in sync, nothing changes, because each damaged one
- * may have the last copy of some records. Otherwise an intact one leads, and the damaged ones are copied again, one at a time.
+ * may have the last copy of some records. Otherwise an intact one leads, and the damaged ones that cannot fill their holes are copied again, one at a time.
  */
 final class DamageDecisions {
     private final PartitionRules defaults;
@@ -31,13 +32,13 @@ final class DamageDecisions {
     List<MetadataEvent> decide(MetadataImage image, KnownDamage damage) {
         BrokerStates brokers = new BrokerStates(image);
         List<PartitionChange> changes = new ArrayList<>();
-        Set<DamagedLog> changed = new HashSet<>();
+        Set<TopicPlace> changed = new HashSet<>();
         for (BrokerImage broker : image.brokers().values()) {
             for (DamagedLog log : damage.byProcess().getOrDefault(broker.incarnation(), List.of())) {
                 image.topics()
                         .topic(log.topicId())
                         .flatMap(topic -> decide(brokers, damage, topic, log, broker.id()))
-                        .filter(change -> changed.add(log))
+                        .filter(change -> changed.add(new TopicPlace(log.topicId(), log.partition())))
                         .ifPresent(changes::add);
             }
         }
@@ -60,7 +61,8 @@ final class DamageDecisions {
         }
         PartitionRules rules = defaults.of(brokers.image(), topic.name());
         PartitionDraft draft = new PartitionDraft(topic.id(), partition, rules, brokers).ledByOneOf(intact);
-        return (mayRepair(brokers, partition, rules, damaged) ? draft.repair(damaged) : draft).change();
+        return (log.needsCopy() && mayRepair(brokers, partition, rules, damaged) ? draft.repair(damaged) : draft)
+                .change();
     }
 
     /** Level 1 cannot store the order. A repair that takes the ISR below its minimum waits for the replicas that are catching up. */

@@ -19,6 +19,8 @@ public record KnownDamage(Map<UUID, List<DamagedLog>> byProcess) implements Cont
     /** Whether the process is known to have no hole in this log. */
     boolean isIntact(UUID incarnation, DamagedLog log) {
         List<DamagedLog> named = byProcess.get(incarnation);
-        return named != null && named.size() < DamagedLog.MAX_NAMED && !named.contains(log);
+        return named != null
+                && named.size() < DamagedLog.MAX_NAMED
+                && named.stream().noneMatch(log::isOfPartitionOf);
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.actors.node.extension;
 
+import io.ottla.actors.checking.OtherReplicas;
 import io.ottla.actors.partition.LeaderFeeds;
 import io.ottla.actors.partition.SourceFeeds;
 
@@ -8,8 +9,10 @@ import io.ottla.actors.partition.SourceFeeds;
  *
  * @param leaders streams of fetches to the leaders of what it follows
  * @param sources streams of fetches to the clusters that it mirrors
+ * @param others reads for the repair of its logs
  */
-public record OutboundStreams(LeaderFeeds leaders, SourceFeeds sources) {
+public record OutboundStreams(LeaderFeeds leaders, SourceFeeds sources, OtherReplicas others) {
     /** Of a node that is alone. */
-    public static final OutboundStreams NONE = new OutboundStreams(LeaderFeeds.NONE, SourceFeeds.NONE);
+    public static final OutboundStreams NONE =
+            new OutboundStreams(LeaderFeeds.NONE, SourceFeeds.NONE, OtherReplicas.NONE);
 }

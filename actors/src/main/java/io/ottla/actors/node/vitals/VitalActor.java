@@ -49,6 +49,10 @@ public enum VitalActor {
 
     /** Has the states of share partitions that this node coordinates. */
     SHARE_STATES("share-coordinators"),
+
+    /** Finds and repairs damage in logs. */
+    LOG_CHECKER("log-checker"),
+
     /** Compacts logs. */
     LOG_CLEANER("log-cleaner");
 

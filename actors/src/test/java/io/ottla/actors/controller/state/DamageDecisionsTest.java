@@ -40,6 +40,17 @@ class DamageDecisionsTest {
     }
 
     @Test
+    void aReplicaThatCanFillItsHoleOnlyGivesItsLeadershipAway() {
+        Map<UUID, List<DamagedLog>> damage = damaged();
+        damage.put(incarnation(1), List.of(new DamagedLog(topic().id(), 0, false)));
+
+        decide(damage);
+
+        assertThat(partition().leader()).isEqualTo(2);
+        assertThat(partition().isr()).hasSize(3);
+    }
+
+    @Test
     void nothingIsGivenUpWhileNoIntactReplicaIsInSync() {
         image = Clusters.fenced(image, 3);
         PartitionImage before = partition();
@@ -56,7 +67,7 @@ class DamageDecisionsTest {
         damage.put(
                 incarnation(3),
                 IntStream.rangeClosed(1, DamagedLog.MAX_NAMED)
-                        .mapToObj(other -> new DamagedLog(topic().id(), other))
+                        .mapToObj(other -> new DamagedLog(topic().id(), other, true))
                         .toList());
 
         decide(damage);
@@ -80,7 +91,8 @@ class DamageDecisionsTest {
         Map<UUID, List<DamagedLog>> damage = new HashMap<>();
         for (int id = 1; id <= 3; id++) {
             damage.put(
-                    incarnation(id), List.of(ids).contains(id) ? List.of(new DamagedLog(topic().id(), 0)) : List.of());
+                    incarnation(id),
+                    List.of(ids).contains(id) ? List.of(new DamagedLog(topic().id(), 0, true)) : List.of());
         }
         return damage;
     }

@@ -127,6 +127,9 @@ public interface BrokerStats {
      * @param bytesIn bytes fetched from other leaders
      * @param bytesOut bytes sent to followers
      * @param maxLag the most offsets that a follower on this node is behind its leader's high watermark
+     * @param checkedBytes bytes that checks for damage have read
+     * @param holesFound ranges of damaged records that they have found
+     * @param holesRepaired ranges of damaged or missing records that were copied from other replicas
      */
     record Replicas(
             int hosted,
@@ -140,7 +143,10 @@ public interface BrokerStats {
             long isrExpands,
             long bytesIn,
             long bytesOut,
-            long maxLag) {}
+            long maxLag,
+            long checkedBytes,
+            long holesFound,
+            long holesRepaired) {}
 
     /**
      * The cluster in the eyes of its active controller.

@@ -35,6 +35,15 @@ record ReplicaFamilies(Replicas replicas, Disks disks) {
                 .counter(MANAGER + "isrexpands", "Followers taken back into an ISR", replicas.isrExpands())
                 .counter(TRAFFIC + "replicationbytesin", "Bytes fetched from other leaders", replicas.bytesIn())
                 .counter(TRAFFIC + "replicationbytesout", "Bytes sent to followers", replicas.bytesOut())
+                .counter("ottla_log_checked_bytes", "Bytes that checks for damage have read", replicas.checkedBytes())
+                .counter(
+                        "ottla_log_damage_found",
+                        "Ranges of damaged records that checks have found",
+                        replicas.holesFound())
+                .counter(
+                        "ottla_log_repairs",
+                        "Ranges of records that were repaired from other replicas",
+                        replicas.holesRepaired())
                 .gauge(
                         "kafka_log_logmanager_offlinelogdirectorycount",
                         "Log directories that failed",

@@ -65,7 +65,7 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
 
     @Override
     public Replicas replicas() {
-        return new Replicas(201, 202, 203, 204, 205, 206, 207, 208, 209, 210, 211, 212);
+        return new Replicas(201, 202, 203, 204, 205, 206, 207, 208, 209, 210, 211, 212, 213, 214, 215);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.ottla.protocol.api.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.actors.partition.PartitionHandle;
@@ -87,14 +86,14 @@ class SickLeaderTest {
     }
 
     @Test
-    void aReadThatFailsIsAnErrorForTheClientAndReachesTheDirectory() {
+    void aReadThatFailsIsAnErrorForTheClient() {
         disk.beforeNext(FileAccess.READ, ".log", file -> {
             throw new IOException("Input/output error");
         });
         client.send(VERSION, fetch(0, 0));
         await().until(() -> !diskThread.isEmpty());
 
-        assertThatThrownBy(diskThread.remove()::run).hasRootCauseMessage("Input/output error");
+        diskThread.remove().run();
 
         assertThat(only(client.receive(ApiKeys.FETCH, VERSION)).errorCode())
                 .isEqualTo(Errors.KAFKA_STORAGE_ERROR.code());
@@ -113,7 +112,7 @@ class SickLeaderTest {
                 DataNode.produce(DataNode.TOPIC, 0, DataNode.batch("a"))
                         .setAcks(acks)
                         .setTimeoutMs(LONG_MS));
-        consumer.send(VERSION, fetch(0, 3));
+        consumer.send(VERSION, fetch(0, 3).setMaxWaitMs(10_000));
         CompletableFuture<String> marker = new CompletableFuture<>();
         leader().untilSentAway(marker::complete, "refused");
         hangs.join();

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ottla partition}. */
-@Command(name = "partition", description = "Move replicas, change the replication factor and elect leaders.")
+@Command(name = "partition", description = "Move and check replicas, change the replication factor and elect leaders.")
 public final class PartitionCommand extends CommandGroup {
     private final Console console;
 
@@ -39,7 +39,8 @@ public final class PartitionCommand extends CommandGroup {
     public static CommandLine tree(Console console) {
         return new CommandLine(new PartitionCommand(console))
                 .addSubcommand(new PartitionMoveCommand(console))
-                .addSubcommand(new PartitionElectCommand(console));
+                .addSubcommand(new PartitionElectCommand(console))
+                .addSubcommand(new PartitionCheckCommand(console));
     }
 
     /** The option that narrows a topic to some partitions. */

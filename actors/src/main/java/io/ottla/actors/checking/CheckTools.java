@@ -1,0 +1,102 @@
+package io.ottla.actors.checking;
+
+import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionView;
+import io.ottla.storage.Hole;
+import io.ottla.storage.LogMend;
+import io.ottla.storage.LogRepair;
+import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.Throttle;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * What the checker's jobs share. They block on threads of their own, and end with a {@link CancellationException} when they are
+ * stopped. Nothing interrupts them: that would close files in use.
+ */
+record CheckTools(LogChecks checks, BooleanSupplier stopped) {
+    private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** The same, but also stopped by this. */
+    CheckTools orUntil(BooleanSupplier alsoStopped) {
+        return new CheckTools(checks, () -> stopped.getAsBoolean() || alsoStopped.getAsBoolean());
+    }
+
+    /** Keeps a job below so many bytes a second. */
+    CompactionThrottle pace(double bytesPerSecond) {
+        Throttle throttle = new Throttle(bytesPerSecond, System.nanoTime());
+        return bytes -> {
+            for (long waitNanos = throttle.moved(bytes, System.nanoTime());
+                    !isStopped() && waitNanos > 0;
+                    waitNanos = throttle.moved(0, System.nanoTime())) {
+                LockSupport.parkNanos(Math.min(waitNanos, LONGEST_PAUSE_NANOS));
+            }
+        };
+    }
+
+    private boolean isStopped() {
+        if (stopped.getAsBoolean()) {
+            throw new CancellationException("the check is stopped");
+        }
+        return false;
+    }
+
+    <T> T await(CompletableFuture<T> result) {
+        Thread waiting = Thread.currentThread();
+        result.minimalCompletionStage().whenComplete((value, failure) -> LockSupport.unpark(waiting));
+        while (!result.isDone() && !isStopped()) {
+            LockSupport.parkNanos(LONGEST_PAUSE_NANOS);
+        }
+        return result.join();
+    }
+
+    /** Empty while the replica's log is closed or being moved. */
+    Optional<LogRepair> repair(PartitionHandle replica, CompactionThrottle pace) {
+        return replica.repair(mend -> mend(replica, mend), pace);
+    }
+
+    private boolean mend(PartitionHandle replica, LogMend mend) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        replica.tell(new Partition.Mend(mend, done::complete));
+        return await(done);
+    }
+
+    /** Checks the segment that holds this offset, and returns its holes. Empty while the log is closed or being moved. */
+    Optional<List<Hole>> check(PartitionHandle replica, long offset, CompactionThrottle pace) {
+        List<Hole> known = holes(replica);
+        Optional<List<Hole>> found = repair(replica, bytes -> {
+                    checks.checkedBytes.add(bytes);
+                    pace.moved(bytes);
+                })
+                .map(repair -> repair.check(offset));
+        found.ifPresent(holes -> checks.found.add(
+                holes.stream().filter(hole -> !known.contains(hole)).count()));
+        return found;
+    }
+
+    static List<Hole> holes(PartitionHandle replica) {
+        PartitionView view = replica.view();
+        return view == null ? List.of() : view.log().holes();
+    }
+
+    /** The size of each segment by its base offset; none while the log is closed. */
+    static Map<Long, Integer> segments(PartitionHandle replica) {
+        PartitionView view = replica.view();
+        return view == null ? Map.of() : view.log().segmentBytes();
+    }
+
+    static long bytes(Collection<PartitionHandle> replicas) {
+        return replicas.stream()
+                .map(PartitionHandle::view)
+                .mapToLong(view -> view == null ? 0 : view.log().sizeInBytes())
+                .sum();
+    }
+}

@@ -1,0 +1,171 @@
+package io.ottla.actors.checking;
+
+import io.ottla.actors.metadata.MetadataCache;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionRegistry;
+import io.ottla.actors.time.Backoff;
+import io.ottla.actors.time.Uptime;
+import io.ottla.storage.Hole;
+import io.ottla.storage.LogRepair;
+import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.disk.StorageException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks the segments that readers have stumbled over, and fills holes from the other replicas. It blocks. One thread at a time. */
+final class Repairs {
+    private static final Logger LOG = LoggerFactory.getLogger(Repairs.class);
+    private static final Backoff RETRIES = new Backoff(1_000, 15_000);
+    private static final long BYTES_PER_SECOND = 200L << 20;
+
+    /** Readers may go on failing for a reason that no check finds. */
+    private static final long AFTER_FALSE_ALARM_MS = 30_000;
+
+    private final int nodeId;
+    private final PartitionRegistry partitions;
+    private final MetadataCache metadata;
+    private final OtherReplicas others;
+    private final CheckTools tools;
+    private final Map<PartitionHandle, Long> calmUntilMs = new HashMap<>();
+    private final Map<PartitionHandle, Retry> retries = new HashMap<>();
+    private final Set<PartitionHandle> failedToCompact = new HashSet<>();
+
+    private record Retry(long pauseMs, long dueMs) {}
+
+    Repairs(int nodeId, PartitionRegistry partitions, MetadataCache metadata, OtherReplicas others, CheckTools tools) {
+        this.nodeId = nodeId;
+        this.partitions = partitions;
+        this.metadata = metadata;
+        this.others = others;
+        this.tools = tools;
+    }
+
+    /** What there is to do now; nothing as a rule. Does not block. */
+    List<Runnable> find() {
+        long nowMs = Uptime.ms();
+        calmUntilMs.values().removeIf(untilMs -> nowMs >= untilMs);
+        List.copyOf(retries.keySet()).stream()
+                .filter(replica -> CheckTools.holes(replica).isEmpty())
+                .forEach(this::forget);
+        failedToCompact.removeIf(replica ->
+                replica.view() == null || !replica.work().compaction().isFailing());
+        List<Runnable> jobs = new ArrayList<>();
+        tools.checks().takeSuspects().forEach((replica, offset) -> {
+            if (!calmUntilMs.containsKey(replica)) {
+                jobs.add(guarded(replica, () -> checkSuspect(replica, offset)));
+            }
+        });
+        for (PartitionHandle replica : partitions.all()) {
+            if (replica.work().compaction().isFailing() && replica.view() != null && failedToCompact.add(replica)) {
+                jobs.add(guarded(
+                        replica,
+                        () -> checkAll(replica, CheckTools.segments(replica).keySet())));
+            }
+            Retry retry = retries.get(replica);
+            if (!CheckTools.holes(replica).isEmpty() && (retry == null || nowMs >= retry.dueMs())) {
+                jobs.add(guarded(replica, () -> repair(replica)));
+            }
+        }
+        return jobs;
+    }
+
+    private void forget(PartitionHandle whole) {
+        retries.remove(whole);
+        whole.work().unfillable(false);
+    }
+
+    private static Runnable guarded(PartitionHandle replica, Runnable job) {
+        return () -> {
+            try {
+                job.run();
+            } catch (StorageException failure) {
+                LOG.warn("{}: cannot check or repair the log", replica.id().topicPartition(), failure);
+            }
+        };
+    }
+
+    private void checkSuspect(PartitionHandle replica, long offset) {
+        List<Hole> before = CheckTools.holes(replica);
+        calmUntilMs.put(replica, Uptime.ms() + AFTER_FALSE_ALARM_MS);
+        tools.check(replica, offset, tools.pace(BYTES_PER_SECOND));
+        if (!CheckTools.holes(replica).equals(before)) {
+            calmUntilMs.remove(replica);
+        }
+    }
+
+    private void checkAll(PartitionHandle replica, Collection<Long> segments) {
+        CompactionThrottle pace = tools.pace(BYTES_PER_SECOND);
+        segments.forEach(base -> tools.check(replica, base, pace));
+    }
+
+    private void repair(PartitionHandle replica) {
+        Retry last = retries.get(replica);
+        long pauseMs = RETRIES.nextMs(last == null ? 0 : last.pauseMs());
+        retries.put(replica, new Retry(pauseMs, Uptime.ms() + pauseMs));
+        if (last == null) {
+            // The file may have been put back since the damage was noted.
+            checkAll(replica, damagedSegments(replica));
+        }
+        if (replica.logConfig().filter(config -> !config.isCompacted()).isPresent()) {
+            tools.repair(replica, tools.pace(BYTES_PER_SECOND)).ifPresent(repair -> fill(replica, repair));
+        }
+    }
+
+    private static List<Long> damagedSegments(PartitionHandle replica) {
+        return CheckTools.holes(replica).stream()
+                .flatMap(hole -> Stream.ofNullable(hole.damage()))
+                .map(Hole.Damage::segment)
+                .distinct()
+                .toList();
+    }
+
+    private void fill(PartitionHandle replica, LogRepair repair) {
+        boolean needsCopy = false;
+        for (Hole hole : CheckTools.holes(replica)) {
+            LogRepair.Outcome outcome = repair.fill(hole, sources(replica));
+            needsCopy |= outcome == LogRepair.Outcome.NEEDS_COPY;
+            if (outcome == LogRepair.Outcome.FILLED) {
+                tools.checks().repaired.increment();
+                LOG.info(
+                        "{}: repaired the offsets {} to {} from other replicas",
+                        replica.id().topicPartition(),
+                        hole.from(),
+                        hole.to() - 1);
+            }
+        }
+        replica.work().unfillable(needsCopy);
+    }
+
+    /** A replica whose node does not answer is asked once. */
+    private List<LogRepair.Source> sources(PartitionHandle replica) {
+        MetadataImage image = metadata.image();
+        Set<Integer> silent = new HashSet<>();
+        return replica.in(image).map(PartitionImage::replicas).orElse(List.of()).stream()
+                .filter(id -> id != nodeId && image.liveBroker(id).isPresent())
+                .<LogRepair.Source>map(id -> offset -> read(id, replica, offset, silent))
+                .toList();
+    }
+
+    private ByteBuffer read(int node, PartitionHandle replica, long offset, Set<Integer> silent) {
+        try {
+            return silent.contains(node)
+                    ? ByteBuffer.allocate(0)
+                    : tools.await(others.read(node, replica.id(), offset).toCompletableFuture());
+        } catch (CompletionException unreachable) {
+            silent.add(node);
+            return ByteBuffer.allocate(0);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.ottla.actors.checking;
+
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionRegistry;
+import io.ottla.storage.Hole;
+import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.disk.StorageException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The checks that go through a node's replicas: the one in the background, and an operator's. They block. */
+record Sweeps(PartitionRegistry partitions, CheckTools tools) {
+    private static final Logger LOG = LoggerFactory.getLogger(Sweeps.class);
+
+    /** Checks the segments whose moment lies in {@code (afterMs, untilMs]}. */
+    void due(CheckSchedule schedule, long afterMs, long untilMs, long bytesPerSecond) {
+        CompactionThrottle pace = tools.pace(
+                Math.max((double) bytesPerSecond, schedule.leastBytesPerSecond(CheckTools.bytes(partitions.all()))));
+        for (PartitionHandle replica : partitions.all()) {
+            for (long base : CheckTools.segments(replica).keySet()) {
+                if (schedule.isDue(replica.id(), base, afterMs, untilMs)) {
+                    checkOrWarn(replica, base, pace);
+                }
+            }
+        }
+    }
+
+    private void checkOrWarn(PartitionHandle replica, long base, CompactionThrottle pace) {
+        try {
+            tools.check(replica, base, pace);
+        } catch (StorageException failure) {
+            LOG.warn("{}: cannot check the segment {}", replica.id().topicPartition(), base, failure);
+        }
+    }
+
+    void requested(RequestedCheck check) {
+        List<PartitionHandle> replicas = partitions.all().stream()
+                .filter(replica -> check.covers(replica.id().topicPartition()))
+                .sorted(Comparator.comparing(
+                                (PartitionHandle replica) -> replica.id().topic())
+                        .thenComparingInt(replica -> replica.id().partition()))
+                .toList();
+        check.began(replicas.size(), CheckTools.bytes(replicas));
+        CheckTools until = tools.orUntil(check::isFinished);
+        CompactionThrottle throttle = until.pace((double) check.bytesPerSecond());
+        try {
+            for (PartitionHandle replica : replicas) {
+                checkWhole(replica, check, until, bytes -> {
+                    check.read(bytes);
+                    throttle.moved(bytes);
+                });
+            }
+            check.finish();
+        } catch (CancellationException stopped) {
+            check.fail("the node has stopped");
+        } finally {
+            check.fail("it has failed; see the node's log");
+        }
+    }
+
+    private void checkWhole(PartitionHandle replica, RequestedCheck check, CheckTools until, CompactionThrottle pace) {
+        TopicPartition partition = replica.id().topicPartition();
+        CheckTools.holes(replica).stream()
+                .filter(hole -> hole.damage() == null)
+                .forEach(hole -> check.found(partition, hole));
+        boolean open = replica.view() != null;
+        try {
+            for (long base : CheckTools.segments(replica).keySet()) {
+                Optional<List<Hole>> holes = until.check(replica, base, pace);
+                holes.ifPresent(all -> all.forEach(hole -> check.found(partition, hole)));
+                open &= holes.isPresent();
+            }
+        } catch (StorageException failure) {
+            check.skipped(partition, String.valueOf(failure.getMessage()));
+        }
+        if (!open && partitions.find(partition) == replica) {
+            check.skipped(partition, "its log is offline, or is being moved");
+        }
+    }
+}

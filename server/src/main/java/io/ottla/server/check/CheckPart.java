@@ -1,0 +1,36 @@
+package io.ottla.server.check;
+
+import io.ottla.parts.Part;
+import io.ottla.parts.PartContext;
+import io.ottla.parts.SettingGroup;
+import io.ottla.protocol.Broker;
+import io.ottla.web.LazyRoutes;
+import io.ottla.web.endpoint.Endpoints;
+import io.ottla.web.health.AlwaysReady;
+import org.apache.kafka.common.config.ConfigDef;
+
+/** Serves an operator's checks of the logs, on every node. The node starts it, because it needs the node's broker. */
+public record CheckPart(Broker broker) implements Part {
+    @Override
+    public String name() {
+        return "log-checks";
+    }
+
+    @Override
+    public String role() {
+        return EVERY_NODE;
+    }
+
+    @Override
+    public SettingGroup settings() {
+        return new SettingGroup("Checks of logs", "ottla.log.check.", new ConfigDef());
+    }
+
+    @Override
+    public Running start(PartContext node) {
+        LazyRoutes routes = new LazyRoutes(
+                CheckReport.PATH,
+                () -> new Endpoints(node.system(), node.observer(), new CheckEndpoints(node, broker).all()).route());
+        return new Running(routes, new AlwaysReady(name()), () -> {});
+    }
+}

@@ -1,0 +1,60 @@
+package io.ottla.storage;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** A change that a {@link LogRepair} asks of the log's single writer. It is void if the log was cut since its view. */
+public abstract sealed class LogMend {
+    final LogView view;
+
+    LogMend(LogView view) {
+        this.view = view;
+    }
+
+    /** Whether a check has found damage. The whole disk may be to blame. */
+    public boolean findsDamage() {
+        return this instanceof Checked checked && !checked.holes.isEmpty();
+    }
+
+    /** A segment has these holes, and no others. */
+    static final class Checked extends LogMend {
+        final SegmentView segment;
+        final List<Hole> holes;
+
+        Checked(LogView view, SegmentView segment, List<Hole> holes) {
+            super(view);
+            this.segment = segment;
+            this.holes = holes;
+        }
+    }
+
+    /** Another replica's batches belong at this position of a hole within a segment. */
+    static final class Patch extends LogMend {
+        final Hole hole;
+        final int position;
+        final ByteBuffer batches;
+
+        Patch(LogView view, Hole hole, int position, ByteBuffer batches) {
+            super(view);
+            this.hole = hole;
+            this.position = position;
+            this.batches = batches;
+        }
+    }
+
+    /** A forced segment whose files end in {@code suffix} fills a hole between segments, except for the {@code rest}. */
+    static final class Refill extends LogMend {
+        final Hole hole;
+        final Segment segment;
+        final String suffix;
+        final List<Hole> rest;
+
+        Refill(LogView view, Hole hole, Segment segment, String suffix, List<Hole> rest) {
+            super(view);
+            this.hole = hole;
+            this.segment = segment;
+            this.suffix = suffix;
+            this.rest = rest;
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.ottla.storage;
+
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.OpenFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/** Carries out a {@link LogMend}. After a crash at any point the log has the same hole or a smaller one. Used by the log's single writer. */
+final class LogMending {
+    private final LogState log;
+    private final LogWriter writer;
+    private final Disk disk;
+
+    LogMending(LogState log, LogWriter writer) {
+        this.log = log;
+        this.writer = writer;
+        this.disk = log.context.disk();
+    }
+
+    /** Returns false, and has done nothing, if the log is not what the mend was made for. */
+    boolean apply(LogMend mend, long nowMs) throws IOException {
+        if (!mend.view.isCurrent(log.truncations)) {
+            return false;
+        }
+        if (mend instanceof LogMend.Checked checked) {
+            return note(checked, nowMs);
+        }
+        return mend instanceof LogMend.Patch patch ? patch(patch) : refill((LogMend.Refill) mend);
+    }
+
+    private boolean note(LogMend.Checked checked, long nowMs) throws IOException {
+        Segment segment = log.segments.get(log.segments.floorIndex(checked.segment.baseOffset()));
+        if (segment != checked.segment.segment() || !segment.holes().equals(checked.segment.holes())) {
+            return false;
+        }
+        if (segment == log.segments.active()) {
+            // Recovery cuts the last segment at its first damage, and new records must not lie behind that.
+            new LogRetention(log, writer).tryRoll(nowMs);
+        }
+        log.sealed.replace(segment.holes(), checked.holes, log.segments);
+        log.publish();
+        return true;
+    }
+
+    /** Nobody reads these bytes until a check has found them intact. */
+    private boolean patch(LogMend.Patch patch) throws IOException {
+        Segment segment = log.segments.get(log.segments.floorIndex(
+                Objects.requireNonNull(patch.hole.damage()).segment()));
+        if (!segment.holes().contains(patch.hole)) {
+            return false;
+        }
+        if (!disk.exists(segment.log().path())) {
+            segment.log().evict();
+            disk.open(segment.log().path(), Disk.Mode.CREATE).close();
+            log.flush.namesChanged();
+        }
+        OpenFile file = segment.log().acquire();
+        try {
+            Io.writeFully(file.channel(), patch.batches.duplicate(), patch.position);
+        } finally {
+            file.written();
+            file.release();
+        }
+        return true;
+    }
+
+    private boolean refill(LogMend.Refill refill) throws IOException {
+        if (!log.view().holes().contains(refill.hole)) {
+            return false;
+        }
+        long base = refill.segment.baseOffset();
+        int before = base < log.segments.firstOffset() ? -1 : log.segments.floorIndex(base);
+        boolean replacesStump = before >= 0 && log.segments.get(before).baseOffset() == base;
+        if (replacesStump) {
+            CompactedSegment.delete(disk, log.directory, base, "");
+        } else if (before >= 0) {
+            log.segments.get(before).cutStump(base);
+            SegmentFiles.force(disk, log.directory, log.segments.get(before).baseOffset(), "");
+        }
+        rename(base, refill.suffix);
+        Segment filled = Segment.found(log.context, log.directory, base, refill.segment.writtenMs());
+        if (replacesStump) {
+            log.segments.get(before).markGone();
+        }
+        log.segments.replace(replacesStump ? before : before + 1, replacesStump ? 1 : 0, filled);
+        log.sealed.replace(List.of(refill.hole), refill.rest, log.segments);
+        log.flush.namesChanged();
+        log.publish();
+        return true;
+    }
+
+    /** The records get their name last: without their transaction index, aborted ones would pass for committed. */
+    private void rename(long base, String suffix) throws IOException {
+        for (String kind : SegmentFiles.OF_COMPACTION) {
+            Path written = SegmentFiles.path(log.directory, base, kind + suffix);
+            Path target = SegmentFiles.path(log.directory, base, kind);
+            if (kind.equals(SegmentFiles.LOG)) {
+                disk.syncDirectory(log.directory);
+            }
+            if (disk.exists(written)) {
+                disk.rename(written, target);
+            } else {
+                disk.delete(target);
+            }
+        }
+    }
+}

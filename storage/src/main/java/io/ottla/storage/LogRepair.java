@@ -1,0 +1,228 @@
+package io.ottla.storage;
+
+import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.producer.ProducerStates;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Checks the segments of a log, and fills its holes from other replicas (safety rule R11). It gives up no record: only damaged bytes are
+ * overwritten, and missing segments are added. Runs on a thread of its own while the log's owner goes on; the owner makes the changes.
+ */
+public final class LogRepair {
+    private static final int MAX_SEGMENT_BYTES = 1 << 30;
+    private static final AtomicLong NUMBERS = new AtomicLong();
+
+    private final LogState log;
+    private final Owner owner;
+    private final CompactionThrottle pace;
+
+    /** The log's single writer. */
+    public interface Owner {
+        /** Calls {@link PartitionLog#mend} on its thread, and waits for the result. */
+        boolean mend(LogMend mend);
+    }
+
+    /** Another replica of the partition. */
+    public interface Source {
+        /** Committed batches from the one that holds this offset on; none if the replica cannot serve that now. */
+        ByteBuffer read(long offset);
+    }
+
+    /** What has become of a hole. */
+    public enum Outcome {
+        FILLED,
+        /** No replica has served all of it, or the log has changed. */
+        NOT_YET,
+        /** The other replicas hold other batches, or the disk does not keep them. Only a new copy of the log helps. */
+        NEEDS_COPY
+    }
+
+    LogRepair(LogState log, Owner owner, CompactionThrottle pace) {
+        this.log = log;
+        this.owner = owner;
+        this.pace = pace;
+    }
+
+    /** Reads the local segment that holds this offset. What it finds replaces the log's holes in that segment, and is returned. */
+    public List<Hole> check(long offset) {
+        LogView view = log.view();
+        int index = view.floorIndex(offset);
+        SegmentView segment = view.segment(index);
+        try {
+            List<Hole> found = findHoles(segment, view.endOfRecords(index));
+            boolean holds = found.equals(segment.holes()) || owner.mend(new LogMend.Checked(view, segment, found));
+            // A cut or a deletion during the check looks like damage.
+            return holds || (!view.isOutdated() && !segment.segment().log().isGone()) ? found : List.of();
+        } catch (SegmentGoneException deletedMeanwhile) {
+            return List.of();
+        } catch (IOException failure) {
+            throw view.failed("checking the segment " + segment.baseOffset(), failure);
+        }
+    }
+
+    private List<Hole> findHoles(SegmentView segment, long endOffset) throws IOException {
+        if (segment.size() == 0 || endOffset == segment.baseOffset()) {
+            return List.of();
+        }
+        List<Hole> whole = List.of(
+                new Hole(segment.baseOffset(), endOffset, new Hole.Damage(segment.baseOffset(), 0, segment.size())));
+        OpenFile file;
+        try {
+            file = segment.acquire();
+        } catch (StorageException unopened) {
+            if (DiskErrors.isShortage(unopened)) {
+                throw unopened;
+            }
+            return whole;
+        }
+        try {
+            // A deleted file can be read for as long as it is open.
+            return log.context.disk().exists(segment.segment().log().path())
+                    ? new SegmentCheck(segment, file.channel(), endOffset, pace).findHoles()
+                    : whole;
+        } finally {
+            file.release();
+        }
+    }
+
+    /** Copies as much of a hole as these replicas have. Not for a compacted log: a tombstone that it lacks may be gone from the others. */
+    public Outcome fill(Hole hole, List<Source> sources) {
+        Hole.Damage damage = hole.damage();
+        try {
+            return damage == null ? refill(hole, sources) : patch(hole, damage, sources);
+        } catch (SegmentGoneException deletedMeanwhile) {
+            return Outcome.NOT_YET;
+        } catch (IOException failure) {
+            throw log.failed("repairing the offsets from " + hole.from(), failure);
+        }
+    }
+
+    private Outcome patch(Hole hole, Hole.Damage damage, List<Source> sources) throws IOException {
+        LogView view = log.view();
+        if (hole.from() < view.localStartOffset()) {
+            // The others do not serve the deleted records, so the positions of the rest are unknown.
+            return Outcome.NEEDS_COPY;
+        }
+        SegmentView segment = view.segment(view.floorIndex(damage.segment()));
+        HoleCopy copy = new HoleCopy(view, hole.from(), hole.to(), false, sources, pace);
+        int position = damage.start();
+        for (ByteBuffer batches = copy.read(); batches.hasRemaining(); batches = copy.read()) {
+            int left = damage.end() - position - batches.remaining();
+            if (left < 0 || (left > 0 && copy.nextOffset() == hole.to() && damage.end() < segment.size())) {
+                return Outcome.NEEDS_COPY;
+            }
+            if (!owner.mend(new LogMend.Patch(view, hole, position, batches))) {
+                return Outcome.NOT_YET;
+            }
+            position += batches.remaining();
+        }
+        if (position > damage.start()) {
+            force(segment);
+            check(hole.from());
+        }
+        if (copy.nextOffset() < hole.to()) {
+            return copy.differs() ? Outcome.NEEDS_COPY : Outcome.NOT_YET;
+        }
+        return log.view().holes().contains(hole) ? Outcome.NEEDS_COPY : Outcome.FILLED;
+    }
+
+    private static void force(SegmentView segment) {
+        OpenFile file = segment.acquire();
+        try {
+            Io.force(file.channel(), segment.segment().log().path());
+        } finally {
+            file.release();
+        }
+    }
+
+    /** Adds one segment after the other. */
+    private Outcome refill(Hole hole, List<Source> sources) throws IOException {
+        LogView view = log.view();
+        boolean isFirst = view.segment(0).baseOffset() >= hole.to();
+        // The new segment's transaction index needs all batches before it. A segment below the start is about to be
+        // deleted.
+        if (view.holes().indexOf(hole) != 0 || (!isFirst && hole.from() < view.localStartOffset())) {
+            return Outcome.NOT_YET;
+        }
+        long from = Math.max(hole.from(), view.localStartOffset());
+        HoleCopy copy = new HoleCopy(view, from, hole.to(), isFirst, sources, pace);
+        ByteBuffer first = copy.read();
+        if (!first.hasRemaining()) {
+            return copy.differs() ? Outcome.NEEDS_COPY : Outcome.NOT_YET;
+        }
+        long base = BatchHeader.baseOffset(first, 0);
+        String suffix = ".repair-" + NUMBERS.incrementAndGet() + SegmentFiles.CLEANED;
+        Optional<LogMend.Refill> refill;
+        try {
+            int bytes = write(SegmentFiles.path(log.directory, base, SegmentFiles.LOG + suffix), first, copy);
+            refill = index(view, hole, base, suffix, bytes, copy.nextOffset());
+        } catch (IOException | RuntimeException failure) {
+            CompactedSegment.delete(log.context.disk(), log.directory, base, suffix);
+            throw failure;
+        }
+        if (refill.isEmpty() || !owner.mend(refill.get())) {
+            CompactedSegment.delete(log.context.disk(), log.directory, base, suffix);
+            return Outcome.NOT_YET;
+        }
+        return refill.get().rest.isEmpty()
+                ? Outcome.FILLED
+                : refill(refill.get().rest.get(0), sources);
+    }
+
+    private int write(Path file, ByteBuffer first, HoleCopy copy) throws IOException {
+        int limit = Math.min(log.config.segmentBytes(), MAX_SEGMENT_BYTES);
+        int size = 0;
+        try (FileChannel channel = log.context.disk().open(file, Disk.Mode.CREATE)) {
+            ByteBuffer batches = first;
+            while (batches.hasRemaining()) {
+                int bytes = batches.remaining();
+                Io.writeFully(channel, batches, size);
+                size += bytes;
+                batches = size < limit ? copy.read() : batches;
+            }
+        }
+        return size;
+    }
+
+    /** Makes the indexes of a new file, and forces all. Empty if the log has changed. */
+    private Optional<LogMend.Refill> index(LogView view, Hole hole, long base, String suffix, int bytes, long end)
+            throws IOException {
+        ProducerStates producers = new ProducerStates(log.context.options().maxProducersPerLog());
+        if (base >= view.segment(0).baseOffset()
+                && log.replay.snapshotAt(view, base).filter(producers::restore).isEmpty()) {
+            return Optional.empty();
+        }
+        Segment segment = new Segment(
+                log.context.handles(),
+                log.directory,
+                base,
+                suffix,
+                Map.of(SegmentFiles.LOG, (long) bytes),
+                view.segment(view.floorIndex(hole.to())).segment().createdMs());
+        try {
+            if (!new SegmentRecovery(log.config, view.epochs(), producers)
+                    .recover(segment, base, end, (whole, position, offset) -> {})) {
+                return Optional.empty();
+            }
+            SegmentFiles.force(log.context.disk(), log.directory, base, suffix);
+        } finally {
+            segment.markGone();
+        }
+        long undecided = producers.firstUnstableOffset(Long.MAX_VALUE).orElse(end);
+        List<Hole> rest = end < hole.to() ? List.of(new Hole(end, hole.to(), undecided)) : List.of();
+        return Optional.of(new LogMend.Refill(view, hole, segment, suffix, rest));
+    }
+}

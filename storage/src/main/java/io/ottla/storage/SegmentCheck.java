@@ -1,0 +1,171 @@
+package io.ottla.storage;
+
+import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.Io;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the damage in one segment's file (safety rule R11): batches with a wrong checksum or with offsets that contradict their
+ * neighbours, bytes that are no batch, and bytes that cannot be read. It changes nothing. One thread.
+ */
+final class SegmentCheck {
+    /** So far before an intact batch it looks for the exact end of the damage. */
+    private static final int SEARCH_BYTES = 2 << 20;
+
+    private final SegmentView segment;
+    private final FileChannel channel;
+    private final long endOffset;
+    private final CompactionThrottle pace;
+
+    /** A position in the file, and the lowest offset that a batch there may have. */
+    private record Place(int position, long offset) {}
+
+    /** {@code endOffset} is the offset behind the segment's last record. */
+    SegmentCheck(SegmentView segment, FileChannel channel, long endOffset, CompactionThrottle pace) {
+        this.segment = segment;
+        this.channel = channel;
+        this.endOffset = endOffset;
+        this.pace = pace;
+    }
+
+    /** Reads the whole file. Throws only where the process is to blame, as for too many open files. */
+    List<Hole> findHoles() throws IOException {
+        List<Hole> holes = new ArrayList<>();
+        Place at = walk(new Place(0, segment.baseOffset()), segment.size(), BatchCursor.SCAN_WINDOW);
+        while (!isEnd(at, segment.size())) {
+            // A large read fails for a bad sector anywhere in it, so the batches before that one are read singly.
+            Place bad = walk(at, Math.min(segment.size(), at.position() + (long) BatchCursor.SCAN_WINDOW), 0);
+            if (bad.equals(at)) {
+                Place good = findGoodAfter(bad);
+                holes.add(new Hole(
+                        bad.offset(),
+                        good.offset(),
+                        new Hole.Damage(segment.baseOffset(), bad.position(), good.position())));
+                bad = good;
+            }
+            at = walk(bad, segment.size(), BatchCursor.SCAN_WINDOW);
+        }
+        return holes;
+    }
+
+    /** Reads the batches that begin in this range, and returns whether they are intact. */
+    boolean isIntact(int start, int length) throws IOException {
+        BatchCursor first = new BatchCursor(channel, start, segment.size(), 0);
+        try {
+            if (!first.next()) {
+                return false;
+            }
+        } catch (IOException failure) {
+            throwUnlessDamage(failure);
+            return false;
+        }
+        Place from = new Place(start, Math.min(first.baseOffset(), endOffset - 1));
+        return isEnd(walk(from, start + length, Math.min(length, BatchCursor.SCAN_WINDOW)), start + length);
+    }
+
+    /** What follows the last record is the stump of a shortened file. */
+    private boolean isEnd(Place place, long limit) {
+        return place.position() >= limit || place.offset() >= endOffset;
+    }
+
+    /** Passes the intact batches that begin below the limit. */
+    private Place walk(Place from, long limit, int windowBytes) throws IOException {
+        Place at = from;
+        BatchCursor cursor = new BatchCursor(channel, from.position(), segment.size(), windowBytes);
+        try {
+            while (!isEnd(at, limit) && cursor.next() && follows(cursor, at.offset()) && cursor.crcMatches()) {
+                pace.moved(cursor.sizeInBytes());
+                at = new Place(cursor.position() + cursor.sizeInBytes(), cursor.lastOffset() + 1);
+            }
+        } catch (IOException failure) {
+            throwUnlessDamage(failure);
+        }
+        return at;
+    }
+
+    /** No checksum covers the offsets. A gap may come from a compaction. */
+    private boolean follows(BatchCursor cursor, long expected) throws IOException {
+        return cursor.lastOffset() < endOffset
+                && (cursor.baseOffset() == expected
+                        || (cursor.baseOffset() > expected && !cursor.isContradicted(expected)));
+    }
+
+    /** The first intact batch behind a damaged one, or the segment's end. */
+    private Place findGoodAfter(Place bad) throws IOException {
+        Optional<Place> good = Optional.empty();
+        try {
+            BatchCursor damaged = new BatchCursor(channel, bad.position(), segment.size(), 0);
+            good = damaged.next() ? goodAt(bad.position() + damaged.sizeInBytes(), bad) : good;
+        } catch (IOException failure) {
+            throwUnlessDamage(failure);
+        }
+        // The damaged batch's length may be wrong too, and lead past intact batches.
+        for (int indexed = indexedAfter(bad.position());
+                indexed < good.map(Place::position).orElse(segment.size());
+                indexed = indexedAfter(indexed)) {
+            Optional<Place> earlier = goodAt(indexed, bad);
+            good = earlier.isPresent() ? earlier : good;
+        }
+        return searchBefore(good.orElse(new Place(segment.size(), endOffset)), bad);
+    }
+
+    private int indexedAfter(int position) throws IOException {
+        try {
+            return segment.indexedAfter(position);
+        } catch (IOException failure) {
+            throwUnlessDamage(failure);
+            return segment.size();
+        }
+    }
+
+    private Optional<Place> goodAt(int position, Place bad) throws IOException {
+        try {
+            BatchCursor cursor = new BatchCursor(channel, position, segment.size(), 0);
+            return cursor.next() && follows(cursor, bad.offset() + 1) && cursor.crcMatches()
+                    ? Optional.of(new Place(position, cursor.baseOffset()))
+                    : Optional.empty();
+        } catch (IOException failure) {
+            throwUnlessDamage(failure);
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The index names only some batches. An earlier one counts if intact batches lead from it exactly to the known one: a record may
+     * hold bytes that look like a batch.
+     */
+    private Place searchBefore(Place good, Place bad) throws IOException {
+        int first = Math.max(bad.position() + 1, good.position() - SEARCH_BYTES);
+        ByteBuffer bytes = ByteBuffer.allocate(good.position() - first);
+        try {
+            Io.readFully(channel, bytes, first);
+        } catch (IOException failure) {
+            throwUnlessDamage(failure);
+            return good;
+        }
+        for (int at = 0; at + BatchHeader.BYTES <= bytes.limit(); at++) {
+            long offset = BatchHeader.baseOffset(bytes, at);
+            if (offset > bad.offset() && offset < good.offset()) {
+                Place candidate = new Place(first + at, offset);
+                Place reached = walk(candidate, good.position(), 0);
+                if (reached.position() == good.position() && reached.offset() <= good.offset()) {
+                    return candidate;
+                }
+            }
+        }
+        return good;
+    }
+
+    private static void throwUnlessDamage(IOException failure) throws IOException {
+        if (DiskErrors.isOfTheProcess(failure)) {
+            throw failure;
+        }
+    }
+}
