@@ -23,7 +23,7 @@ public final class ClusterSimulator {
 
     private ClusterSimulator(long seed, Set<Rule> broken, Workload workload) {
         this.workload = workload;
-        world = new SimulatedWorld(seed, broken, workload.partitions());
+        world = new SimulatedWorld(seed, broken, workload);
         faults = new ClusterFaults(world, FAULTS_UNTIL_MS, workload.bringsAnOperator());
     }
 

@@ -42,6 +42,7 @@ final class ClusterTraffic {
         }
         long term = world.controller.term();
         world.controller.tick(world.time.nowMs());
+        world.operator.watch();
         MetadataImage image = world.controller.committed();
         for (SimulatedNode node : world.nodes) {
             beat(host, term, node, image);

@@ -13,9 +13,12 @@ import java.util.Optional;
 /** What an operator asks the controller for while things go wrong. Answers are not looked at: much of it is refused. */
 final class Operator {
     private final SimulatedWorld world;
+    private final boolean impatient;
 
-    Operator(SimulatedWorld world) {
+    /** An impatient one elects uncleanly as soon as a partition has no leader. */
+    Operator(SimulatedWorld world, boolean impatient) {
         this.world = world;
+        this.impatient = impatient;
     }
 
     /** Does something, if there is a controller to ask. */
@@ -28,6 +31,20 @@ final class Operator {
             case 2 -> reassign(Optional.empty());
             case 3 -> setMinInSync(Optional.of(Integer.toString(1 + world.random.nextInt(3))));
             default -> unregister(node);
+        }
+    }
+
+    /** Looks at the partitions that have no leader. */
+    void watch() {
+        for (int partition = 0; impatient && partition < world.partitions; partition++) {
+            if (world.controller
+                            .committed()
+                            .topics()
+                            .topic(SimulatedWorld.TOPIC)
+                            .isPresent()
+                    && new SimulatedCluster(world).leaderOf(partition) == 0) {
+                electAnybody(partition);
+            }
         }
     }
 
@@ -64,6 +81,7 @@ final class Operator {
 
     /** Accepts that records are lost. */
     void electAnybody(int partition) {
+        world.invariants.excuse(partition);
         ask(new Controller.ElectLeaders(
                 Controller.Election.UNCLEAN,
                 List.of(new Controller.PartitionName(SimulatedWorld.TOPIC, partition)),

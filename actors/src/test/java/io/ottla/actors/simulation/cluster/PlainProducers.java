@@ -31,6 +31,11 @@ final class PlainProducers implements Workload {
     }
 
     @Override
+    public boolean bearsUncleanElections() {
+        return true;
+    }
+
+    @Override
     public void begin(SimulatedCluster cluster) {
         begun = Optional.of(cluster);
     }

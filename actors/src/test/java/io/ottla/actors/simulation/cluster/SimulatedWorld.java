@@ -25,7 +25,7 @@ final class SimulatedWorld {
     final List<SimulatedNode> nodes;
     final Damages damages;
     final SimulationRules rules;
-    final Operator operator = new Operator(this);
+    final Operator operator;
 
     /** How many fetch sessions there have been. */
     long sessions;
@@ -33,10 +33,10 @@ final class SimulatedWorld {
     /**
      * A world that has yet to begin.
      *
-     * @param partitions how many its topic has
+     * @param workload says how many partitions its topic has
      */
-    SimulatedWorld(long seed, Set<Rule> broken, int partitions) {
-        this.partitions = partitions;
+    SimulatedWorld(long seed, Set<Rule> broken, Workload workload) {
+        this.partitions = workload.partitions();
         random = new Random(seed);
         network = new SimulatedNetwork(time, random);
         rules = new SimulationRules(
@@ -46,6 +46,7 @@ final class SimulatedWorld {
                 .mapToObj(id -> new SimulatedNode(id, this))
                 .toList();
         damages = new Damages(this);
+        operator = new Operator(this, workload.bearsUncleanElections() && seed % 7 == 6);
         controller = new SimulatedController(
                 rules, invariants, this::onCommit, 1 + Math.floorMod(seed, rules.reads()), random);
     }

@@ -22,7 +22,7 @@ final class Wholeness {
                     throw new Invariants.Violation(
                             Invariant.ALL_IS_WELL_AGAIN, "nobody leads: " + partition + describe(partition));
                 }
-                world.invariants.excuse(partition.partition());
+
                 world.operator.electAnybody(partition.partition());
             }
         }

@@ -10,6 +10,11 @@ public interface Workload {
         return false;
     }
 
+    /** Whether some seeds may have an operator who elects uncleanly at once. Little is promised of their records. */
+    default boolean bearsUncleanElections() {
+        return false;
+    }
+
     /** The partitions are there; the faults are about to begin. */
     void begin(SimulatedCluster cluster);
 

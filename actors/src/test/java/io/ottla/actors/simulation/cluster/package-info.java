@@ -1,6 +1,6 @@
 /**
- * A whole cluster in one thread: the rules of the controller, of leaders and of followers as the broker runs them, joined by a network
- * that fails and by nodes that crash. Only the actors around the rules are replaced.
+ * A whole cluster in one thread: the controller's rules and real replicas with their logs, joined by a network that fails and by nodes
+ * that crash. The actors and the Kafka port are replaced.
  */
 @NullMarked
 package io.ottla.actors.simulation.cluster;
