@@ -67,20 +67,7 @@ enum Act {
     ZERO_BLOCK(scripted(DamageActs::zeroBlock));
 
     /** Ottla does not pass these yet. A run has them only if they are named. */
-    static final Set<Act> NOT_PASSED = Set.of(
-            CUT_OFF,
-            CUT_ONE_WAY,
-            CUT_FROM_CONTROLLER,
-            CUT_KAFKA_PORT,
-            CUT_NODE_PORT,
-            BLACK_HOLE,
-            HANG_LOG_DIR,
-            HANG_DATA,
-            HANG_SEGMENT,
-            FAIL_READS,
-            FAIL_SEGMENT,
-            FLIP_BIT,
-            ZERO_BLOCK);
+    static final Set<Act> NOT_PASSED = Set.of(FAIL_SEGMENT, FLIP_BIT, ZERO_BLOCK);
 
     private final Steps steps;
     private final Set<Need> needs;

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 
 /** A node's disk hangs, fails, fills up or is slow, while the node runs on (safety rules M11, R7). */
 final class DiskActs {
@@ -83,7 +84,10 @@ final class DiskActs {
                     victim, partition -> Set.of(scene.topic(), idle.topic()).contains(partition.topic()));
             sole.assertReadable();
             idle.assertFirstSegmentCanBeDeleted();
-            idle.assertPreferredLeaderIsRefused();
+            // The replica has nearly every record, so only its lack of room keeps it out.
+            assertThat(scene.cluster().electPreferredLeaders(Set.of(idle.partition())))
+                    .singleElement()
+                    .isInstanceOf(PreferredLeaderNotAvailableException.class);
             assertThat(act.timesFull() - reported)
                     .as("log lines about full directories")
                     .isBetween(1L, 2L);
@@ -122,6 +126,7 @@ final class DiskActs {
         // The node takes what it has written itself for cached.
         scene.stop(victim);
         scene.start(victim);
+        scene.awaitWhole();
         log.awaitLeader();
         Path segment = log.anySealedSegment();
         fail(segment.resolveSibling(segment.getFileName().toString().replace(".log", "")), fault);

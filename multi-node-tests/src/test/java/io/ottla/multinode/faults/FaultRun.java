@@ -85,6 +85,11 @@ final class FaultRun {
         tell(title);
         loads.forEach(Load::beforeFault);
         int controller = stage.cluster().controller();
+        // Every victim shall lead something, also one that rests after a stall.
+        stage.cluster()
+                .electPreferredLeaders(
+                        stage.cluster().seenBy(controller).partitions().keySet());
+        watch.awaitProgress(Fault.ALL_WORK);
         watch.takeGaps();
         round.play(new Scene(
                 stage,

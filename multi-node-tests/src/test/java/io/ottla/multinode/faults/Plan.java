@@ -6,7 +6,6 @@ import io.ottla.multinode.harness.Form;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,10 +24,10 @@ import java.util.stream.Stream;
 record Plan(int nodes, List<Chapter> chapters, String command) {
     /** CI has time for one act of each family. */
     private static final String SHORT_ACTS =
-            "pause@other,pause-all,replace-machine,fill-disk,cut-pair@other,remove-segment";
+            "fill-disk,pause-all,hang-data@controller,cut-off@controller,remove-segment@controller,replace-machine";
 
     private static final String ACTS_ON_PARTS =
-            Form.of("kill@controller,power-off-all", "kill,pause,replace-disk,kill@controller,kill-all,power-off-all");
+            Form.of("power-off-all", "kill,pause,replace-disk,kill@controller,kill-all,power-off-all");
     private static final int ROUNDS_PER_CHAPTER = 10;
 
     /** Rounds that share their clients. Then the histories are checked and dropped, so that a run of any length fits into memory. */
@@ -95,7 +94,8 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
     /** Every act once, and then any act or pair, as often as each other. A longer run from the same seed begins with the same rounds. */
     static List<Round> drawn(Optional<Integer> count, long seed) {
         Random random = new Random(seed);
-        List<Act> acts = new ArrayList<>(EnumSet.complementOf(EnumSet.copyOf(Act.NOT_PASSED)));
+        List<Act> acts = new ArrayList<>(List.of(Act.values()));
+        acts.removeAll(Act.NOT_PASSED);
         List<Round> rounds = new ArrayList<>();
         for (int index = 0; index < count.orElse(acts.size()); index++) {
             boolean first = index < acts.size();

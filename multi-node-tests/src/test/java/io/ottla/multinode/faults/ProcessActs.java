@@ -21,7 +21,6 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 
 /** Acts on the processes of nodes: they end, stand still or get too little CPU. */
 final class ProcessActs {
-    private static final long LONGEST_PAUSE_MS = Form.of(0, 20_000);
     /** A node that is silent for 30 s is downed by right. A pause lasts that long only if the leaders move late. */
     private static final Duration NEARLY_DOWNED = Duration.ofSeconds(25);
     /** Longer than the producers wait for an answer, so that they send again what the nodes have or will have. */
@@ -47,8 +46,6 @@ final class ProcessActs {
 
     /** A node stands still, and its leaderships move. Only the controller's node may restart (safety rule M10). */
     static Fault pause(Scene scene, int victim) {
-        // Most pauses are short: the limits of fencing and downing lie there.
-        Duration length = Duration.ofMillis(Math.round(Math.pow(scene.random().nextDouble(), 2) * LONGEST_PAUSE_MS));
         Restarts restarts = new Restarts(scene.cluster());
         int logged = downingsFenced(scene, victim);
         long begun = System.nanoTime();
@@ -60,7 +57,6 @@ final class ProcessActs {
                         .as("the next controller gives a downed node no new interval")
                         .isGreaterThan(logged);
             }
-            scene.hold(length.minus(Scene.since(begun)));
         };
         return new Fault(check, () -> {
             scene.node(victim).sigcont();

@@ -1,5 +1,6 @@
 package io.ottla.multinode.faults;
 
+import io.ottla.multinode.harness.Form;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,6 +16,8 @@ import java.util.stream.Collectors;
  * @param seed for the acts' own choices, so that the choices of one round do not shift those of the next
  */
 record Round(int number, List<Strike> strikes, long seed) {
+    private static final long LONGEST_HOLD_MS = Form.of(0, 40_000);
+
     /** Whom an act strikes. */
     enum Aim {
         ANY,
@@ -40,26 +43,28 @@ record Round(int number, List<Strike> strikes, long seed) {
             scene.note(strike.act() + " on " + victim + (victim == scene.controller() ? ", the controller" : ""));
             strike.act().perform(scene, victim).ifPresent(fault -> faults.put(strike.act(), fault));
         }
+        // Most faults are short: the limits of fencing and downing lie there.
+        Duration length = Duration.ofMillis(Math.round(Math.pow(scene.random().nextDouble(), 3) * LONGEST_HOLD_MS));
         if (faults.size() > 1) {
             // Two nodes are unwell, so nothing has to go on until one has recovered.
-            scene.hold(Duration.ofMillis(scene.random().nextInt(15_000)));
+            scene.hold(length);
             Act first = scene.anyOf(List.copyOf(faults.keySet()));
             scene.note("end " + first);
             faults.remove(first).end().run();
         }
         faults.forEach((act, fault) -> {
+            long begun = System.nanoTime();
             scene.note("wait for progress under " + act);
             scene.watch().awaitProgress(fault.goesOn());
             if (scene.hasOneAct()) {
                 fault.check().run();
+                scene.hold(length.minus(Scene.since(begun)));
                 scene.watch().awaitProgress(fault.goesOn());
             }
             scene.note("end " + act);
             fault.end().run();
         });
-        long ended = System.nanoTime();
         scene.awaitWhole();
-        scene.note("whole after " + Scene.since(ended).toMillis() + " ms");
     }
 
     private static Integer victim(Scene scene, Aim aim, List<Integer> spared) {

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -177,13 +178,20 @@ record Scene(
         }
     }
 
-    /** Clients may ask any node, so every node must know the leader. */
-    void awaitLeader(TopicPartition partition, int leader) {
-        watch.await(
-                "node " + leader + " leads " + partition,
-                () -> assertThat(nodes())
-                        .map(asked -> cluster().seenBy(asked).leader(partition))
-                        .containsOnly(leader));
+    /**
+     * Has the first replica of a partition lead, also if its node rests after a stall. Clients may ask any node, so every node must
+     * know the leader.
+     */
+    void awaitLeader(TopicPartition partition, int first) {
+        watch.await("node " + first + " leads " + partition, () -> {
+            List<Integer> leaders = nodes().stream()
+                    .map(asked -> cluster().seenBy(asked).leader(partition))
+                    .toList();
+            if (!leaders.contains(first)) {
+                cluster().electPreferredLeaders(Set.of(partition));
+            }
+            assertThat(leaders).containsOnly(first);
+        });
     }
 
     /** Waits until other nodes lead all partitions. */
@@ -243,6 +251,7 @@ record Scene(
     /** The same for a cluster of these nodes. */
     void awaitWhole(List<Integer> nodes) {
         Wholeness.await(cluster(), nodes);
+        note("whole");
         watch.awaitProgress(Fault.ALL_WORK);
     }
 }

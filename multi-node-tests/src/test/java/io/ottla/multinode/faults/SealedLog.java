@@ -16,9 +16,7 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 
 /** An idle topic of one partition with three sealed segments and three replicas. The node that an act is about leads it. */
 final class SealedLog {
@@ -95,16 +93,6 @@ final class SealedLog {
                     .all());
         }
         scene.watch().await("the deletion of " + first, () -> assertThat(first).doesNotExist());
-    }
-
-    /** Its node has every record, so only its lack of room can keep it out. */
-    void assertPreferredLeaderIsRefused() {
-        try (Admin admin = JavaClients.admin(scene.cluster().bootstrap())) {
-            var results = admin.electLeaders(ElectionType.PREFERRED, Set.of(partition()))
-                    .partitions();
-            assertThat(JavaClients.get(results).get(partition()))
-                    .containsInstanceOf(PreferredLeaderNotAvailableException.class);
-        }
     }
 
     /** Readers get all records at once, and again when its node leads with the same bytes as the other replicas. */

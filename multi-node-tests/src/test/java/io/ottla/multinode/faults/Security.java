@@ -74,6 +74,6 @@ record Security(Path folder, List<Site> sites) {
                 "ssl.keystore.location", folder + "/clients/" + user + "/node.pem",
                 "ssl.truststore.type", "PEM",
                 "ssl.truststore.location", folder + "/nodes/ca.pem");
-        sites.forEach(site -> TlsPorts.use(site.addresses().kafka(), settings));
+        sites.forEach(site -> TlsPorts.use(site, settings));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.EligibleLeadersNotAvailableException;
 
 /**
  * A topic with its only replica on the node that an act is about. No other node can hide what became of its log: it keeps all its
@@ -71,8 +72,11 @@ final class SoleReplica {
         assertOffline();
         scene.note("elect an unclean leader of " + partition);
         try (Admin admin = JavaClients.admin(bootstrap())) {
-            JavaClients.get(
-                    admin.electLeaders(ElectionType.UNCLEAN, Set.of(partition)).all());
+            // On a busy machine the node may be fenced just now.
+            await("an unclean election of " + partition)
+                    .ignoreExceptionsInstanceOf(EligibleLeadersNotAvailableException.class)
+                    .untilAsserted(() -> JavaClients.get(admin.electLeaders(ElectionType.UNCLEAN, Set.of(partition))
+                            .all()));
         }
         scene.awaitLeader(partition, node);
         JavaClients.produce(bootstrap(), partition.topic(), 0, 1);

@@ -66,7 +66,7 @@ final class Stage implements AutoCloseable {
                 .with("offsets.topic.num.partitions", "6")
                 .with("transaction.state.log.num.partitions", "6")
                 .with("share.coordinator.state.topic.num.partitions", "6")
-                // Leaderships return soon, so that every victim has some.
+                // Leaderships return soon, so that they have the chance to flap.
                 .with("leader.imbalance.check.interval.seconds", "3")
                 // The hosts of the network are no loopback addresses, which would raise a warning.
                 .with("ottla.insecure.accepted", "true")
@@ -133,7 +133,7 @@ final class Stage implements AutoCloseable {
     @Override
     public void close() {
         cluster.ifPresent(ClusterOfProcesses::close);
-        sites.forEach(site -> TlsPorts.use(site.addresses().kafka(), Map.of()));
+        sites.forEach(site -> TlsPorts.use(site, Map.of()));
         network.ifPresent(NodeNetwork::close);
     }
 }

@@ -5,15 +5,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.awaitility.Awaitility;
 
 /**
@@ -170,6 +174,19 @@ public final class ClusterOfProcesses implements AutoCloseable {
                             () -> JavaClients.get(admin.describeMetadataQuorum().quorumInfo())
                                     .leaderId(),
                             node -> node > 0);
+        }
+    }
+
+    /** Has the first replicas of these partitions lead. Returns the refusals. */
+    public List<Throwable> electPreferredLeaders(Set<TopicPartition> partitions) {
+        try (Admin admin = JavaClients.admin(bootstrap())) {
+            return JavaClients.get(admin.electLeaders(ElectionType.PREFERRED, partitions)
+                            .partitions())
+                    .values()
+                    .stream()
+                    .flatMap(Optional::stream)
+                    .filter(refusal -> !(refusal instanceof ElectionNotNeededException))
+                    .toList();
         }
     }
 

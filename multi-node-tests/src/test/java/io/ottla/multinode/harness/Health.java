@@ -9,6 +9,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import javax.net.ssl.HttpsURLConnection;
 
 /**
  * A node's answer at one of its health endpoints.
@@ -22,9 +23,13 @@ public record Health(int status, String body) {
 
     /** Asks the node at {@code host:port}, over a new connection. */
     static Health ask(String address, String endpoint) {
-        URI uri = URI.create("http://" + address + "/health/" + endpoint);
+        URI uri = URI.create(
+                (TlsPorts.settings(address).isEmpty() ? "http://" : "https://") + address + "/health/" + endpoint);
         try {
             HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+            if (connection instanceof HttpsURLConnection secured) {
+                secured.setSSLSocketFactory(TlsPorts.sockets(address));
+            }
             connection.setConnectTimeout(ANSWER_WITHIN_MS);
             connection.setReadTimeout(ANSWER_WITHIN_MS);
             connection.setRequestProperty("Connection", "close");

@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.net.Socket;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
-/** The Kafka ports that require TLS. {@link JavaClients} and {@link NodeView} look up their client settings here. */
+/** The ports that require TLS. {@link JavaClients}, {@link NodeView} and {@link Health} look up their client settings here. */
 public final class TlsPorts {
     private static final Map<String, Map<String, String>> BY_ADDRESS = new ConcurrentHashMap<>();
 
@@ -15,12 +16,13 @@ public final class TlsPorts {
 
     /** Sets the client settings of all nodes of a cluster. An empty map means plaintext again. */
     public static void use(ClusterOfProcesses cluster, Map<String, String> settings) {
-        cluster.nodes().forEach(node -> use(node.bootstrap(), settings));
+        cluster.nodes().forEach(node -> BY_ADDRESS.put(node.bootstrap(), settings));
     }
 
-    /** The same for the Kafka port at {@code host:port}. */
-    public static void use(String address, Map<String, String> settings) {
-        BY_ADDRESS.put(address, settings);
+    /** The same for both ports of a site. */
+    public static void use(Site site, Map<String, String> settings) {
+        BY_ADDRESS.put(site.addresses().kafka(), settings);
+        BY_ADDRESS.put(site.addresses().http(), settings);
     }
 
     static Map<String, String> settings(String bootstrap) {
@@ -28,12 +30,13 @@ public final class TlsPorts {
     }
 
     static Socket unconnectedSocket(String address) throws IOException {
-        if (settings(address).isEmpty()) {
-            return new Socket();
-        }
+        return settings(address).isEmpty() ? new Socket() : sockets(address).createSocket();
+    }
+
+    static SSLSocketFactory sockets(String address) {
         try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
             factory.configure(new ConfigDef().withClientSslSupport().parse(settings(address)));
-            return factory.sslContext().getSocketFactory().createSocket();
+            return factory.sslContext().getSocketFactory();
         }
     }
 }
