@@ -1,0 +1,231 @@
+package io.ottla.actors.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.actors.marker.MarkerBatch;
+import io.ottla.actors.marker.TransactionEnd;
+import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TierTotals;
+import io.ottla.actors.partition.state.ReplicationRules;
+import io.ottla.actors.partition.state.TransactionCheck;
+import io.ottla.actors.simulation.SimulatedTime;
+import io.ottla.storage.EpochStart;
+import io.ottla.storage.Handover;
+import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.LogView;
+import io.ottla.storage.OffsetAndTimestamp;
+import io.ottla.storage.ReadResult;
+import io.ottla.storage.RemoteLog;
+import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.config.TierConfig;
+import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.producer.ProducerStates;
+import io.ottla.storage.simulated.InMemoryDisk;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+
+/** Answers and batches that reach a replica after what they are about has changed. The simulations seldom or never get here. */
+class LateAnswersTest implements SimulatedHost.Surroundings {
+    private static final LogConfig TIERED = LogConfig.builder()
+            .tier(new TierConfig(true, true, -1, -1, 0, -1, Long.MAX_VALUE))
+            .build();
+    private static final long PRODUCER = 7;
+
+    private final SimulatedTime time = new SimulatedTime();
+    private final Store store = new Store();
+    private final SimulatedHost replica = new SimulatedHost(
+            1,
+            new TopicIdPartition(Uuid.randomUuid(), 0, "orders"),
+            LogDirectory.open(new InMemoryDisk(), Path.of("/logs"), LogDirectoryOptions.DEFAULT),
+            settings(TierPointer.NONE),
+            CompletableFuture.completedFuture(true),
+            new Replication(
+                    LeaderFeeds.NONE,
+                    IsrProposals.NONE,
+                    Replication.ALONE.brokers(),
+                    SourceFeeds.NONE,
+                    report -> {},
+                    store),
+            this);
+
+    @Test
+    void aLeaderAsksAgainIfTheStoreHasGrown() {
+        lead(1, pointer(0, 10));
+        tell(new Partition.Configure(settings(pointer(0, 20))));
+
+        assertOnlyTheSecondAnswerCounts(10, 20);
+    }
+
+    @Test
+    void aLeaderAsksAgainIfAnotherStoreWasAdopted() {
+        lead(1, pointer(0, 10));
+        tell(new Partition.Configure(settings(pointer(1, 10))));
+
+        assertOnlyTheSecondAnswerCounts(10, 10);
+    }
+
+    @Test
+    void aLeaderAsksAgainIfTheStoreDoesNotAnswer() {
+        lead(1, pointer(0, 10));
+        pass(29_000);
+        assertThat(store.asked).singleElement().matches(request -> !request.isDone());
+
+        pass(2_000);
+
+        assertThat(replica.handle().work().rebuild().isFailing()).isTrue();
+        assertOnlyTheSecondAnswerCounts(10, 10);
+        assertThat(replica.handle().work().rebuild().isFailing()).isFalse();
+    }
+
+    @Test
+    void theRequestOfAnEarlierEpochDoesNotDisturbTheNext() {
+        lead(1, pointer(0, 10));
+        lead(2, pointer(0, 10));
+
+        assertThat(replica.handle().work().rebuild().isFailing()).isFalse();
+        assertOnlyTheSecondAnswerCounts(10, 10);
+    }
+
+    /** A marker of version 1 keeps the producer's epoch, so the log would take the batch for the start of another transaction. */
+    @Test
+    void offsetsThatComeBehindTheMarkerOfTheirTransactionAreRefused() {
+        lead(1, TierPointer.NONE);
+        tell(new Partition.VerifyTransaction(
+                new TransactionCheck(PRODUCER, (short) 0, reply -> reply.complete(Errors.NONE)), verified -> {}));
+        TransactionEnd abort = new TransactionEnd(new TransactionalProducer(PRODUCER, (short) 0), 0, false, false);
+        tell(Partition.Append.ofMarker(MarkerBatch.of(abort, 0), false, 1, answer -> {}));
+        MemoryRecords offsets = MemoryRecords.withTransactionalRecords(
+                Compression.NONE, PRODUCER, (short) 0, 0, new SimpleRecord(0, new byte[1]));
+        List<AppendReply> answers = new ArrayList<>();
+
+        tell(Partition.Append.ofCoordinator(offsets, (short) -1, 1, answers::add));
+
+        assertThat(answers).containsExactly(AppendReply.Refused.of(Errors.INVALID_TXN_STATE));
+    }
+
+    private void assertOnlyTheSecondAnswerCounts(long firstEnd, long secondEnd) {
+        answer(0, firstEnd);
+        assertThat(replica.handle().leadingView()).isNull();
+
+        answer(1, secondEnd);
+        assertThat(replica.handle().leadingView().log().logEndOffset()).isEqualTo(secondEnd);
+    }
+
+    private void answer(int request, long end) {
+        Handover handover =
+                new Handover(end, List.of(new EpochStart(0, 0)), new ProducerStates(1).snapshot(), List.of());
+        store.asked.get(request).complete(handover);
+        pass(0);
+    }
+
+    private void lead(int epoch, TierPointer pointer) {
+        tell(new Partition.Configure(settings(pointer)));
+        tell(new Partition.Lead(Images.of(1, epoch, epoch, List.of(1), List.of(1))));
+    }
+
+    private void tell(Partition.Command command) {
+        replica.tell(command);
+        pass(0);
+    }
+
+    private void pass(long ms) {
+        long untilMs = time.nowMs() + ms;
+        while (time.step(untilMs)) {
+            // Each step runs one event.
+        }
+    }
+
+    private static TierPointer pointer(int history, long end) {
+        return new TierPointer(1, history, Optional.empty(), 0, end, 0, TierTotals.NONE, Optional.empty(), end);
+    }
+
+    private static PartitionActor.Settings settings(TierPointer pointer) {
+        return new PartitionActor.Settings(
+                pointer.hasRecords() ? TIERED : LogConfig.DEFAULT, new ReplicationRules(1, 30_000), pointer);
+    }
+
+    @Override
+    public long wallMs() {
+        return time.nowMs();
+    }
+
+    @Override
+    public long uptimeMs() {
+        return time.nowMs();
+    }
+
+    @Override
+    public void after(long delayMs, Runnable step) {
+        time.after(delayMs, step);
+    }
+
+    @Override
+    public long jobMs() {
+        return 0;
+    }
+
+    @Override
+    public void around(Partition.Command command, Runnable receive) {
+        receive.run();
+    }
+
+    /** A store whose handovers the test gives, and whose records nobody reads. */
+    private static final class Store implements Tiering, RemoteLog {
+        final List<CompletableFuture<Handover>> asked = new ArrayList<>();
+
+        @Override
+        public CompletableFuture<Handover> handover(TopicIdPartition partition, TierPointer pointer, long leastOffset) {
+            asked.add(new CompletableFuture<>());
+            return asked.get(asked.size() - 1);
+        }
+
+        @Override
+        public RemoteLog records(TopicIdPartition partition, TierPointer pointer) {
+            return this;
+        }
+
+        @Override
+        public boolean skipsToTail() {
+            return false;
+        }
+
+        @Override
+        public CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void advance(TopicIdPartition partition, int leaderEpoch, long start) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public ReadResult read(
+                long offset, int maxBytes, long maxOffsetExclusive, boolean minOneBatch, long localStart) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<Optional<OffsetAndTimestamp>> offsetForTimestamp(long timestampMs, long localStart) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<Optional<OffsetAndTimestamp>> maxTimestamp(long leastMs, long localStart) {
+            throw new UnsupportedOperationException();
+        }
+    }
+}
