@@ -65,6 +65,24 @@ class V2Test {
     }
 
     @Test
+    void aDeletedTopicComesBackOnlyByAnotherWrite() {
+        String record = "{'records':[{'value':'AA==','partition':0}]}";
+        produce("deleted", BINARY, record);
+        produce("written-again", BINARY, record);
+        String cluster =
+                rest.get("/v3/clusters").json().at("/data/0/cluster_id").asText();
+        String topics = "/v3/clusters/" + cluster + "/topics/";
+        assertThat(rest.delete(topics + "deleted").status()).isEqualTo(204);
+        assertThat(rest.delete(topics + "written-again").status()).isEqualTo(204);
+
+        // This write fails at first, so the producer asks for all topics that it has written to.
+        Answer answer = produce("written-again", BINARY, record);
+
+        assertThat(answer.json().at("/offsets/0/offset").asInt(-1)).isZero();
+        assertThat(rest.get("/topics").json().toString()).doesNotContain("\"deleted\"");
+    }
+
+    @Test
     void refusesBatchesThatAreNone() {
         assertThat(produce("b", "application/json", "{'records':[{}]}").errorCode())
                 .isEqualTo(415);

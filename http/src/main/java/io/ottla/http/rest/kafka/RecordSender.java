@@ -62,6 +62,7 @@ public final class RecordSender {
     /** Sends a record; may block, see {@link #blocking()}. The stage is completed on the producer's own thread. */
     public CompletionStage<RecordMetadata> send(ProducerRecord<byte[], byte[]> record) {
         CompletableFuture<RecordMetadata> sent = new CompletableFuture<>();
+        topics.writing(record.topic(), sent);
         try {
             kafka.producer().send(record, (metadata, failure) -> {
                 if (failure == null) {

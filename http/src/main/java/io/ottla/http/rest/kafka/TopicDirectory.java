@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -24,16 +26,19 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /**
  * Caches the partition counts of a bounded number of topics for 30 seconds. Creates a missing topic if the cluster has
  * {@code auto.create.topics.enable}; otherwise the producer would block our thread waiting for it, even if it never
- * appears. Thread-safe.
+ * appears. Ottla's brokers create no topic for the proxy's producer, so a topic whose writes stand still is looked up
+ * again. Thread-safe.
  */
 public final class TopicDirectory {
     private static final Duration REMEMBERED = Duration.ofSeconds(30);
+    private static final Executor AFTER_A_SECOND = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
     private static final int MAX_TOPICS = 10_000;
     private static final String AUTO_CREATE = "auto.create.topics.enable";
 
     private final KafkaClients kafka;
     private final Clock clock;
     private final LruCache<String, Known> topics = new LruCache<>(MAX_TOPICS);
+    private final WaitingWrites writes = new WaitingWrites(AFTER_A_SECOND, this::lookUpAgain);
 
     /** Looks topics up with these clients. */
     public TopicDirectory(KafkaClients kafka, Clock clock) {
@@ -53,6 +58,10 @@ public final class TopicDirectory {
         if (known != null && clock.instant().isBefore(known.until())) {
             return CompletableFuture.completedFuture(known.partitions());
         }
+        return lookUp(topic);
+    }
+
+    private CompletionStage<Integer> lookUp(String topic) {
         return described(topic)
                 .thenCompose(count -> count.isPresent()
                         ? CompletableFuture.completedFuture(count.get())
@@ -66,6 +75,22 @@ public final class TopicDirectory {
     /** Forgets a topic: its number of partitions has turned out to be wrong. */
     public void forget(String topic) {
         topics.remove(topic);
+    }
+
+    /** Notes a write that begins. If its topic was deleted since it was looked up, the write creates it like a first one. */
+    void writing(String topic, CompletableFuture<?> write) {
+        writes.add(topic, write);
+    }
+
+    /** The write reports a failure itself, when its time is over. */
+    private void lookUpAgain(String topic) {
+        var unused = CompletableFuture.completedFuture(topic)
+                .thenCompose(this::lookUp)
+                .whenComplete((count, failure) -> {
+                    if (failure != null && Futures.unwrap(failure) instanceof UnknownTopicOrPartitionException) {
+                        forget(topic);
+                    }
+                });
     }
 
     private CompletionStage<TopicDescription> describe(String topic) {

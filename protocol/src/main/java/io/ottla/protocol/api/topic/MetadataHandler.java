@@ -30,6 +30,9 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
     private static final int CLUSTER_OPERATIONS_SINCE = 8;
     private static final int CLUSTER_OPERATIONS_UNTIL = 10;
 
+    /** The REST proxy creates topics itself. Its producer asks for a topic for minutes after the last write. */
+    private static final String REST_PRODUCER = "ottla-rest-producer";
+
     private final Broker broker;
     private final AutoTopicCreation autoTopics;
 
@@ -87,6 +90,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
         Set<String> names = new LinkedHashSet<>();
         if (!isAll(context, request)
                 && request.allowAutoTopicCreation()
+                && !REST_PRODUCER.equals(context.clientId())
                 && broker.settings().get().getBoolean("auto.create.topics.enable")) {
             request.topics().stream().filter(topic -> !isById(topic)).forEach(topic -> names.add(topic.name()));
         }
