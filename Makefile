@@ -22,7 +22,7 @@ test: compile    ## modules, clusters in the JVM and the built jar; needs only a
 	rm -rf target/test-reports/test && $(VERIFY) -T2 -Pfast
 
 lint:            ## format, compiler warnings, Error Prone and NullAway; compiles everything anew
-	rm -rf $(TARGETS:=/classes) $(TARGETS:=/test-classes) && mvn -B -q -T2 test-compile
+	rm -rf $(TARGETS:=/classes) $(TARGETS:=/test-classes) && MAVEN_OPTS="$$MAVEN_OPTS -XX:TieredStopAtLevel=4" mvn -B -q -T2 test-compile
 
 test-system: jars peers ## more seeds, large tests, faults, other clients, earlier releases, the distribution and the browser; PART=tier for one part
 	.ci/test-system $(PART)

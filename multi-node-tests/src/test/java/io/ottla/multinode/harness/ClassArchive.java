@@ -14,7 +14,7 @@ final class ClassArchive {
 
     /** Makes it unless it is there. Where that fails nodes start more slowly. */
     static synchronized void makeOnce(Version version) {
-        if (MADE.add(version)) {
+        if (version.hasClassArchive() && MADE.add(version)) {
             ClientProcess.command(version.launcher().toString(), "--version")
                     .environment("OTTLA_BUILD", "off")
                     .environment("OTTLA_ARCHIVE", "now")

@@ -68,6 +68,12 @@ public final class ClientProcess {
         return this;
     }
 
+    /** More variables of its environment. */
+    public ClientProcess environment(Map<String, String> variables) {
+        environment.putAll(variables);
+        return this;
+    }
+
     /** Runs it and returns its standard output; fails unless its exit code is 0. */
     public String output() {
         Result result = run();

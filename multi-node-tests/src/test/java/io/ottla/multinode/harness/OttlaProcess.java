@@ -279,8 +279,7 @@ public final class OttlaProcess implements AutoCloseable {
         all.forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectOutput(output().toFile()).redirectError(errors().toFile());
-        // The jar under test is the one the build made.
-        builder.environment().put("OTTLA_BUILD", "off");
+        builder.environment().putAll(settings.version().environment());
         // These nodes live for seconds and share their cores.
         builder.environment().putIfAbsent("OTTLA_JIT_OPTS", "-XX:TieredStopAtLevel=1");
         builder.environment().putAll(settings.environment());

@@ -79,7 +79,10 @@ public final class Peers implements AfterTestExecutionCallback, AfterEachCallbac
 
     /** The same with the launcher of a release. */
     public PeerProcess startOttla(Version version, Path dir, String... arguments) {
-        return launch(dir, List.of("env", "OTTLA_BUILD=off", version.launcher().toString()), arguments);
+        List<String> program = new ArrayList<>(List.of("env"));
+        version.environment().forEach((name, value) -> program.add(name + "=" + value));
+        program.add(version.launcher().toString());
+        return launch(dir, program, arguments);
     }
 
     private PeerProcess launch(Path dir, List<String> program, String... arguments) {

@@ -21,7 +21,7 @@ final class Scripts {
                         node.bootstrap(),
                         url(node),
                         folder.toString())
-                .environment("OTTLA_BUILD", "off")
+                .environment(node.settings().version().environment())
                 .within(Duration.ofMinutes(3))
                 .output();
     }
@@ -32,7 +32,7 @@ final class Scripts {
                         Stream.of(Stream.of(launcher(node)), Stream.of(words), Stream.of("--url", url(node)))
                                 .flatMap(part -> part)
                                 .toArray(String[]::new))
-                .environment("OTTLA_BUILD", "off")
+                .environment(node.settings().version().environment())
                 .output();
     }
 
