@@ -45,7 +45,7 @@ enum Act {
     CUT_ONE_WAY(lasting(NetworkActs::cutOneWay), Need.NETWORK),
     CUT_PAIR(lasting(NetworkActs::cutPair), Need.NETWORK),
     CUT_FROM_CONTROLLER(lasting(NetworkActs::cutFromController), Need.NETWORK),
-    CUT_KAFKA_PORT(lasting(NetworkActs::cutKafkaPort), Need.NETWORK),
+    CUT_KAFKA_PORT(lasting(NetworkActs::cutKafkaPort), Need.NETWORK, Need.PLAINTEXT),
     CUT_NODE_PORT(lasting(NetworkActs::cutNodePort), Need.NETWORK),
     BLACK_HOLE(lasting(NetworkActs::blackHole), Need.NETWORK),
 
@@ -64,10 +64,8 @@ enum Act {
     REMOVE_SEGMENT(scripted(DamageActs::removeSegment)),
     SHORTEN_SEGMENT(scripted(DamageActs::shortenSegment)),
     FLIP_BIT(scripted(DamageActs::flipBit)),
-    ZERO_BLOCK(scripted(DamageActs::zeroBlock));
-
-    /** Ottla does not pass these yet. A run has them only if they are named. */
-    static final Set<Act> NOT_PASSED = Set.of(FAIL_SEGMENT, FLIP_BIT, ZERO_BLOCK);
+    ZERO_BLOCK(scripted(DamageActs::zeroBlock)),
+    DAMAGE_ALL(scripted(DamageActs::damageAll));
 
     private final Steps steps;
     private final Set<Need> needs;
@@ -76,7 +74,7 @@ enum Act {
     enum Need {
         NETWORK,
         DISKS,
-        /** The act uses the command line, which has no certificate. */
+        /** The command line has no certificate, and secured nodes replicate over a port of their own. */
         PLAINTEXT
     }
 

@@ -128,7 +128,7 @@ final class DiskActs {
         scene.start(victim);
         scene.awaitWhole();
         log.awaitLeader();
-        Path segment = log.anySealedSegment();
+        Path segment = log.sealedSegment(victim, scene.random().nextInt(SealedLog.SEALED_SEGMENTS));
         fail(segment.resolveSibling(segment.getFileName().toString().replace(".log", "")), fault);
         CompletableFuture<Void> reader =
                 CompletableFuture.runAsync(log::assertReadable, task -> new Thread(task).start());

@@ -95,7 +95,6 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
     static List<Round> drawn(Optional<Integer> count, long seed) {
         Random random = new Random(seed);
         List<Act> acts = new ArrayList<>(List.of(Act.values()));
-        acts.removeAll(Act.NOT_PASSED);
         List<Round> rounds = new ArrayList<>();
         for (int index = 0; index < count.orElse(acts.size()); index++) {
             boolean first = index < acts.size();

@@ -7,24 +7,19 @@ import io.ottla.multinode.faults.Round.Strike;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanTest {
     @Test
-    void aDrawnRunBeginsWithEveryActThatPassesAndGoesOnWithPairsToo() {
+    void aDrawnRunBeginsWithEveryActAndGoesOnWithPairsToo() {
         List<Round> rounds = Plan.drawn(Optional.of(200), 7);
-        List<Act> passed = Stream.of(Act.values())
-                .filter(act -> !Act.NOT_PASSED.contains(act))
-                .toList();
 
-        assertThat(rounds.subList(0, passed.size()))
+        assertThat(rounds.subList(0, Act.values().length))
                 .flatMap(Round::strikes)
                 .map(Strike::act)
-                .containsExactlyInAnyOrderElementsOf(passed);
-        assertThat(rounds).flatMap(Round::strikes).map(Strike::act).isSubsetOf(passed);
+                .containsExactlyInAnyOrder(Act.values());
         assertThat(rounds)
                 .filteredOn(round -> round.strikes().size() == 2)
                 .isNotEmpty()

@@ -20,18 +20,21 @@ import org.apache.kafka.common.TopicPartition;
 
 /** An idle topic of one partition with three sealed segments and three replicas. The node that an act is about leads it. */
 final class SealedLog {
+    static final int SEALED_SEGMENTS = 3;
+
     private static final int RECORDS = 35;
     private static final int RECORD_BYTES = 100_000;
 
     private final Scene scene;
     private final int node;
     private final String topic;
+    private final List<Integer> replicas = new ArrayList<>();
     private int written;
 
     private SealedLog(Scene scene, int node) {
         this.scene = scene;
         this.node = node;
-        List<Integer> replicas = new ArrayList<>(List.of(node));
+        replicas.add(node);
         replicas.addAll(scene.shuffled(scene.others(node)).subList(0, 2));
         topic = scene.createTopic(
                 "sealed",
@@ -65,10 +68,14 @@ final class SealedLog {
         }
     }
 
-    /** The file of a sealed segment on its node. */
-    Path anySealedSegment() {
-        List<Path> segments = segments(node);
-        return scene.anyOf(segments.subList(0, segments.size() - 1));
+    /** The nodes with a replica, its own first. */
+    List<Integer> holders() {
+        return replicas;
+    }
+
+    /** The file of a sealed segment on a node, counted from 0. */
+    Path sealedSegment(int holder, int index) {
+        return segments(holder).get(index);
     }
 
     /** Waits until its node leads. */
@@ -108,25 +115,21 @@ final class SealedLog {
         scene.watch()
                 .await(
                         "equal replicas of " + topic,
-                        () -> assertThat(scene.nodes().stream()
-                                        .filter(holder -> scene.node(holder)
-                                                .folderOf(partition())
-                                                .isPresent())
+                        () -> assertThat(replicas.stream()
                                         .map(holder -> segments(holder).stream()
                                                 .map(Folders::read)
                                                 .collect(Collectors.joining()))
                                         .map(bytes -> bytes.length() + " characters with the hash " + bytes.hashCode())
                                         .toList())
-                                .hasSize(3)
                                 .satisfies(
                                         copies -> assertThat(Set.copyOf(copies)).hasSize(1)));
     }
 
     private List<Path> segments(int holder) {
-        return Folders.find(
-                scene.node(holder).folderOf(partition()).orElseThrow(),
-                partition().toString(),
-                ".log");
+        return scene.node(holder).folderOf(partition()).stream()
+                .flatMap(folder -> Folders.files(folder).stream())
+                .filter(file -> file.toString().endsWith(".log"))
+                .toList();
     }
 
     private static String value(long offset) {

@@ -70,6 +70,7 @@ final class Stage implements AutoCloseable {
                 .with("leader.imbalance.check.interval.seconds", "3")
                 // The hosts of the network are no loopback addresses, which would raise a warning.
                 .with("ottla.insecure.accepted", "true")
+                .with("ottla.log.check.interval.ms", "20000")
                 .with("log.initial.task.delay.ms", "0")
                 .with("log.retention.check.interval.ms", "1000")
                 .renamed(folder.getFileName() + "-node");
