@@ -45,6 +45,8 @@ class CatalogueTest {
                 .extracting(Setting::name)
                 .containsExactlyInAnyOrder(
                         "ottla.advertised.host",
+                        "ottla.log.check.bytes.per.second",
+                        "ottla.log.check.interval.ms",
                         "ottla.balance.bytes.per.second",
                         "ottla.balance.cooldown.ms",
                         "ottla.balance.disk.high.percent",
