@@ -19,6 +19,7 @@ final class HoleCopy {
     private long next;
     private boolean mayBeginEarlier;
     private boolean differs;
+    private boolean hasTransactions;
 
     /** A copy of the offsets {@code [from, to)}. {@code mayBeginEarlier} is for the log's start, which may lie within a batch. */
     HoleCopy(
@@ -46,6 +47,11 @@ final class HoleCopy {
         return differs;
     }
 
+    /** Whether a batch that was read belongs to a transaction, or ends one. */
+    boolean hasTransactions() {
+        return hasTransactions;
+    }
+
     /** The next batches; none at the end, or if no replica has them now. */
     ByteBuffer read() {
         differs = false;
@@ -69,6 +75,7 @@ final class HoleCopy {
             }
             next = BatchHeader.lastOffset(bytes, at) + 1;
             mayBeginEarlier = false;
+            hasTransactions |= BatchHeader.isTransactional(bytes, at);
             at += BatchHeader.sizeInBytes(bytes, at);
         }
         return bytes.slice(bytes.position(), at - bytes.position());

@@ -67,13 +67,23 @@ final class KeptRecords {
                 folder,
                 PartitionFolder.HOW_TO_READ_STRAY);
         for (int index = segments.size() - 1; index >= 0; index--) {
-            Segment segment = segments.get(index);
-            segment.markGone();
-            Path file = SegmentFiles.path(directory, segment.baseOffset(), SegmentFiles.LOG);
-            if (disk.exists(file)) {
-                disk.rename(file, SegmentFiles.path(folder, segment.baseOffset(), SegmentFiles.LOG));
-            }
+            moveFile(segments.get(index));
         }
         disk.syncDirectory(folder);
+    }
+
+    /** Moves one of the segments durably before the others. */
+    void moveAhead(Segment segment) throws IOException {
+        moveFile(segment);
+        disk.syncDirectory(folder);
+        disk.syncDirectory(directory);
+    }
+
+    private void moveFile(Segment segment) throws IOException {
+        segment.markGone();
+        Path file = SegmentFiles.path(directory, segment.baseOffset(), SegmentFiles.LOG);
+        if (disk.exists(file)) {
+            disk.rename(file, SegmentFiles.path(folder, segment.baseOffset(), SegmentFiles.LOG));
+        }
     }
 }

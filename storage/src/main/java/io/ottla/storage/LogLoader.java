@@ -105,19 +105,25 @@ final class LogLoader {
             // What is made anew here is on the disk no sooner than the next flush has forced it.
             context.checkpoints().lowerRecoveryPoint(partition, from);
         }
-        replay.deleteSnapshotsAfter(from);
-        ProducerStates producers = replay.load(segments, from);
-        SegmentRecovery recovery = new SegmentRecovery(config, epochsBefore(segments, first), producers);
         // Compaction flushes what it reads, so its checkpoint counts if the recovery point was lost or lowered.
         long flushedTo = clean
                 ? Long.MAX_VALUE
                 : Math.max(recoveryPoint, context.checkpoints().cleanedTo(partition));
+        // Behind a hole, only the snapshot of a flushed segment tells which transactions are open.
+        replay.deleteSnapshots(offset -> offset > from
+                && (offset > flushedTo
+                        || segments.get(segments.floorIndex(offset)).baseOffset() != offset));
+        SegmentRecovery recovery =
+                new SegmentRecovery(config, epochsBefore(segments, first), replay.load(segments, from));
         long endOffset = from;
         boolean intact = true;
         int index = first;
         for (; index < segments.size() && intact && follows(segments, index, endOffset, flushedTo); index++) {
-            if (index > first && config.tier().enabled()) {
-                keepProducers(producers, segments.get(index).baseOffset());
+            long base = segments.get(index).baseOffset();
+            if (base > endOffset) {
+                replay.restore(base).ifPresent(recovery::goOnWith);
+            } else if (index > first && config.tier().enabled()) {
+                keepProducers(recovery.producers(), base);
             }
             long next = segments.nextOffset(index, Long.MAX_VALUE);
             intact = recovery.recover(segments.get(index), endOffset, next, (whole, position, offset) -> {
@@ -127,19 +133,20 @@ final class LogLoader {
             });
             if (!intact && index + 1 < segments.size() && next <= flushedTo) {
                 // The later segments may be the last copies of their records (safety rule R11).
-                cut.add(segments.get(index).baseOffset());
+                cut.add(base);
                 intact = true;
             }
             endOffset = recovery.endOffset();
             tellProgress(segments, first, index);
         }
+        replay.deleteSnapshotsAfter(Math.max(from, segments.get(index - 1).baseOffset()));
         setAsideFrom(segments, index, endOffset);
         deleteFrom(segments, index);
         segments.refreshViews();
         return new LoadedLog(
                 segments,
                 recovery.epochs().truncateFromEnd(endOffset),
-                producers,
+                recovery.producers(),
                 segments.firstOffset(),
                 endOffset,
                 wasForced ? from : Long.MAX_VALUE);

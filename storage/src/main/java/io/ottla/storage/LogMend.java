@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.producer.ProducerStates;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -49,12 +50,16 @@ public abstract sealed class LogMend {
         final String suffix;
         final List<Hole> rest;
 
-        Refill(LogView view, Hole hole, Segment segment, String suffix, List<Hole> rest) {
+        /** As they are behind the segment. */
+        final ProducerStates producers;
+
+        Refill(LogView view, Hole hole, Segment segment, String suffix, List<Hole> rest, ProducerStates producers) {
             super(view);
             this.hole = hole;
             this.segment = segment;
             this.suffix = suffix;
             this.rest = rest;
+            this.producers = producers;
         }
     }
 }

@@ -41,6 +41,7 @@ final class LogMending {
             new LogRetention(log, writer).tryRoll(nowMs);
         }
         log.sealed.replace(segment.holes(), checked.holes, log.segments);
+        log.replayedOverHole &= !log.sealed.holesFrom(log.startOffset).isEmpty();
         log.publish();
         return true;
     }
@@ -89,6 +90,10 @@ final class LogMending {
         log.sealed.replace(List.of(refill.hole), refill.rest, log.segments);
         log.flush.namesChanged();
         log.publish();
+        if (!refill.rest.isEmpty()) {
+            // Without it, the repair of the rest would read all new segments again.
+            log.replay.writeSnapshot(refill.producers, refill.rest.get(0).from());
+        }
         return true;
     }
 

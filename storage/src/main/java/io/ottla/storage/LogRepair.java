@@ -46,7 +46,10 @@ public final class LogRepair {
         FILLED,
         /** No replica has served all of it, or the log has changed. */
         NOT_YET,
-        /** The other replicas hold other batches, or the disk does not keep them. Only a new copy of the log helps. */
+        /**
+         * Only a new copy of the log helps: the other replicas hold other batches, the disk does not keep them, or the transactions behind
+         * the hole were indexed without those in it.
+         */
         NEEDS_COPY
     }
 
@@ -124,6 +127,9 @@ public final class LogRepair {
             if (left < 0 || (left > 0 && copy.nextOffset() == hole.to() && damage.end() < segment.size())) {
                 return Outcome.NEEDS_COPY;
             }
+            if (copy.hasTransactions() && log.replayedOverHole) {
+                return Outcome.NEEDS_COPY;
+            }
             if (!owner.mend(new LogMend.Patch(view, hole, position, batches))) {
                 return Outcome.NOT_YET;
             }
@@ -152,10 +158,12 @@ public final class LogRepair {
     private Outcome refill(Hole hole, List<Source> sources) throws IOException {
         LogView view = log.view();
         boolean isFirst = view.segment(0).baseOffset() >= hole.to();
-        // The new segment's transaction index needs all batches before it. A segment below the start is about to be
-        // deleted.
-        if (view.holes().indexOf(hole) != 0 || (!isFirst && hole.from() < view.localStartOffset())) {
+        // The new segment's transaction index needs all batches before it.
+        if (view.holes().indexOf(hole) != 0) {
             return Outcome.NOT_YET;
+        }
+        if (!isFirst && hole.from() < view.localStartOffset()) {
+            return Outcome.NEEDS_COPY;
         }
         long from = Math.max(hole.from(), view.localStartOffset());
         HoleCopy copy = new HoleCopy(view, from, hole.to(), isFirst, sources, pace);
@@ -166,16 +174,18 @@ public final class LogRepair {
         long base = BatchHeader.baseOffset(first, 0);
         String suffix = ".repair-" + NUMBERS.incrementAndGet() + SegmentFiles.CLEANED;
         Optional<LogMend.Refill> refill;
+        boolean contradictsIndexes;
         try {
             int bytes = write(SegmentFiles.path(log.directory, base, SegmentFiles.LOG + suffix), first, copy);
-            refill = index(view, hole, base, suffix, bytes, copy.nextOffset());
+            contradictsIndexes = copy.hasTransactions() && !log.replay.hasSnapshot(hole.to());
+            refill = contradictsIndexes ? Optional.empty() : index(view, hole, base, suffix, bytes, copy.nextOffset());
         } catch (IOException | RuntimeException failure) {
             CompactedSegment.delete(log.context.disk(), log.directory, base, suffix);
             throw failure;
         }
         if (refill.isEmpty() || !owner.mend(refill.get())) {
             CompactedSegment.delete(log.context.disk(), log.directory, base, suffix);
-            return Outcome.NOT_YET;
+            return contradictsIndexes ? Outcome.NEEDS_COPY : Outcome.NOT_YET;
         }
         return refill.get().rest.isEmpty()
                 ? Outcome.FILLED
@@ -223,6 +233,6 @@ public final class LogRepair {
         }
         long undecided = producers.firstUnstableOffset(Long.MAX_VALUE).orElse(end);
         List<Hole> rest = end < hole.to() ? List.of(new Hole(end, hole.to(), undecided)) : List.of();
-        return Optional.of(new LogMend.Refill(view, hole, segment, suffix, rest));
+        return Optional.of(new LogMend.Refill(view, hole, segment, suffix, rest, producers));
     }
 }

@@ -35,6 +35,9 @@ final class LogState {
     long endOffset;
     long timesDiskWasFull;
 
+    /** Whether a truncation has rebuilt the producers without the batches of a hole that is still there. */
+    volatile boolean replayedOverHole;
+
     private final LeaderEpochFile epochFile;
     private LeaderEpochs epochs;
     private TieredView.@Nullable Link tier;

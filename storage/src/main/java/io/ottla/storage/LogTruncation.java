@@ -80,11 +80,17 @@ final class LogTruncation {
 
     /** Leaves nothing at all; the log goes on at this offset. */
     void restartAt(long offset) throws IOException {
+        if (kept != null && !log.view().holes().isEmpty()) {
+            // A crash then leaves a log that lacks its start. A prefix would look whole, and could keep a key without
+            // its tombstone.
+            kept.moveAhead(log.segments.get(0));
+        }
         List<Segment> segments = beginEmpty(offset);
         if (kept != null) {
             kept.move(segments);
         }
         deleteNewestFirst(segments);
+        log.sealed.forget();
         // They tell of producers and transactions of which nothing is left here.
         log.replay.deleteSnapshotsAfter(-1);
         if (log.config.tier().enabled()) {
@@ -115,6 +121,7 @@ final class LogTruncation {
                     .move(segments.subList(firstLost, segments.size()));
         }
         deleteNewestFirst(segments);
+        log.sealed.forget();
         disk.syncDirectory(log.directory);
         log.replaceEpochs(LeaderEpochs.EMPTY);
         log.replay.deleteSnapshotsAfter(-1);
@@ -131,7 +138,6 @@ final class LogTruncation {
 
     /** Shows readers an empty log at this offset. Returns the segments to delete. */
     private List<Segment> beginEmpty(long offset) throws IOException {
-        log.sealed.forget();
         log.startOffset = offset;
         begin(offset, offset, new SegmentView[0], log.segments.active().view().cutTo(0));
         return IntStream.range(0, log.segments.size())
@@ -185,6 +191,12 @@ final class LogTruncation {
         log.flush.namesChanged();
         log.replay.deleteSnapshotsAfter(log.endOffset);
         log.producers = log.replay.load(log.segments, log.endOffset);
+        log.replayedOverHole = !log.sealed
+                .holesFrom(
+                        log.replayedOverHole
+                                ? log.startOffset
+                                : log.segments.active().baseOffset())
+                .isEmpty();
         log.tryWriteEpochs();
         log.context.disk().syncDirectory(log.directory);
         log.publish();

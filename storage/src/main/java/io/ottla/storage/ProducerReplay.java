@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.LongPredicate;
 import org.apache.kafka.common.InvalidRecordException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,16 @@ final class ProducerReplay {
             }
         }
         return producers;
+    }
+
+    /** The state that the snapshot at exactly this offset holds, which is above 0. */
+    Optional<ProducerStates> restore(long offset) throws IOException {
+        ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
+        return restoreNewest(producers, offset, offset) == offset ? Optional.of(producers) : Optional.empty();
+    }
+
+    boolean hasSnapshot(long offset) throws IOException {
+        return context.disk().exists(SegmentFiles.path(directory, offset, SegmentFiles.SNAPSHOT));
     }
 
     /** The content of a snapshot at this offset; from any thread. Empty if the log has changed meanwhile. */
@@ -79,8 +90,12 @@ final class ProducerReplay {
 
     /** Deletes the snapshots behind this offset: what they tell of may be gone. */
     void deleteSnapshotsAfter(long offset) throws IOException {
+        deleteSnapshots(snapshot -> snapshot > offset);
+    }
+
+    void deleteSnapshots(LongPredicate which) throws IOException {
         for (long snapshot : snapshots()) {
-            if (snapshot > offset) {
+            if (which.test(snapshot)) {
                 context.disk().delete(SegmentFiles.path(directory, snapshot, SegmentFiles.SNAPSHOT));
             }
         }

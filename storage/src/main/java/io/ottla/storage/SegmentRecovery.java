@@ -15,7 +15,7 @@ final class SegmentRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentRecovery.class);
 
     private final LogConfig config;
-    private final ProducerStates producers;
+    private ProducerStates producers;
     private LeaderEpochs epochs;
     private long endOffset;
 
@@ -34,6 +34,15 @@ final class SegmentRecovery {
     /** The epochs of all segments so far. */
     LeaderEpochs epochs() {
         return epochs;
+    }
+
+    ProducerStates producers() {
+        return producers;
+    }
+
+    /** The next segment lies behind a gap, and begins with these producers. */
+    void goOnWith(ProducerStates behindGap) {
+        producers = behindGap;
     }
 
     /** The offset behind the last intact batch. */

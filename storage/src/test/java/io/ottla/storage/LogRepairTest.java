@@ -2,9 +2,11 @@ package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ottla.storage.LogRepair.Outcome;
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.simulated.FileAccess;
@@ -15,14 +17,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Safety rule R11 for a log of four segments with ten batches each. A transaction begins at offset 8, and is aborted at 15. */
@@ -76,14 +81,7 @@ class LogRepairTest extends LogFixture {
         Fixture.flush(log);
         directory.checkpoint();
         restart();
-        for (long base = 0; base < END; base += 10) {
-            ByteBuffer bytes = ByteBuffer.wrap(disk.content(file(base, SegmentFiles.LOG)));
-            for (int at = 0; at < bytes.limit(); at += BatchHeader.sizeInBytes(bytes, at)) {
-                batches.put(
-                        BatchHeader.baseOffset(bytes, at),
-                        Arrays.copyOfRange(bytes.array(), at, at + BatchHeader.sizeInBytes(bytes, at)));
-            }
-        }
+        LongStream.of(0, 10, 20, 30).forEach(this::noteBatches);
         aborted = log.view().abortedTransactions(0, END).orElseThrow();
     }
 
@@ -257,6 +255,103 @@ class LogRepairTest extends LogFixture {
         assertWhole();
     }
 
+    @Test
+    void aRecoveryKnowsTheTransactionsThatAreOpenBehindAHole() throws IOException {
+        abortAcrossAHole();
+        directory.close();
+        disk.delete(file(40, SegmentFiles.OFFSET_INDEX));
+        reopen();
+
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
+
+        assertThat(log.view().abortedTransactions(41, 44).orElseThrow())
+                .extracting(AbortedTransaction::firstOffset)
+                .containsExactly(41L);
+    }
+
+    @Test
+    void aHoleWithTransactionsIsNotFilledIfARecoveryCouldNotKnowThem() throws IOException {
+        abortAcrossAHole();
+        directory.close();
+        disk.delete(file(40, SegmentFiles.OFFSET_INDEX));
+        disk.delete(file(42, SegmentFiles.SNAPSHOT));
+        reopen();
+
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.NEEDS_COPY);
+    }
+
+    @Test
+    void aHoleWithTransactionsIsNotFilledIfATruncationHasPassedOverIt() throws IOException {
+        harm(Harm.ZEROED);
+        checkAll();
+
+        log.truncateTo(18);
+
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.NEEDS_COPY);
+    }
+
+    @Test
+    void aMissingSegmentThatHoldsTheLogStartNeedsACopy() throws IOException {
+        harm(Harm.DELETED);
+        restart();
+        log.advanceLogStart(13);
+
+        assertThat(fillAll(offset -> offset >= 13)).containsOnly(Outcome.NEEDS_COPY);
+    }
+
+    @Test
+    void oneUnreadableFileIsNoFailureOfTheDisk() {
+        disk.beforeNext(FileAccess.READ, "10.log", file -> {
+            throw new IOException("Input/output error");
+        });
+
+        assertThatThrownBy(() -> bytesAt(13))
+                .isInstanceOf(StorageException.class)
+                .matches(failure -> !directory.isFailedBy(failure));
+    }
+
+    @ParameterizedTest
+    @MethodSource("steps")
+    void aCompactedLogThatIsEmptiedHalfwayIsStillDamaged(int steps) throws IOException {
+        harm(Harm.DELETED);
+        restart();
+        configure(config -> config.cleanupPolicy(Set.of(CleanupPolicy.COMPACT)));
+        disk.dieAfter(steps);
+        catchThrowable(() -> log.cuts().cutDamage(NOW));
+        disk.dieAfter(Long.MAX_VALUE);
+
+        reopen();
+
+        assertThat(log.view())
+                .matches(view -> view.sizeInBytes() == 0 || !view.holes().isEmpty());
+    }
+
+    static IntStream steps() {
+        return IntStream.range(0, 40);
+    }
+
+    /** A transaction begins at 41, in a damaged batch that ends its segment. It is aborted at 43. */
+    private void abortAcrossAHole() {
+        roll();
+        Fixture.append(log, Fixture.batchAt(NOW, "v"));
+        Fixture.append(log, Fixture.transactional(9, 0, 0, "aborted"));
+        roll();
+        Fixture.append(log, Fixture.transactional(9, 0, 1, "aborted"));
+        Fixture.appendMarker(log, Fixture.marker(9, 0, ControlRecordType.ABORT, 0));
+        commitAll();
+        noteBatches(40);
+        flip(41, 65, 1);
+    }
+
+    private void noteBatches(long base) {
+        ByteBuffer bytes = ByteBuffer.wrap(disk.content(file(base, SegmentFiles.LOG)));
+        for (int at = 0; at < bytes.limit(); at += BatchHeader.sizeInBytes(bytes, at)) {
+            batches.put(
+                    BatchHeader.baseOffset(bytes, at),
+                    Arrays.copyOfRange(bytes.array(), at, at + BatchHeader.sizeInBytes(bytes, at)));
+        }
+    }
+
     /** The manual's steps. */
     @Test
     void cuttingTheDamagedBytesOutGivesTheirRecordsUp() throws IOException {
@@ -372,7 +467,7 @@ class LogRepairTest extends LogFixture {
     private LogRepair.Source source(LongPredicate has) {
         return offset -> {
             ByteBuffer bytes = ByteBuffer.allocate(1_000);
-            LongStream.range(offset, Math.min(END, offset + 3))
+            LongStream.range(offset, Math.min(batches.size(), offset + 3))
                     .takeWhile(has)
                     .forEach(next -> bytes.put(batches.get(next)));
             return bytes.put(batches.get(0L), 0, 62).flip();

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -62,12 +63,11 @@ final class Repairs {
         failedToCompact.removeIf(replica ->
                 replica.view() == null || !replica.work().compaction().isFailing());
         List<Runnable> jobs = new ArrayList<>();
-        tools.checks().takeSuspects().forEach((replica, offset) -> {
-            if (!calmUntilMs.containsKey(replica)) {
-                jobs.add(guarded(replica, () -> checkSuspect(replica, offset)));
-            }
-        });
         for (PartitionHandle replica : partitions.all()) {
+            OptionalLong suspect = replica.work().takeSuspect();
+            if (suspect.isPresent() && !calmUntilMs.containsKey(replica)) {
+                jobs.add(guarded(replica, () -> checkSuspect(replica, suspect.getAsLong())));
+            }
             if (replica.work().compaction().isFailing() && replica.view() != null && failedToCompact.add(replica)) {
                 jobs.add(guarded(
                         replica,

@@ -2,6 +2,8 @@ package io.ottla.actors.health;
 
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 
@@ -16,7 +18,20 @@ public final class ReplicaWork {
     private final WorkWatch compaction = new WorkWatch();
     private final WorkWatch rebuild = new WorkWatch();
 
+    private final AtomicLong suspect = new AtomicLong(-1);
+
     private volatile boolean unfillable;
+
+    /** A read at this offset failed, or its records were of no use. The segment is checked within a second. */
+    public void suspect(long offset) {
+        suspect.set(offset);
+    }
+
+    /** The offset that was suspected last since the last call. */
+    public OptionalLong takeSuspect() {
+        long offset = suspect.getAndSet(-1);
+        return offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);
+    }
 
     /** Whether the last repair has found that the other replicas' batches do not fit a hole of the log. */
     public boolean isUnfillable() {

@@ -48,6 +48,9 @@ abstract class OnlineReplica implements Role {
             return onTrim(trim);
         } else if (command instanceof Partition.Move move) {
             return onMove(move);
+        } else if (command instanceof ReplicaMove.Failed failed) {
+            log.relocation().failed(failed);
+            return this;
         } else if (command instanceof Partition.FailDisk fail) {
             return onFailDisk(fail);
         } else if (command instanceof Partition.Delete delete) {

@@ -65,6 +65,7 @@ public final class Partition {
                     Opening.OpenFailed,
                     Flushes.Forced,
                     ReplicaMove.Arrived,
+                    ReplicaMove.Failed,
                     TransactionVerified,
                     Deletions.Overdue,
                     LeaderRole.Retry,

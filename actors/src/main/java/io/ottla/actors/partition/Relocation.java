@@ -83,6 +83,14 @@ final class Relocation {
         return false;
     }
 
+    /** The log cannot be read. It is checked, which it cannot be during a move. */
+    void failed(ReplicaMove.Failed failed) {
+        if (failed.move() == move) {
+            ended();
+            replica.handle().work().suspect(failed.offset());
+        }
+    }
+
     private void switchTo(ReplicaLocation target, PartitionLog moved) {
         PartitionLog old = log.files();
         ReplicaLocation from = replica.home();

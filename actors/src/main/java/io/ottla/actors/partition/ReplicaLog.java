@@ -158,7 +158,10 @@ final class ReplicaLog implements MirrorLog {
         if (log.view().holes().isEmpty()) {
             return;
         }
-        Losses.OfDamage loss = Losses.ofDamage(partition, replica.nodeId());
+        Losses.OfDamage loss = Losses.ofDamage(
+                partition,
+                replica.nodeId(),
+                config().isCompacted() || replica.handle().needsCopy());
         if (loss == Losses.OfDamage.LOST_START) {
             log.cuts().giveUpLostStart();
         } else if (loss == Losses.OfDamage.FROM_THE_DAMAGE_ON) {

@@ -64,8 +64,8 @@ public final class ReplicaMachine {
 
     /** No command will be received any more. Answers the requests that wait, and has the handle refuse later ones. */
     void stop() {
+        handle.deliverTo(ErrorReplies::notLeader);
         if (!(role instanceof RemovedReplica)) {
-            handle.deliverTo(ErrorReplies::notLeader);
             handle.retract();
             role.resign(Errors.NOT_LEADER_OR_FOLLOWER);
         }

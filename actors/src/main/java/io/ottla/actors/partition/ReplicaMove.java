@@ -63,6 +63,9 @@ final class ReplicaMove {
     /** The copy has everything that the log had a moment ago, on its disk. */
     record Arrived(ReplicaMove move, FutureLog copy) implements Partition.Internal {}
 
+    /** The move has ended, because the log cannot be read at this offset. */
+    record Failed(ReplicaMove move, long offset) implements Partition.Internal {}
+
     ReplicaLocation target() {
         return target;
     }
@@ -199,8 +202,21 @@ final class ReplicaMove {
                 pace.later(this::step);
             }
         } catch (StorageException failure) {
-            replica.handle().tell(new Partition.FailDisk(replica.home().directory(), failure));
+            sourceFailed(Math.max(to.view().logEndOffset(), source.localStartOffset()), failure);
         }
+    }
+
+    /** The replica stays where it is, so that its log can be checked and repaired (safety rule R11). */
+    private void sourceFailed(long offset, StorageException failure) {
+        LOG.error(
+                "{}: cannot be moved to {}, because its log cannot be read; move it again once it is repaired",
+                replica.handle().id(),
+                target.directory().path(),
+                failure);
+        boolean unused = replica.suspect(replica.home().directory(), failure);
+        state = State.CANCELLED;
+        pace.next(this::step);
+        replica.handle().tell(new Failed(this, offset));
     }
 
     private void append(FutureLog to, ByteBuffer batches) {

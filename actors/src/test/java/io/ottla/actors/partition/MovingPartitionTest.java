@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.ActorRef;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.reply.Reply;
 import io.ottla.storage.LogCompaction;
 import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
@@ -24,7 +28,10 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +52,7 @@ class MovingPartitionTest {
     private final AtomicInteger failures = new AtomicInteger();
     private final PartitionHandle handle =
             new PartitionHandle(new TopicIdPartition(Uuid.randomUuid(), new TopicPartition("orders", 0)));
+    private ActorRef<Partition.Command> actor;
     private LogDirectory from;
     private LogDirectory to;
 
@@ -52,7 +60,7 @@ class MovingPartitionTest {
     void startLeader() {
         from = LogDirectory.open(Disk.real(), here, LogDirectoryOptions.DEFAULT);
         to = LogDirectory.open(Disk.real(), there, LogDirectoryOptions.DEFAULT);
-        handle.bind(kit.spawn(PartitionActor.create(
+        actor = kit.spawn(PartitionActor.create(
                 1,
                 handle,
                 from,
@@ -61,7 +69,8 @@ class MovingPartitionTest {
                 THREADS,
                 Replication.ALONE,
                 new Events(),
-                Clock.systemUTC())));
+                Clock.systemUTC()));
+        handle.bind(actor);
         handle.tell(new Partition.Lead(Images.of(1, 0, 0, List.of(1), List.of(1))));
         await().until(() -> handle.leadingView() != null);
     }
@@ -106,6 +115,32 @@ class MovingPartitionTest {
         await().until(() -> failures.get() == 1);
         assertThat(handle.leadingView()).isNull();
         assertThat(move(NEVER)).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
+    }
+
+    @Test
+    void aMoveThatMeetsDamageEndsAndHasTheLogChecked() throws Exception {
+        MemoryRecords records = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[100]));
+        this.<AppendReply>ask(reply -> new Partition.Append(records, (short) 1, AppendOrigin.CLIENT, -1, reply));
+        try (RandomAccessFile file = new RandomAccessFile(
+                here.resolve("orders-0/00000000000000000000.log").toFile(), "rw")) {
+            file.seek(100);
+            file.write(1);
+        }
+
+        move(ForkJoinPool.commonPool());
+
+        await().until(() -> handle.work().takeSuspect().equals(OptionalLong.of(0)));
+        assertThat(handle.directory()).isEqualTo(here);
+        assertThat(startCompaction()).isPresent();
+        assertThat(failures).hasValue(0);
+    }
+
+    @Test
+    void aReplicaThatHasStoppedStillAnswers() throws Exception {
+        this.<Boolean>ask(Partition.Close::new);
+        kit.stop(actor);
+
+        assertThat(startCompaction()).isEmpty();
     }
 
     private Errors move(Executor threads) throws Exception {

@@ -7,6 +7,7 @@ import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Entity;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.ReadResult;
+import io.ottla.storage.disk.StorageException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -40,6 +41,7 @@ final class LogReplay {
      * The entities as of the end offset.
      *
      * @throws IllegalStateException if the partition is lost meanwhile
+     * @throws StorageException if the log is damaged
      */
     ReplayedState state() {
         boolean more = end > 0;
@@ -56,9 +58,15 @@ final class LogReplay {
             throw new IllegalStateException("partition " + term.partition().id() + " was lost while it was replayed");
         }
         offset = Math.max(offset, view.log().logStartOffset());
-        ReadResult result = view.log().read(offset, chunkBytes(), end, true);
-        if (result instanceof ReadResult.Read read) {
-            return replay(read.slice());
+        try {
+            // A wrong byte would become a wrong offset or state, and a wrong length would end the replay early.
+            view.log().readAhead(offset, chunkBytes(), end, false);
+            if (view.log().read(offset, chunkBytes(), end, true) instanceof ReadResult.Read read) {
+                return replay(read.slice());
+            }
+        } catch (StorageException damaged) {
+            term.partition().work().suspect(offset);
+            throw damaged;
         }
         // The log's start has moved on, or a segment was replaced: the newest view knows where to go on.
         return offset < end;

@@ -13,6 +13,7 @@ import io.ottla.coordinators.group.state.JoinResult;
 import io.ottla.coordinators.group.state.OffsetsAnswer;
 import io.ottla.coordinators.group.state.SyncResult;
 import io.ottla.storage.append.AppendOrigin;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -99,6 +100,23 @@ class CoordinatorShardTest {
                     .isEqualTo(i);
         }
         assertThat(rig.list().groups()).hasSize(50);
+    }
+
+    @Test
+    void loadsNothingFromADamagedLogAndHasItChecked() throws Exception {
+        start(List.of(NODE));
+        assertThat(rig.commit("group", 7).error()).isEqualTo(Errors.NONE);
+        rig.follow(1);
+        try (RandomAccessFile file = new RandomAccessFile(
+                folder.resolve("__consumer_offsets-0/00000000000000000000.log").toFile(), "rw")) {
+            file.seek(file.length() - 5);
+            file.write(0x55);
+        }
+
+        rig.lead(2, List.of(NODE));
+
+        await().until(() -> rig.partition.work().takeSuspect().isPresent());
+        assertThat(rig.fetch("group").error()).isNotEqualTo(Errors.NONE);
     }
 
     @Test

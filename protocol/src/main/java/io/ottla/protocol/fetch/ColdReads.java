@@ -49,7 +49,7 @@ record ColdReads(LogDirs directories) {
                     replica.id().topicPartition(),
                     range.offset(),
                     failure.getMessage());
-            directories.checks().suspect(replica, range.offset());
+            replica.work().suspect(range.offset());
             return false;
         }
     }

@@ -52,8 +52,7 @@ public final class ReplicaReader {
                 .flatMap(known -> replicas.find(known, key.partition()));
         place.listenTo(handle.orElse(null));
         if (place.refusesRecords()) {
-            handle.ifPresent(leader ->
-                    broker.logDirs().checks().suspect(leader, place.position().offset()));
+            handle.ifPresent(leader -> leader.work().suspect(place.position().offset()));
         }
         PartitionView view = handle.map(PartitionHandle::view).orElse(null);
         if (view != null && Replicas.refusal(view, place.position().currentLeaderEpoch()) == Errors.NONE) {

@@ -52,10 +52,11 @@ public final class FutureLog {
     /**
      * Reads what comes next. Empty when there is nothing, or when the view is too old to read it; the log's newest view tells which.
      *
-     * @throws StorageException if the log that is copied cannot be read
+     * @throws StorageException if the log that is copied is damaged or cannot be read
      */
     public Optional<ByteBuffer> read(LogView source, int maxBytes) {
         long from = Math.max(log.view().logEndOffset(), source.localStartOffset());
+        source.readAhead(from, maxBytes, source.logEndOffset(), false);
         if (!(source.read(from, maxBytes, source.logEndOffset(), true) instanceof ReadResult.Read read)) {
             return Optional.empty();
         }

@@ -33,7 +33,7 @@ public final class DiskErrors {
     }
 
     /**
-     * Whether the failure says by itself that the disk is broken. Contents that are not what they should be, or a file that is missing, do not:
+     * Whether the failure says by itself that the disk is broken. Wrong contents, a failed read or a missing file do not:
      * {@code LogDirectory.isFailedBy} asks the disk then.
      */
     public static boolean isOfTheDisk(Throwable failure) {
@@ -54,7 +54,9 @@ public final class DiskErrors {
             String reason = reason(failure);
             return BROKEN.stream().anyMatch(reason::contains);
         }
-        return !isOutOfSpace(failure) && !isOfTheProcess(failure) && !(failure instanceof EOFException);
+        return !isOutOfSpace(failure)
+                && !isOfTheProcess(failure)
+                && !(failure instanceof EOFException || failure instanceof ReadFailedException);
     }
 
     /** Whether it is the process that has come to a limit, so that the disk was not even asked. */

@@ -22,12 +22,19 @@ public final class Io {
     public static int readUpTo(FileChannel channel, ByteBuffer into, long position) throws IOException {
         int start = into.position();
         while (into.hasRemaining()) {
-            int read = channel.read(into, position + into.position() - start);
-            if (read < 0) {
+            if (read(channel, into, position + into.position() - start) < 0) {
                 break;
             }
         }
         return into.position() - start;
+    }
+
+    private static int read(FileChannel channel, ByteBuffer into, long position) throws IOException {
+        try {
+            return channel.read(into, position);
+        } catch (IOException failure) {
+            throw DiskErrors.isOfTheProcess(failure) ? failure : new ReadFailedException(failure);
+        }
     }
 
     /** Fills the buffer or fails. */

@@ -16,12 +16,12 @@ public final class Losses {
         FROM_THE_DAMAGE_ON
     }
 
-    /** How much of this node's damaged log the controller's decision gives up. */
-    public static OfDamage ofDamage(PartitionImage partition, int nodeId) {
+    /** How much of this node's damaged log the controller's decision gives up. A log that can fill its holes gives up nothing. */
+    public static OfDamage ofDamage(PartitionImage partition, int nodeId, boolean needsCopy) {
         if (partition.replicas().size() == 1) {
             return OfDamage.LOST_START;
         }
-        return partition.isToBeCopied(nodeId) ? OfDamage.FROM_THE_DAMAGE_ON : OfDamage.NOTHING;
+        return needsCopy && partition.isToBeCopied(nodeId) ? OfDamage.FROM_THE_DAMAGE_ON : OfDamage.NOTHING;
     }
 
     /**
