@@ -4,6 +4,17 @@ import java.util.concurrent.Executor;
 
 /** A connection whose timers never fire. */
 public final class IdleConnection implements ClientConnection {
+    private boolean sentElsewhere;
+
+    public boolean wasSentElsewhere() {
+        return sentElsewhere;
+    }
+
+    @Override
+    public void sendElsewhere() {
+        sentElsewhere = true;
+    }
+
     @Override
     public String id() {
         return "test";

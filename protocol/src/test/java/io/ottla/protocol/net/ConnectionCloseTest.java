@@ -1,6 +1,7 @@
 package io.ottla.protocol.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
@@ -38,6 +39,17 @@ class ConnectionCloseTest extends ConnectionFixture {
         receiveMetadata(1);
         assertThat(channel.isOpen()).isFalse();
         assertThat(metadata.asked).hasSize(1);
+    }
+
+    @Test
+    void aClientThatIsSentElsewhereLosesItsConnection() {
+        await().pollInSameThread().until(() -> {
+            connection.sendElsewhere();
+            channel.runPendingTasks();
+            return !channel.isOpen();
+        });
+
+        assertThat(metrics.badRequests()).isZero();
     }
 
     @Test

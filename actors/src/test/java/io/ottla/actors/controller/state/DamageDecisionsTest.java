@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.partition.state.Losses;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,15 @@ class DamageDecisionsTest {
 
         assertThat(partition().leader()).isEqualTo(2);
         assertThat(partition().isr()).hasSize(3);
+    }
+
+    @Test
+    void aReplicaThatCountsForNothingStillKeepsALogThatItCanFill() {
+        decide(damaged(2));
+
+        assertThat(Losses.ofDamage(partition(), 2, true)).isEqualTo(Losses.OfDamage.FROM_THE_DAMAGE_ON);
+        assertThat(Losses.ofDamage(partition(), 2, false)).isEqualTo(Losses.OfDamage.NOTHING);
+        assertThat(Losses.ofDamage(partition(), 3, true)).isEqualTo(Losses.OfDamage.NOTHING);
     }
 
     @Test

@@ -77,6 +77,18 @@ class ReplicaFetchesTest extends ReplicaFetchesFixture {
     }
 
     @Test
+    void hasRecordsCheckedThatTheFollowerAsksForAgainAndAgain() {
+        append(0);
+        FetchResponseData opened = ask(full(0, 0));
+        ask(naming(next(opened, 1), 0, 0));
+        assertThat(partitions.get(0).work().takeSuspect()).isEmpty();
+
+        ask(naming(next(opened, 2), 0, 0));
+
+        assertThat(partitions.get(0).work().takeSuspect()).hasValue(0);
+    }
+
+    @Test
     void looksOnlyAtWhatHasChanged() {
         FetchResponseData first = ask(full(0, 0, 1, 0));
         append(1);

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.protocol.api.IdleConnection;
+import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.TestBroker;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -41,6 +44,23 @@ class MetadataHandlerTest {
         assertThat(answer.clusterId()).isEqualTo("cluster-id");
         assertThat(answer.topics()).isEmpty();
         assertThat(answer.errorCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void answersAndSendsTheClientElsewhereWhileALeaderIsIsolated(int isolated) {
+        node.partitions.setIsolatedLeaders(isolated);
+        IdleConnection connection = new IdleConnection();
+        CompletableFuture<MetadataResponseData> answer = new CompletableFuture<>();
+
+        new MetadataHandler(node.broker())
+                .handle(
+                        new RequestContext((short) 13, "test", node.caller, connection),
+                        new MetadataRequestData(),
+                        answer::complete);
+
+        assertThat(answer.join().brokers()).isNotEmpty();
+        assertThat(connection.wasSentElsewhere()).isEqualTo(isolated > 0);
     }
 
     @Test
