@@ -240,6 +240,20 @@ class LogRepairTest extends LogFixture {
     }
 
     @Test
+    void aCheckThatATruncationOvertakesFindsNothing() {
+        flip(37, 65, 1);
+        LogRepair overtaken = log.repair(
+                mend -> {
+                    log.truncateTo(35);
+                    return log.mend(mend, NOW);
+                },
+                bytes -> {});
+
+        assertThat(overtaken.check(30)).isEmpty();
+        assertThat(log.view().holes()).isEmpty();
+    }
+
+    @Test
     void flushedRecordsThatARecoveryCutsAreKeptAside() throws IOException {
         harm(Harm.FLIPPED_VALUE);
         byte[] damaged = disk.content(file(10, SegmentFiles.LOG));

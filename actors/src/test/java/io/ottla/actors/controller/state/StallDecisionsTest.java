@@ -93,6 +93,15 @@ class StallDecisionsTest {
     }
 
     @Test
+    void aBrokenLinkToASickBrokerDoesNotCountAgainstAnother() {
+        image = cluster(5);
+
+        report(Map.of(1, misses(2, 3), 3, misses(4, 5)));
+
+        assertThat(rules.stalls().reasons()).containsOnlyKeys(3);
+    }
+
+    @Test
     void aBrokerThatAloneReachesNobodyIsTheSickOne() {
         report(Map.of(1, misses(2, 3)));
 
