@@ -11,6 +11,7 @@ final class FollowerProgress {
     private long logStart = UNKNOWN;
     private long caughtUpMs;
     private long fetchedMs;
+    private long roundMs;
     private long leaderEndThen = UNKNOWN;
     private boolean left;
     private boolean hasRoom = true;
@@ -49,9 +50,11 @@ final class FollowerProgress {
         }
         if (fetch.fetchOffset() >= fetch.leaderEnd()) {
             caughtUpMs = nowMs;
+            roundMs = 0;
         } else if (leaderEndThen != UNKNOWN && fetch.fetchOffset() >= leaderEndThen) {
             // It now has what there was when it fetched before.
             caughtUpMs = Math.max(caughtUpMs, fetchedMs);
+            roundMs = nowMs - fetchedMs;
         }
         session = fetch.session();
         left = false;
@@ -61,6 +64,11 @@ final class FollowerProgress {
         brokerEpoch = fetch.brokerEpoch();
         leaderEndThen = fetch.leaderEnd();
         fetchedMs = nowMs;
+    }
+
+    /** How long it last took to get what there was at its fetch before; 0 if it then had everything. */
+    long roundMs() {
+        return roundMs;
     }
 
     /** It fetches no more in this session. Nothing follows from that if it has begun a later one. */

@@ -24,8 +24,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Pure: time comes as argument. Owned by the leading partition actor. An append where there is no follower allocates nothing.
  */
 public final class LeaderState {
-    /** A follower outside the ISR holds the watermark for at most so long after it had caught up. */
+    /** A follower outside the ISR holds the watermark for so long after it had caught up. */
     private static final long OUTSIDER_PATIENCE_MS = 2_000;
+
+    /** A slow one holds it for so many of its rounds. It needs two to join. */
+    private static final int OUTSIDER_PATIENCE_ROUNDS = 3;
 
     /** After a refusal, fetches lead to no proposal for so long. */
     private static final long REFUSAL_PAUSE_MS = 1_000;
@@ -358,10 +361,11 @@ public final class LeaderState {
 
     /** One that had caught up a moment ago is waited for, or under load it would never get into the ISR. */
     private boolean isAboutToJoin(FollowerProgress follower, long nowMs) {
+        long patienceMs = Math.max(OUTSIDER_PATIENCE_MS, OUTSIDER_PATIENCE_ROUNDS * follower.roundMs());
         return !follower.hasLeft()
                 && follower.hasRoom()
                 && follower.end() >= 0
-                && follower.keepsUp(own.endOffset(), nowMs, Math.min(rules.maxLagMs(), OUTSIDER_PATIENCE_MS))
+                && follower.keepsUp(own.endOffset(), nowMs, Math.min(rules.maxLagMs(), patienceMs))
                 && brokers.mayBeInSync(follower.id(), follower.brokerEpoch());
     }
 }

@@ -169,6 +169,24 @@ class LeaderStateTest {
     }
 
     @Test
+    void aFollowerWhoseRoundsTakeSecondsJoinsUnderSteadyWrites() {
+        LeaderState leader = elected(List.of(1), 1, 10);
+        long sent = 0;
+
+        for (int round = 0; round < 3; round++) {
+            fetch(leader, 2, sent);
+            sent = leader.safeEnd();
+            for (int append = 0; append < 25; append++) {
+                nowMs += 100;
+                leader.appended(leader.safeEnd() + 1, leader.safeEnd() + 1, nowMs);
+            }
+        }
+        fetch(leader, 2, sent);
+
+        assertThat(leader.isReadyToJoin(2, nowMs)).isTrue();
+    }
+
+    @Test
     void fetchesLeadToNoProposalForASecondAfterARefusal() {
         LeaderState leader = elected(List.of(1), 1, 0);
         fetch(leader, 2, 0);
