@@ -3,6 +3,7 @@ package io.ottla.actors.cleaning;
 import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionView;
 import io.ottla.storage.compaction.Cleanable;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
@@ -78,8 +79,16 @@ final class Claims {
     }
 
     synchronized void succeeded(PartitionHandle replica) {
-        retries.remove(replica);
-        replica.work().compaction().succeeded();
+        if (!isDamaged(replica)) {
+            retries.remove(replica);
+            replica.work().compaction().succeeded();
+        }
+    }
+
+    /** An attempt on a damaged log does nothing, so it must not end a warning. */
+    private static boolean isDamaged(PartitionHandle replica) {
+        PartitionView view = replica.view();
+        return view != null && !view.log().holes().isEmpty();
     }
 
     /** The attempt threw. The replica is told, because its disk may have failed. */
@@ -113,7 +122,7 @@ final class Claims {
     /** From 0 to 2, or {@link #NOT_DUE}. A log that cannot be read must not keep the others from being looked at. */
     private double urgency(PartitionHandle replica, long nowMs, Duration backoff) {
         Retry retry = retries.get(replica);
-        if (retry != null && !mayRetry(replica, retry)) {
+        if (retry != null && (!mayRetry(replica, retry) || isDamaged(replica))) {
             return NOT_DUE;
         }
         try {

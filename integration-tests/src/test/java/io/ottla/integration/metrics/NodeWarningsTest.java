@@ -4,6 +4,7 @@ import static io.ottla.integration.metrics.ShownWarnings.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.server.cli.Ran;
 import io.ottla.testkit.OttlaCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,17 +63,22 @@ class NodeWarningsTest {
 
         set("prices", "cleanup.policy", "compact");
 
+        shown.awaitRaised("damaged_replica", "prices-0", FIRST_SEGMENT);
         shown.awaitRaised("compaction", "prices-0", FIRST_SEGMENT);
         assertThat(shown.scrape().values(UNCLEANABLE, "logdirectory=" + logs)).containsExactly(1L);
-        assertThat(shown.http().get("/console/api/overview").json().path("problems"))
-                .singleElement()
-                .satisfies(problem -> {
-                    assertThat(problem.path("message").asText()).isEqualTo("Compaction fails: prices-0 on node 1");
-                    assertThat(problem.path("topic").asText()).isEqualTo("prices");
-                });
+        await().atMost(ShownWarnings.PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                shown.http().get("/console/api/overview").json().path("problems"))
+                        .extracting(problem -> problem.path("topic").asText() + ": "
+                                + problem.path("message").asText())
+                        .containsExactlyInAnyOrder(
+                                "prices: Compaction fails: prices-0 on node 1",
+                                "prices: A replica is damaged: prices-0 on node 1"));
 
         Files.write(segment, intact);
+        Ran checked = Ran.command("partition check prices --url " + cluster.httpUrl(1), "");
 
+        assertThat(checked.exitCode()).as(checked.output()).isZero();
         shown.awaitNone();
         assertThat(shown.scrape().values(UNCLEANABLE)).containsExactly(0L);
         assertThat(Files.size(segment)).isLessThan(intact.length);
