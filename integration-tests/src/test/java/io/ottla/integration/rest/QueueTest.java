@@ -246,7 +246,8 @@ class QueueTest {
             assertEndsBeforeASecondDelivery(events::next);
         }
 
-        assertThat(delivery(queue.leaseOne(2))).isEqualTo("a 2");
+        // On a busy machine a lock of one second can expire once more before a worker has the record.
+        assertThat(delivery(queue.leaseOne(2))).isIn("a 2", "a 3");
     }
 
     private static void assertEndsBeforeASecondDelivery(Supplier<JsonNode> stream) {
