@@ -49,6 +49,8 @@ final class Leadership {
         if (!mirrored) {
             log.startLeaderEpoch(partition.leaderEpoch());
         }
+        // Records that a recovery has found count only once they are forced, and no append may come to cause that.
+        log.flushes().startIfDue();
         LogView view = log.view();
         electedAtOffset = view.logEndOffset();
         LeaderState elected = new LeaderState(

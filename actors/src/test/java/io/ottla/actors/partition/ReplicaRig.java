@@ -35,24 +35,32 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 final class ReplicaRig implements AutoCloseable {
     static final List<Integer> BOTH = List.of(1, 2);
 
-    final InMemoryDisk disk = new InMemoryDisk();
+    static final Uuid TOPIC_ID = new Uuid(7, 7);
+
+    final InMemoryDisk disk;
     final PartitionRegistry registry = new PartitionRegistry();
-    final PartitionHandle handle = new PartitionHandle(new TopicIdPartition(Uuid.randomUuid(), 0, "orders"));
+    final PartitionHandle handle = new PartitionHandle(new TopicIdPartition(TOPIC_ID, 0, "orders"));
     final BlockingQueue<IsrChange> proposals = new LinkedBlockingQueue<>();
 
     private final ActorTestKit kit =
             ActorTestKit.create(ConfigFactory.parseResources("ottla.conf").withOnlyPath("ottla.partition-mailbox"));
-    private final LogDirectory directory = LogDirectory.open(disk, Path.of("/logs"), LogDirectoryOptions.DEFAULT);
+    private final LogDirectory directory;
     private final ActorRef<Partition.Command> actor;
     private int partitionEpoch;
 
     ReplicaRig(int minInSync) {
+        this(minInSync, new InMemoryDisk(), LogConfig.DEFAULT);
+    }
+
+    ReplicaRig(int minInSync, InMemoryDisk disk, LogConfig config) {
+        this.disk = disk;
+        directory = LogDirectory.open(disk, Path.of("/logs"), LogDirectoryOptions.DEFAULT);
         actor = kit.spawn(
                 PartitionActor.create(
                         1,
                         handle,
                         directory,
-                        new PartitionActor.Settings(LogConfig.DEFAULT, new ReplicationRules(minInSync, 3_600_000)),
+                        new PartitionActor.Settings(config, new ReplicationRules(minInSync, 3_600_000)),
                         CompletableFuture.completedFuture(true),
                         new PartitionActor.DiskThreads(ForkJoinPool.commonPool(), ForkJoinPool.commonPool()),
                         new Replication(
