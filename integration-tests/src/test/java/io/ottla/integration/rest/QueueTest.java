@@ -237,7 +237,7 @@ class QueueTest {
 
     @Test
     void aNamedMembersStreamEndsWhenItsLocksExpire() throws Exception {
-        QueueCalls queue = queue("hung", 1, LOCK_MS, "1000");
+        QueueCalls queue = queue("hung", 1, LOCK_MS, "4000");
         queue.produce("a");
         queue.at(1).post(queue.group + "/members", json("{'member_name':'me','topics':['hung']}"));
 
@@ -246,8 +246,7 @@ class QueueTest {
             assertEndsBeforeASecondDelivery(events::next);
         }
 
-        // On a busy machine a lock of one second can expire once more before a worker has the record.
-        assertThat(delivery(queue.leaseOne(2))).isIn("a 2", "a 3");
+        assertThat(delivery(queue.leaseOne(2))).isEqualTo("a 2");
     }
 
     private static void assertEndsBeforeASecondDelivery(Supplier<JsonNode> stream) {
