@@ -85,7 +85,7 @@ final class AddressActs {
         JavaClients.createTopic(bootstrap, new NewTopic(ours, 1, (short) 2));
         JavaClients.createTopic(stranger.bootstrap(), THEIRS + name, 1, Map.of());
         JavaClients.produce(stranger.bootstrap(), THEIRS + name, 0, 10);
-        scene.watch().awaitProgress(Fault.ALL_WORK);
+        scene.watch().awaitProgress();
 
         assertThat(JavaClients.readAll(stranger.bootstrap(), THEIRS + name)).hasSize(10);
         NodeView theirs = NodeView.of(stranger.bootstrap());

@@ -135,7 +135,7 @@ final class DiskActs {
         awaitStruck();
         assertThat(scene.cluster().seenBy(victim).topics()).contains(log.topic());
         scene.awaitWarning(List.of(victim), warning);
-        scene.watch().awaitProgress(Fault.ALL_WORK);
+        scene.watch().awaitProgress();
         scene.watch().await("the end of the reader", () -> assertThat(reader).isDone());
         JavaClients.get(reader);
         scene.note("repair the disk");

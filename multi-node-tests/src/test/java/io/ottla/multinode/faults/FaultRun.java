@@ -56,7 +56,7 @@ final class FaultRun {
         try {
             chapter.loads().forEach(load -> loads.add(load.start(stage, topics.get(loads.size()))));
             try (Watch watch = new Watch(loads, stage.cluster().nodes())) {
-                watch.awaitProgress(Fault.ALL_WORK);
+                watch.awaitProgress();
                 Wholeness.await(stage.cluster(), stage.nodes());
                 chapter.rounds().forEach(round -> play(round, loads, topics.get(0), watch));
             }
@@ -89,7 +89,7 @@ final class FaultRun {
         stage.cluster()
                 .electPreferredLeaders(
                         stage.cluster().seenBy(controller).partitions().keySet());
-        watch.awaitProgress(Fault.ALL_WORK);
+        watch.awaitProgress();
         watch.takeGaps();
         round.play(new Scene(
                 stage,

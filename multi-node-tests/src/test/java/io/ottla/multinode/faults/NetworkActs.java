@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeNetwork;
 import io.ottla.multinode.harness.NodeNetwork.Loss;
-import io.ottla.multinode.workload.Load.Work;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Cuts between nodes. The clients reach every node throughout, also one that the others have lost (safety rules M3, M4, M11, M12). */
 final class NetworkActs {
@@ -75,8 +73,8 @@ final class NetworkActs {
     }
 
     /**
-     * Two nodes lack only each other, and the controller is the bridge between them. Both stay members. Neither can be shown to be
-     * the sick one, so a transaction that needs the link waits for it, as with Kafka, and so do readers of committed records.
+     * Two nodes lack only each other, and the controller is the bridge between them. Both stay members, and one of them
+     * gives its leaderships away.
      */
     static Fault cutPair(Scene scene, int victim) {
         NetworkActs act = new NetworkActs(scene, victim);
@@ -85,7 +83,7 @@ final class NetworkActs {
         act.cutLink(one, pair.get(pair.get(0) == one ? 1 : 0));
         Runnable check = () ->
                 assertThat(scene.cluster().seenBy(scene.controller()).brokers()).containsAll(scene.nodes());
-        return new Fault(Set.of(Work.RECORDS), check, act::heal);
+        return new Fault(check, act::heal);
     }
 
     /** A node and the controller lack only each other. A third node is the bridge. */

@@ -39,9 +39,9 @@ final class PowerActs {
     /** Only what is fsynced before its acknowledgement outlasts this, so the operator has asked for that some time before. */
     static void all(Scene scene, int victim) {
         setFlush(scene, AlterConfigOp.OpType.SET);
-        scene.watch().awaitProgress(Fault.ALL_WORK);
+        scene.watch().awaitProgress();
         scene.cluster().nodes().forEach(node -> FaultyDisk.writeBack(node.data()));
-        scene.watch().awaitProgress(Fault.ALL_WORK);
+        scene.watch().awaitProgress();
         scene.shuffled(scene.nodes()).forEach(scene::kill);
         scene.nodes().forEach(node -> losePower(scene, node));
         scene.start(scene.nodes());

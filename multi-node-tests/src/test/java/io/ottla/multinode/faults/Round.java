@@ -55,11 +55,11 @@ record Round(int number, List<Strike> strikes, long seed) {
         faults.forEach((act, fault) -> {
             long begun = System.nanoTime();
             scene.note("wait for progress under " + act);
-            scene.watch().awaitProgress(fault.goesOn());
+            scene.watch().awaitProgress();
             if (scene.hasOneAct()) {
                 fault.check().run();
                 scene.hold(length.minus(Scene.since(begun)));
-                scene.watch().awaitProgress(fault.goesOn());
+                scene.watch().awaitProgress();
             }
             scene.note("end " + act);
             fault.end().run();

@@ -130,7 +130,7 @@ record Scene(
     void goOnWithout(int number) {
         note("go on without " + number);
         cluster().awaitAgreement(others(number).toArray(Integer[]::new));
-        watch.awaitProgress(Fault.ALL_WORK);
+        watch.awaitProgress();
     }
 
     /** Starts these nodes together, and waits for their ready lines. */
@@ -252,6 +252,6 @@ record Scene(
     void awaitWhole(List<Integer> nodes) {
         Wholeness.await(cluster(), nodes);
         note("whole");
-        watch.awaitProgress(Fault.ALL_WORK);
+        watch.awaitProgress();
     }
 }

@@ -65,7 +65,7 @@ final class SizeActs {
     private static void drain(Scene scene, int node, int through) {
         scene.note("decommission " + node);
         assertThat(decommission(scene, through, String.valueOf(node))).contains("is empty: stop its process");
-        scene.watch().awaitProgress(Fault.ALL_WORK);
+        scene.watch().awaitProgress();
     }
 
     private static void undo(Scene scene, int node) {

@@ -100,7 +100,7 @@ final class VolumeActs {
         sole.assertOffline();
         await("a warning of node " + victim)
                 .until(() -> !node.readiness().warnings().isEmpty());
-        scene.watch().awaitProgress(Fault.ALL_WORK);
+        scene.watch().awaitProgress();
         scene.stop(victim);
         assertThat(Folders.checksums(logDir.getParent()))
                 .as("the mount point of %s", logDir)

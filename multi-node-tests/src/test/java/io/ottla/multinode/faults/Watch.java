@@ -75,6 +75,11 @@ final class Watch implements AutoCloseable {
         });
     }
 
+    /** The same for all clients. */
+    void awaitProgress() {
+        awaitProgress(Set.of(Work.values()));
+    }
+
     /** Waits until the assertion holds. Fails at once if a client gives up, or the nodes hide a standstill. */
     void await(String what, ThrowingRunnable assertion) {
         Awaitility.await(what)

@@ -194,10 +194,8 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         if (now >= tendAtMs) {
             tendAtMs = now + TEND_EVERY_MS;
             guardian.tell(new KnownStalls(now, timing.stallMs(), stalls));
+            guardian.tell(new KnownDamage(damage));
             guardian.tell(new Controller.Tend(now, reads, book.answering(now)));
-            if (damage.values().stream().anyMatch(logs -> !logs.isEmpty())) {
-                guardian.tell(new KnownDamage(damage));
-            }
             if (!image.security().tokens().isEmpty()) {
                 guardian.tell(new Controller.RemoveExpiredTokens(System.currentTimeMillis()));
             }

@@ -13,8 +13,10 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,15 +35,19 @@ final class DamageDecisions {
         BrokerStates brokers = new BrokerStates(image);
         List<PartitionChange> changes = new ArrayList<>();
         Set<TopicPlace> changed = new HashSet<>();
+        Map<Integer, Set<TopicPlace>> byBroker = new HashMap<>();
         for (BrokerImage broker : image.brokers().values()) {
             for (DamagedLog log : damage.byProcess().getOrDefault(broker.incarnation(), List.of())) {
+                TopicPlace place = new TopicPlace(log.topicId(), log.partition());
+                byBroker.computeIfAbsent(broker.id(), unused -> new HashSet<>()).add(place);
                 image.topics()
                         .topic(log.topicId())
                         .flatMap(topic -> decide(brokers, damage, topic, log, broker.id()))
-                        .filter(change -> changed.add(new TopicPlace(log.topicId(), log.partition())))
+                        .filter(change -> changed.add(place))
                         .ifPresent(changes::add);
             }
         }
+        defaults.stalls().observeDamage(byBroker);
         return PartitionSweep.event(changes);
     }
 

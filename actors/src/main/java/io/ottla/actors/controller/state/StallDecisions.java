@@ -31,12 +31,21 @@ final class StallDecisions {
                 .forEach((process, report) ->
                         brokers.idOf(process).filter(active::contains).ifPresent(id -> reports.put(id, report)));
         StallBook book = defaults.stalls();
-        book.observe(active, reports, known.stallMs(), known.nowMs());
+        book.observe(active, reports, leader -> followersOf(image, leader), known.stallMs(), known.nowMs());
         return active.stream().allMatch(book::isWell)
                 ? List.of()
                 : new PartitionSweep(image, defaults)
                         .every(
                                 partition -> !partition.isr().stream().allMatch(book::isWell),
                                 PartitionDraft::withoutStalled);
+    }
+
+    private static Set<Integer> followersOf(MetadataImage image, int leader) {
+        return image.topics().all().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(partition -> partition.leader() == leader)
+                .flatMap(partition -> partition.isr().stream())
+                .filter(replica -> replica != leader)
+                .collect(Collectors.toSet());
     }
 }

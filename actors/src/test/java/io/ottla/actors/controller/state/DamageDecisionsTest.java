@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.DamagedLog;
 import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.partition.ReportedLogs;
+import io.ottla.actors.controller.state.partition.StallBook;
+import io.ottla.actors.controller.state.upkeep.LeaderBalance;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Safety rule R11, for a partition on the nodes 1, 2 and 3 that needs two in sync. Node 1 leads. */
 class DamageDecisionsTest {
+    private final PartitionRules rules = new PartitionRules(2, false, new ReportedLogs(), new StallBook());
     private MetadataImage image =
             Clusters.with(Clusters.atLevel(Clusters.of(3), 2), "orders", 3, List.of(List.of(1, 2, 3)));
 
@@ -49,6 +53,19 @@ class DamageDecisionsTest {
 
         assertThat(partition().leader()).isEqualTo(2);
         assertThat(partition().isr()).hasSize(3);
+    }
+
+    @Test
+    void theLeadershipReturnsOnlyAfterTheRepair() {
+        Map<UUID, List<DamagedLog>> damage = damaged();
+        damage.put(incarnation(1), List.of(new DamagedLog(topic().id(), 0, false)));
+
+        decide(damage);
+        assertThat(new LeaderBalance(rules).round(image)).isEmpty();
+
+        decide(damaged());
+        image = MetadataReplay.replay(image, new LeaderBalance(rules).round(image));
+        assertThat(partition().leader()).isEqualTo(1);
     }
 
     @Test
@@ -108,8 +125,7 @@ class DamageDecisionsTest {
     }
 
     private void decide(Map<UUID, List<DamagedLog>> damage) {
-        image = MetadataReplay.replay(
-                image, new DamageDecisions(new PartitionRules(2, false)).decide(image, new KnownDamage(damage)));
+        image = MetadataReplay.replay(image, new DamageDecisions(rules).decide(image, new KnownDamage(damage)));
     }
 
     private UUID incarnation(int id) {

@@ -79,9 +79,38 @@ class StallDecisionsTest {
     }
 
     @Test
-    void oneBrokenLinkOrAllBrokenLinksMoveNothing() {
-        assertNothingMoves(Map.of(1, misses(2), 2, misses(1)));
+    void nothingMovesWhenAllLinksAreBroken() {
         assertNothingMoves(Map.of(1, misses(2, 3), 2, misses(1, 3), 3, misses(1, 2)));
+    }
+
+    @Test
+    void oneEndOfASingleBrokenLinkGivesWayAfterAWhileAndStaysTheOneThatDoes() {
+        report(Map.of(1, misses(2), 2, misses(1)));
+        assertThat(rules.stalls().reasons()).isEmpty();
+
+        keepReporting(Map.of(1, misses(2), 2, misses(1)));
+        // Node 2 leads nothing now, so node 1 does not miss it.
+        keepReporting(Map.of(2, misses(1)));
+
+        assertThat(List.of(partition(0), partition(1), partition(2)))
+                .allSatisfy(partition -> assertThat(partition.isr()).containsExactlyInAnyOrder(1, 3));
+    }
+
+    @Test
+    void theEndOfABrokenLinkThatAThirdBrokerCopiesFromStays() {
+        image = Clusters.with(Clusters.of(3), "orders", 2, List.of(List.of(1, 2), List.of(2, 3)));
+
+        keepReporting(Map.of(2, misses(1)));
+
+        assertThat(rules.stalls().reasons()).containsOnlyKeys(1);
+        assertThat(partition(0).leader()).isEqualTo(2);
+    }
+
+    @Test
+    void nothingMovesOverABrokenLinkThatNoThirdBrokerCanJudge() {
+        image = Clusters.with(Clusters.of(3), "orders", 2, List.of(List.of(1, 2), List.of(2, 1)));
+
+        assertNothingMoves(Map.of(1, misses(2), 2, misses(1)));
     }
 
     @Test
@@ -144,8 +173,14 @@ class StallDecisionsTest {
 
     private void assertNothingMoves(Map<Integer, StallReport> reports) {
         MetadataImage before = image;
-        report(reports);
+        keepReporting(reports);
         assertThat(image).isSameAs(before);
+    }
+
+    private void keepReporting(Map<Integer, StallReport> reports) {
+        for (int second = 0; second < 5; second++) {
+            report(reports);
+        }
     }
 
     private void report(Map<Integer, StallReport> reports) {

@@ -213,9 +213,9 @@ public final class PartitionDraft {
         return this;
     }
 
-    /** The same, unless its broker has been stalled lately (safety rule M11). */
+    /** The same, unless it is damaged or its broker has been stalled lately (safety rules R11, M11). */
     public PartitionDraft preferFirstIfRested() {
-        return rules.stalls().hasRested(replicas.get(0)) ? preferFirst() : this;
+        return rules.stalls().mayLeadAgain(replicas.get(0), place()) ? preferFirst() : this;
     }
 
     /** Stalled replicas leave the ISR, if it has one on a broker that is well (safety rule M11). */

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /**
  * Which brokers and replicas cannot serve although they answer heartbeats, and when they may lead again (safety rule M11). It is not
@@ -22,10 +23,14 @@ public final class StallBook {
     private static final long CALM_MS = 1_800_000;
 
     private static final String PORT = "its Kafka connections to other brokers stand still";
+    private static final String LINK =
+            "its Kafka connections to one other broker stand still, and only one of the two can lead";
     private static final String DISK = "a log directory is stalled";
 
     private final Map<Integer, Stall> stalled = new TreeMap<>();
     private final Map<Integer, Rest> rests = new HashMap<>();
+    private final BrokenLinks links = new BrokenLinks();
+    private Map<Integer, Set<TopicPlace>> damaged = Map.of();
     private long nowMs;
 
     /** {@code replicas} keeps those that were named earlier in this stall: a broker names only the ones that are in an ISR. */
@@ -38,9 +43,15 @@ public final class StallBook {
      *
      * @param active the brokers that may lead
      * @param reports of those among them that have named a stall
+     * @param followers the brokers that are in sync with a partition that this one leads
      * @param stallMs the first rest is twice as long
      */
-    public void observe(Set<Integer> active, Map<Integer, StallReport> reports, long stallMs, long now) {
+    public void observe(
+            Set<Integer> active,
+            Map<Integer, StallReport> reports,
+            IntFunction<Set<Integer>> followers,
+            long stallMs,
+            long now) {
         nowMs = now;
         Map<Integer, Stall> found = new HashMap<>();
         reports.forEach((broker, report) -> {
@@ -48,7 +59,11 @@ public final class StallBook {
                 found.put(broker, ofDisks(broker, report));
             }
         });
-        cutOff(active, reports).forEach(broker -> found.put(broker, new Stall(PORT, true, new HashSet<>())));
+        links.observe(active, reports, now);
+        links.cutOff().forEach(broker -> found.put(broker, new Stall(PORT, true, new HashSet<>())));
+        // A second broker that misses the same port says so within this time, and that shows the sick end.
+        links.oneEndOfEach(now - stallMs / 3, found.keySet(), followers)
+                .forEach(broker -> found.put(broker, new Stall(LINK, true, new HashSet<>())));
         if (2 * found.size() > active.size()) {
             found.clear();
         }
@@ -63,30 +78,6 @@ public final class StallBook {
         Set<TopicPlace> replicas = before == null ? new HashSet<>() : before.replicas();
         report.replicas().forEach(replica -> replicas.add(new TopicPlace(replica.topicId(), replica.partition())));
         return new Stall(DISK, report.disks() == StallReport.Disks.ALL, replicas);
-    }
-
-    /**
-     * One broken link does not say which end is sick. A broker is cut off when its links to two brokers are broken, in either
-     * direction, and those two have fewer broken links.
-     */
-    private static Set<Integer> cutOff(Set<Integer> active, Map<Integer, StallReport> reports) {
-        Map<Integer, Set<Integer>> broken = new HashMap<>();
-        reports.forEach((broker, report) -> report.unreachable().stream()
-                .filter(active::contains)
-                .forEach(other -> {
-                    broken.computeIfAbsent(broker, unused -> new HashSet<>()).add(other);
-                    broken.computeIfAbsent(other, unused -> new HashSet<>()).add(broker);
-                }));
-        Set<Integer> result = new HashSet<>();
-        broken.forEach((broker, others) -> {
-            long betterOff = others.stream()
-                    .filter(other -> broken.getOrDefault(other, others).size() < others.size())
-                    .count();
-            if (betterOff >= 2) {
-                result.add(broker);
-            }
-        });
-        return result;
     }
 
     /** The rest counts from the last moment of a stall, and doubles with each new one. */
@@ -116,9 +107,16 @@ public final class StallBook {
         return stall != null && (stall.whole() || stall.replicas().contains(partition));
     }
 
-    /** Whether leaderships may be given back to this broker. */
-    boolean hasRested(int broker) {
+    /** Takes in which replicas of each broker are damaged now (safety rule R11). */
+    public void observeDamage(Map<Integer, Set<TopicPlace>> byBroker) {
+        damaged = byBroker;
+    }
+
+    /** Whether the leadership of this partition may be given back to this broker. */
+    boolean mayLeadAgain(int broker, TopicPlace partition) {
         Rest rest = rests.get(broker);
-        return isWell(broker) && (rest == null || nowMs >= rest.untilMs());
+        return isWell(broker)
+                && (rest == null || nowMs >= rest.untilMs())
+                && !damaged.getOrDefault(broker, Set.of()).contains(partition);
     }
 }
