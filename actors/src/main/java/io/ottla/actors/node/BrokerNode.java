@@ -138,7 +138,7 @@ public final class BrokerNode<C extends Coordination> {
                 membership.peers()::connectionLost,
                 partitions.moveRates(),
                 Uptime::ms);
-        CoordinationContext shared = new CoordinationContext(context, partitions, client, disks.reads(), clock);
+        CoordinationContext shared = new CoordinationContext(context, partitions, client, disks::replays, clock);
         C coordinators = coordination.apply(shared);
         OutboundStreams streams = outbound.create(context);
         Replication replication = replication(system, identity, metadata, controller, streams, tiers.apply(shared));

@@ -118,8 +118,11 @@ final class DiskOfNode implements AutoCloseable {
         disk.execute(task instanceof Deletion deletion ? () -> work.delete(deletion) : task);
     }
 
+    /** A stalled directory is not asked, so its sizes are unknown. */
     LogDirs.Description describe() {
-        return describe(directory::totalBytes);
+        return work.isStalled() && !failed
+                ? new LogDirs.Description(directory.path().toString(), false, -1, -1)
+                : describe(directory::totalBytes);
     }
 
     /** Describes it without the file system's reserve, so that the share in use is the one that {@code df} shows. */

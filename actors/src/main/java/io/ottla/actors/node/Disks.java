@@ -8,6 +8,7 @@ import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.ReplicaLocation;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.directory.FoundFuture;
@@ -378,9 +379,20 @@ public final class Disks implements AutoCloseable {
                 .forEach(disk -> disk.threads().disk().execute(disk.work()::checkpoint));
     }
 
-    /** Runs reads that may wait for a disk. */
+    /** Runs work that may block and belongs to no directory. It avoids the threads of a stalled directory. */
     public Executor reads() {
-        return disks.get(0).threads().disk();
+        return task -> disks.stream()
+                .filter(disk -> !disk.work().isStalled())
+                .findFirst()
+                .orElse(disks.get(0))
+                .threads()
+                .disk()
+                .execute(task);
+    }
+
+    /** Runs long reads of this replica's log. */
+    Executor replays(PartitionHandle replica) {
+        return disks.get(Math.max(0, numberOf(replica.directory()))).threads().disk();
     }
 
     /** Runs reads that clients wait for, in this directory or else in the first. */

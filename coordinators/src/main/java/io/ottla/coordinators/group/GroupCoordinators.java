@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
@@ -38,7 +39,7 @@ public final class GroupCoordinators {
     /**
      * The coordinators of a node; they begin their work with {@link #onElected}.
      *
-     * @param diskReads runs the replay of the logs
+     * @param diskReads gives the threads that replay a partition's log
      * @param stateJobs runs a share group's job, and gives its end to the consumer
      */
     public GroupCoordinators(
@@ -46,7 +47,7 @@ public final class GroupCoordinators {
             int nodeId,
             Supplier<BrokerSettings> settings,
             MetadataCache metadata,
-            Executor diskReads,
+            Function<PartitionHandle, Executor> diskReads,
             Clock clock,
             BiConsumer<StateJob, Consumer<GroupCommand>> stateJobs) {
         ConsumerSurroundings surroundings = new ConsumerSurroundings(settings, metadata);

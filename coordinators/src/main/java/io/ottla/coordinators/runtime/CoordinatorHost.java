@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
@@ -27,7 +28,7 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
     private final TimerScheduler<Command> timers;
     private final IntFunction<CoordinatorKind> kind;
     private final Moments moments;
-    private final Executor blocking;
+    private final Function<PartitionHandle, Executor> blocking;
     private final ConcurrentMap<Integer, ActorRef<CoordinatorShard.Command>> shards;
     private final Map<Integer, ShardTerm> terms = new HashMap<>();
     private final Map<Integer, RestartPace> paces = new HashMap<>();
@@ -38,7 +39,7 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
             TimerScheduler<Command> timers,
             IntFunction<CoordinatorKind> kind,
             Moments moments,
-            Executor blocking,
+            Function<PartitionHandle, Executor> blocking,
             ConcurrentMap<Integer, ActorRef<CoordinatorShard.Command>> shards) {
         super(context);
         this.timers = timers;
@@ -52,7 +53,7 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
     static Behavior<Command> create(
             IntFunction<CoordinatorKind> kind,
             Moments moments,
-            Executor blocking,
+            Function<PartitionHandle, Executor> blocking,
             ConcurrentMap<Integer, ActorRef<CoordinatorShard.Command>> shards) {
         return Behaviors.setup(context ->
                 Behaviors.withTimers(timers -> new CoordinatorHost(context, timers, kind, moments, blocking, shards)));
@@ -106,7 +107,7 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
                 leaderEpoch,
                 kind.apply(leaderEpoch),
                 moments,
-                blocking,
+                blocking.apply(handle),
                 over -> self.tell(new TermOver(handle, over)));
         ActorRef<CoordinatorShard.Command> shard = getContext().spawnAnonymous(CoordinatorShard.create(term));
         // A shard that fails cannot say so itself.

@@ -52,7 +52,7 @@ public final class Coordinators {
      * @param name the name of their actor
      * @param topic the topic that holds their state
      * @param kind what they coordinate, by leader epoch, asked anew by every shard
-     * @param diskReads runs the replay of the logs
+     * @param diskReads gives the threads that replay a partition's log
      */
     public static Coordinators create(
             ActorSystem<?> system,
@@ -61,7 +61,7 @@ public final class Coordinators {
             String topic,
             IntFunction<CoordinatorKind> kind,
             MetadataCache metadata,
-            Executor diskReads,
+            Function<PartitionHandle, Executor> diskReads,
             Clock clock) {
         ConcurrentMap<Integer, ActorRef<CoordinatorShard.Command>> shards = new ConcurrentHashMap<>();
         ActorRef<CoordinatorHost.Command> host = system.systemActorOf(

@@ -15,6 +15,7 @@ import io.ottla.coordinators.transaction.state.TransactionListing;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
@@ -43,7 +44,7 @@ public final class TransactionCoordinators {
      *
      * @param markers ends their transactions
      * @param remote asks the coordinators on other nodes
-     * @param diskReads runs the replay of the logs
+     * @param diskReads gives the threads that replay a partition's log
      */
     public static TransactionCoordinators create(
             ActorSystem<?> system,
@@ -52,7 +53,7 @@ public final class TransactionCoordinators {
             MetadataCache metadata,
             TransactionMarkers markers,
             RemoteTransactions remote,
-            Executor diskReads,
+            Function<PartitionHandle, Executor> diskReads,
             Clock clock) {
         Way way = new Way();
         TopicBatchLimit batchLimit = new TopicBatchLimit(Topic.TRANSACTION_STATE_TOPIC_NAME, settings, metadata);

@@ -69,7 +69,7 @@ final class CoordinatorRig implements AutoCloseable {
                 NODE,
                 () -> settings,
                 metadata,
-                ForkJoinPool.commonPool(),
+                handle -> ForkJoinPool.commonPool(),
                 Clock.systemUTC(),
                 (job, group) -> {});
         directory = LogDirectory.open(Disk.real(), folder, LogDirectoryOptions.DEFAULT);
@@ -80,7 +80,7 @@ final class CoordinatorRig implements AutoCloseable {
                 directory,
                 new PartitionActor.Settings(LogConfig.DEFAULT, new ReplicationRules(minInSyncReplicas, 30_000)),
                 CompletableFuture.completedFuture(true),
-                new PartitionActor.DiskThreads(ForkJoinPool.commonPool(), ForkJoinPool.commonPool()),
+                new PartitionActor.DiskThreads(handle -> ForkJoinPool.commonPool(), ForkJoinPool.commonPool()),
                 Replication.ALONE,
                 new Elections(),
                 Clock.systemUTC()));

@@ -32,7 +32,7 @@ record ColdReads(LogDirs directories) {
         CompletableFuture<Boolean> load = replica.readAheads()
                 .load(range, () -> read(replica, log, range, limit), directories.reads(replica.directory()));
         if (isNew) {
-            budget.loads(load, range.maxBytes());
+            budget.loads(load, Math.min(range.maxBytes(), log.estimateBytesFrom(range.offset())));
         }
         return load;
     }

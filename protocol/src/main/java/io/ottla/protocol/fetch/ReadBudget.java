@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class ReadBudget {
     private final int maxBytes;
     private long spentBytes;
-    private List<Load> loads = List.of();
-
-    private record Load(CompletableFuture<Boolean> ended, int bytes) {}
+    private List<CompletableFuture<Boolean>> loads = List.of();
+    private long loadingBytes;
 
     /** A budget of so many bytes. */
     public ReadBudget(int maxBytes) {
@@ -33,27 +32,24 @@ public final class ReadBudget {
         return Math.min(this.maxBytes, Math.max(0, maxBytes));
     }
 
-    /** So many bytes are being read ahead for this response. */
-    void loads(CompletableFuture<Boolean> ended, int bytes) {
+    /** About so many bytes are being read ahead for this response. */
+    void loads(CompletableFuture<Boolean> ended, long bytes) {
         loads = loads.isEmpty() ? new ArrayList<>() : loads;
-        loads.add(new Load(ended, bytes));
+        loads.add(ended);
+        loadingBytes += bytes;
     }
 
-    /** The newest read ahead, if those under way would fill the response. */
+    /** The newest read ahead, if those that were begun for this response would fill it. */
     @Nullable
     CompletableFuture<Boolean> loadInTheWay() {
-        List<Load> open = loads.stream().filter(load -> !load.ended().isDone()).toList();
-        return open.isEmpty() || open.stream().mapToLong(Load::bytes).sum() < bytesLeft()
-                ? null
-                : open.get(open.size() - 1).ended();
+        return loads.isEmpty() || loadingBytes < bytesLeft() ? null : loads.get(loads.size() - 1);
     }
 
     /** Completes when all that was read ahead for this response has been read; empty if nothing was. */
     public Optional<CompletionStage<?>> loaded() {
         return loads.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        CompletableFuture.allOf(loads.stream().map(Load::ended).toArray(CompletableFuture<?>[]::new)));
+                : Optional.of(CompletableFuture.allOf(loads.toArray(CompletableFuture<?>[]::new)));
     }
 
     /** Whether the next records may be one batch larger than what is granted. */

@@ -176,7 +176,9 @@ public final class DataNode implements AutoCloseable {
                 () -> CompletableFuture.completedFuture(producerIds.getAndIncrement()),
                 broker.authorizer(),
                 broker.settings(),
-                diskReads,
+                task -> {
+                    throw new IllegalStateException("a log must be read on the threads of its own directory");
+                },
                 new TestLogDirs(diskReads),
                 broker.quorum(),
                 broker.clock());

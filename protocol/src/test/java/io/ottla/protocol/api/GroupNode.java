@@ -65,7 +65,7 @@ public final class GroupNode implements AutoCloseable {
                 without.nodeId(),
                 without.settings(),
                 without.metadata(),
-                ForkJoinPool.commonPool(),
+                handle -> ForkJoinPool.commonPool(),
                 without.clock(),
                 (job, group) -> {});
         TransactionCoordinators transactions = TransactionCoordinators.create(
@@ -81,7 +81,7 @@ public final class GroupNode implements AutoCloseable {
                         RemoteTransactions.NONE,
                         without.clock()),
                 RemoteTransactions.NONE,
-                ForkJoinPool.commonPool(),
+                handle -> ForkJoinPool.commonPool(),
                 without.clock());
         groups.onElected(replica(OFFSETS_ID, OFFSETS_TOPIC), 0);
         transactions.onElected(replica(TRANSACTIONS_ID, TRANSACTIONS_TOPIC), 0);

@@ -72,20 +72,19 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
 
     @Override
     public void handle(RequestContext context, ListOffsetsRequestData request, Reply<ListOffsetsResponseData> reply) {
-        boolean readsDisk = request.topics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .anyMatch(partition -> OffsetQuery.readsDisk(partition.timestamp()));
-        if (readsDisk) {
-            LaterReply.send(
-                    ApiKeys.LIST_OFFSETS,
-                    CompletableFuture.completedFuture(request)
-                            .thenComposeAsync(asked -> search(context, asked), broker.diskReads()),
-                    Function.identity(),
-                    error -> refused(request, error),
-                    reply);
-        } else {
-            reply.complete(answer(context, request, new ArrayList<>()));
+        List<CompletableFuture<?>> searches = new ArrayList<>();
+        ListOffsetsResponseData response = answer(context, request, searches);
+        if (searches.isEmpty()) {
+            reply.complete(response);
+            return;
         }
+        LaterReply.send(
+                ApiKeys.LIST_OFFSETS,
+                CompletableFuture.allOf(searches.toArray(CompletableFuture[]::new))
+                        .thenApply(done -> response),
+                Function.identity(),
+                error -> refused(request, error),
+                reply);
     }
 
     private static ListOffsetsResponseData refused(ListOffsetsRequestData request, Errors error) {
@@ -101,16 +100,9 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         return response;
     }
 
-    private CompletionStage<ListOffsetsResponseData> search(RequestContext context, ListOffsetsRequestData request) {
-        List<CompletableFuture<?>> inStore = new ArrayList<>();
-        ListOffsetsResponseData response = answer(context, request, inStore);
-        return CompletableFuture.allOf(inStore.toArray(CompletableFuture[]::new))
-                .thenApply(done -> response);
-    }
-
-    /** The answers of partitions that search tiered storage are filled in when the stages added to {@code inStore} complete. */
+    /** The answers of partitions that need a disk or the store are filled in when the stages added to {@code searches} complete. */
     private ListOffsetsResponseData answer(
-            RequestContext context, ListOffsetsRequestData request, List<CompletableFuture<?>> inStore) {
+            RequestContext context, ListOffsetsRequestData request, List<CompletableFuture<?>> searches) {
         MetadataImage image = broker.metadata().image();
         Set<TopicPartition> duplicates = duplicates(request);
         ListOffsetsResponseData response = new ListOffsetsResponseData();
@@ -129,7 +121,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
                                                 request,
                                                 image.topics().topic(topic.name()),
                                                 partition,
-                                                inStore));
+                                                searches));
             }
             answer.partitions()
                     .forEach(found -> WrongLeader.report(
@@ -153,7 +145,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
             ListOffsetsRequestData request,
             Optional<TopicImage> topic,
             ListOffsetsPartition partition,
-            List<CompletableFuture<?>> inStore) {
+            List<CompletableFuture<?>> searches) {
         if (!isKnown(partition.timestamp(), context.version())) {
             return failed(partition, Errors.UNSUPPORTED_VERSION);
         }
@@ -166,30 +158,42 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         }
         Lookup.Leader leader = (Lookup.Leader) found;
         OffsetQuery query = OffsetQuery.of(leader.view(), request);
-        try {
-            OffsetQuery.Found local = query.find(partition.timestamp());
-            ListOffsetsPartitionResponse answer = found(partition, local, context.version());
-            PartitionView newest = Objects.requireNonNullElse(leader.handle().view(), leader.view());
-            newest.log()
-                    .tiered()
-                    .filter(tiered -> OffsetQuery.readsDisk(partition.timestamp()))
-                    .ifPresent(tiered -> inStore.add(query.withTier(partition.timestamp(), local, tiered)
-                            .toCompletableFuture()
-                            .orTimeout(storeTimeoutMs(request), TimeUnit.MILLISECONDS)
-                            .handle((whole, failure) -> overwrite(
-                                    answer,
-                                    failure == null
-                                            ? found(partition, whole, context.version())
-                                            : failed(partition, storeError(failure))))));
-            return answer;
-        } catch (StorageException failure) {
-            LOG.error(
-                    "looking up an offset failed topic={} partition={}",
-                    topic.get().name(),
-                    partition.partitionIndex(),
-                    failure);
-            return failed(partition, Errors.KAFKA_STORAGE_ERROR);
+        if (!OffsetQuery.readsDisk(partition.timestamp())) {
+            return found(partition, query.find(partition.timestamp()), context.version());
         }
+        ListOffsetsPartitionResponse answer = failed(partition, Errors.NONE);
+        searches.add(CompletableFuture.completedFuture(query)
+                .thenComposeAsync(
+                        asked -> search(leader, asked, partition.timestamp(), storeTimeoutMs(request)),
+                        broker.logDirs().reads(leader.handle().directory()))
+                .handle((whole, failure) -> overwrite(
+                        answer,
+                        failure == null
+                                ? found(partition, whole, context.version())
+                                : failed(partition, searchError(failure)))));
+        return answer;
+    }
+
+    /** Runs on a thread of the replica's log directory. */
+    private static CompletionStage<OffsetQuery.Found> search(
+            Lookup.Leader leader, OffsetQuery query, long timestamp, long storeTimeoutMs) {
+        OffsetQuery.Found local;
+        try {
+            local = query.find(timestamp);
+        } catch (StorageException failure) {
+            LOG.warn(
+                    "looking up an offset failed partition={}: {}",
+                    leader.handle().id().topicPartition(),
+                    failure.getMessage());
+            throw failure;
+        }
+        PartitionView newest = Objects.requireNonNullElse(leader.handle().view(), leader.view());
+        return newest.log()
+                .tiered()
+                .map(tiered -> query.withTier(timestamp, local, tiered)
+                        .toCompletableFuture()
+                        .orTimeout(storeTimeoutMs, TimeUnit.MILLISECONDS))
+                .orElseGet(() -> CompletableFuture.completedFuture(local));
     }
 
     private long storeTimeoutMs(ListOffsetsRequestData request) {
@@ -198,9 +202,9 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
                 : broker.settings().get().getLong("remote.list.offsets.request.timeout.ms");
     }
 
-    /** Clients try both again. The node's warnings say what is wrong with the store. */
-    private static Errors storeError(Throwable failure) {
-        return failure instanceof TimeoutException ? Errors.REQUEST_TIMED_OUT : Errors.KAFKA_STORAGE_ERROR;
+    /** Clients try both again. The node's warnings say what is wrong with the disk or the store. */
+    private static Errors searchError(Throwable failure) {
+        return failure.getCause() instanceof TimeoutException ? Errors.REQUEST_TIMED_OUT : Errors.KAFKA_STORAGE_ERROR;
     }
 
     private static ListOffsetsPartitionResponse overwrite(

@@ -46,6 +46,10 @@ class SickLeaderTest {
         try (DataNode earlier = new DataNode(disk, Path.of("/logs"), Runnable::run)) {
             earlier.write(0, 3);
         }
+        open();
+    }
+
+    private void open() {
         node = new DataNode(disk, Path.of("/logs"), diskThread::add);
         client = node.connect();
         consumer = node.connect();
@@ -83,6 +87,21 @@ class SickLeaderTest {
 
         assertThat(readers).containsExactly(Thread.currentThread().getName());
         assertThat(read(0, 1).records().sizeInBytes()).isPositive();
+    }
+
+    @Test
+    void smallColdPartitionsAreReadAheadTogether() {
+        stop();
+        try (DataNode earlier = new DataNode(disk, Path.of("/logs"), Runnable::run)) {
+            earlier.write(1, 3);
+        }
+        open();
+        FetchRequestData both = fetch(0, 0).setMaxBytes(1_000_000).setMaxWaitMs(0);
+        both.topics().get(0).partitions().add(position(1, 0));
+
+        client.ask(VERSION, both);
+
+        assertThat(diskThread).hasSize(2);
     }
 
     @Test
