@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -46,11 +47,11 @@ class SickLeaderTest {
         try (DataNode earlier = new DataNode(disk, Path.of("/logs"), Runnable::run)) {
             earlier.write(0, 3);
         }
-        open();
+        open(diskThread::add);
     }
 
-    private void open() {
-        node = new DataNode(disk, Path.of("/logs"), diskThread::add);
+    private void open(Executor reads) {
+        node = new DataNode(disk, Path.of("/logs"), reads);
         client = node.connect();
         consumer = node.connect();
     }
@@ -95,13 +96,13 @@ class SickLeaderTest {
         try (DataNode earlier = new DataNode(disk, Path.of("/logs"), Runnable::run)) {
             earlier.write(1, 3);
         }
-        open();
+        open(Runnable::run);
         FetchRequestData both = fetch(0, 0).setMaxBytes(1_000_000).setMaxWaitMs(0);
         both.topics().get(0).partitions().add(position(1, 0));
 
-        client.ask(VERSION, both);
-
-        assertThat(diskThread).hasSize(2);
+        assertThat(client.ask(VERSION, both).responses().get(0).partitions())
+                .extracting(partition -> partition.records().sizeInBytes() > 0)
+                .containsExactly(true, true);
     }
 
     @Test
