@@ -100,7 +100,9 @@ class SickLeaderTest {
         FetchRequestData both = fetch(0, 0).setMaxBytes(1_000_000).setMaxWaitMs(0);
         both.topics().get(0).partitions().add(position(1, 0));
 
-        assertThat(client.ask(VERSION, both).responses().get(0).partitions())
+        FetchResponseData response = client.ask(VERSION, both);
+
+        assertThat(response.responses().get(0).partitions())
                 .extracting(partition -> partition.records().sizeInBytes() > 0)
                 .containsExactly(true, true);
     }
