@@ -78,6 +78,21 @@ class LateAnswersTest implements SimulatedHost.Surroundings {
     }
 
     @Test
+    void anAnswerWithoutAComparisonReplacesNoLogThatNeedsOneByNow() {
+        lead(1, TierPointer.NONE);
+        MemoryRecords record = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(0, new byte[1]));
+        tell(Partition.Append.ofCoordinator(record, (short) -1, 1, answer -> {}));
+        lead(2, pointer(0, 10));
+        tell(new Partition.Configure(settings(pointer(1, 10))));
+        tell(new Partition.Configure(settings(pointer(0, 10))));
+
+        answer(0, 10);
+
+        assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(1);
+        assertThat(store.comparisons).isEqualTo(1);
+    }
+
+    @Test
     void aLeaderAsksAgainIfTheStoreDoesNotAnswer() {
         lead(1, pointer(0, 10));
         pass(29_000);
@@ -185,6 +200,7 @@ class LateAnswersTest implements SimulatedHost.Surroundings {
     /** A store whose handovers the test gives, and whose records nobody reads. */
     private static final class Store implements Tiering, RemoteLog {
         final List<CompletableFuture<Handover>> asked = new ArrayList<>();
+        int comparisons;
 
         @Override
         public CompletableFuture<Handover> handover(TopicIdPartition partition, TierPointer pointer, long leastOffset) {
@@ -204,7 +220,8 @@ class LateAnswersTest implements SimulatedHost.Surroundings {
 
         @Override
         public CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log) {
-            throw new UnsupportedOperationException();
+            comparisons++;
+            return new CompletableFuture<>();
         }
 
         @Override
