@@ -196,16 +196,17 @@ final class Leadership {
         }
     }
 
-    /** Whether the watermark waits for a follower outside the ISR. */
+    /** Whether the watermark waits for a follower outside the ISR, or a refused proposal for its pause. */
     boolean awaitsOutsider() {
-        return state.awaitsOutsider();
+        return state.awaitsOutsider() || state.isPaused();
     }
 
-    /** Lets the watermark pass a follower outside the ISR that has had its time. */
+    /** Lets the watermark pass a follower outside the ISR that has had its time, and repeats a refused proposal. */
     void elapsed() {
         if (state.elapsed(replica.uptimeMs())) {
             progressed();
         }
+        propose(state.proposeAfterPause(replica.uptimeMs()));
     }
 
     /** The controller has answered. */

@@ -30,7 +30,7 @@ public final class LeaderState {
     /** A slow one holds it for so many of its rounds. It needs two to join. */
     private static final int OUTSIDER_PATIENCE_ROUNDS = 3;
 
-    /** After a refusal, fetches lead to no proposal for so long. */
+    /** After a refusal, the next proposal comes so much later. Fetches lead to none meanwhile. */
     private static final long REFUSAL_PAUSE_MS = 1_000;
 
     private final int nodeId;
@@ -176,6 +176,20 @@ public final class LeaderState {
      */
     public Optional<IsrChange> proposeInsteadOf(IsrChange refused, long nowMs) {
         return proposing(due(nowMs).filter(change -> !change.equals(refused)));
+    }
+
+    /** Whether a refused proposal waits for {@link #proposeAfterPause}. */
+    public boolean isPaused() {
+        return pausedUntilMs != Long.MIN_VALUE;
+    }
+
+    /** The ISR to propose when the pause after a refusal is over. The follower of an idle partition sends no fetch that would cause that. */
+    public Optional<IsrChange> proposeAfterPause(long nowMs) {
+        if (!isPaused() || nowMs < pausedUntilMs) {
+            return Optional.empty();
+        }
+        pausedUntilMs = Long.MIN_VALUE;
+        return propose(nowMs);
     }
 
     private Optional<IsrChange> proposing(Optional<IsrChange> change) {
