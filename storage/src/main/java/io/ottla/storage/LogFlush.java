@@ -1,7 +1,9 @@
 package io.ottla.storage;
 
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.disk.ForceFailedException;
 import io.ottla.storage.disk.OpenFile;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,7 @@ final class LogFlush {
     private final LogContext context;
     private final Path directory;
     private final Path epochFile;
+    private final UnforcedCut cut;
     private volatile long flushedOffset;
 
     /** Where the first segment starts of which not all files may be on the disk as they are: the one that was active when the last flush began. */
@@ -31,6 +34,7 @@ final class LogFlush {
         this.context = context;
         this.directory = directory;
         this.epochFile = epochFile;
+        this.cut = new UnforcedCut(context.disk(), directory);
         this.flushedOffset = flushedOffset;
         this.unforcedBase = unforcedBase;
         this.lastFlushMs = nowMs;
@@ -84,6 +88,37 @@ final class LogFlush {
         written = true;
     }
 
+    UnforcedCut cut() {
+        return cut;
+    }
+
+    /** Forces a cut on this thread, unless a flush has done so. */
+    void forceCut(SegmentList segments) throws IOException {
+        if (!cut.isPending()) {
+            return;
+        }
+        for (int index = firstUnforced(segments); index < segments.size(); index++) {
+            force(segments.get(index));
+        }
+        context.disk().syncDirectory(directory);
+        cut.forced();
+    }
+
+    private static void force(Segment segment) {
+        OpenFile file = segment.log().acquire();
+        try {
+            file.force();
+        } catch (IOException failure) {
+            throw new ForceFailedException(segment.log().path() + ": fsync failed", failure);
+        } finally {
+            file.release();
+        }
+    }
+
+    private int firstUnforced(SegmentList segments) {
+        return segments.floorIndex(Math.min(flushedOffset, unforcedBase));
+    }
+
     boolean isDue(SegmentList segments, long endOffset, LogConfig config, long nowMs) {
         // A clock that was set back must not hold flushes up until it has caught up.
         lastFlushMs = Math.min(lastFlushMs, nowMs);
@@ -92,10 +127,11 @@ final class LogFlush {
 
     boolean isFullFlushDue(long endOffset, LogConfig config, long nowMs) {
         long unflushed = endOffset - flushedOffset;
-        return unflushed > 0
-                && (unflushed >= config.flushMessages()
-                        || nowMs - lastFlushMs >= config.flushMs()
-                        || writeBehind.isDue(nowMs));
+        return cut.isPending()
+                || (unflushed > 0
+                        && (unflushed >= config.flushMessages()
+                                || nowMs - lastFlushMs >= config.flushMs()
+                                || writeBehind.isDue(nowMs)));
     }
 
     /** Leaves the active segment out, because the file system can block appends to a file while it writes that file back. */
@@ -127,16 +163,17 @@ final class LogFlush {
         handedOut.clear();
     }
 
-    /** Notes that everything in the ticket has been forced. */
-    void flushed(FlushTicket ticket) {
+    /** Notes that everything in the ticket has been forced. It was prepared after the last cut. */
+    void flushed(FlushTicket ticket) throws IOException {
         flushedOffset = Math.max(flushedOffset, ticket.endOffset());
         unforcedBase = Math.max(unforcedBase, ticket.indexedTo());
+        cut.forced();
     }
 
     private FlushTicket prepare(SegmentList segments, long endOffset, long truncations, int logsUpTo, int indexesUpTo) {
         List<OpenFile> logs = new ArrayList<>();
         List<Path> smallFiles = new ArrayList<>();
-        int first = Math.min(segments.floorIndex(flushedOffset), segments.floorIndex(unforcedBase));
+        int first = firstUnforced(segments);
         acquire(segments, first, logsUpTo, logs);
         for (int index = first; index < segments.size(); index++) {
             Segment segment = segments.get(index);
@@ -165,7 +202,7 @@ final class LogFlush {
                 truncations,
                 logs,
                 smallFiles,
-                namesUnforced || epochsUnforced || identityUnforced,
+                namesUnforced || epochsUnforced || identityUnforced || cut.isPending(),
                 identityUnforced);
         epochsUnforced = false;
         identityUnforced = false;

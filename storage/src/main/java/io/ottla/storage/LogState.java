@@ -146,6 +146,15 @@ final class LogState {
         }
     }
 
+    /** Comes before a new record or leader epoch. An owner that must not wait for the disk has flushed the cut by then. */
+    void forceCut() {
+        try {
+            flush.forceCut(segments);
+        } catch (IOException failure) {
+            throw failed("forcing a truncation", failure);
+        }
+    }
+
     /** Says that the checkpoint does not hold the epochs in force. */
     void epochsNotWritten() {
         epochsUnwritten = true;

@@ -2,7 +2,6 @@ package io.ottla.storage;
 
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.ForceFailedException;
 import io.ottla.storage.disk.OpenFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,8 +14,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Truncates a log in a crash-safe order: publish the shorter view, lower the checkpoints, then truncate the files and force that. Used
- * by the log's single writer.
+ * Truncates a log in a crash-safe order: publish the shorter view, lower the checkpoints, then truncate the files. The next flush
+ * forces the cut ({@link UnforcedCut}). Used by the log's single writer.
  */
 final class LogTruncation {
     private final LogState log;
@@ -63,19 +62,7 @@ final class LogTruncation {
         }
         deleteNewestFirst(behind.subList(1, behind.size()));
         last.truncateTo(cut.position, cut.endOffset);
-        force(last);
         finish();
-    }
-
-    private static void force(Segment segment) throws IOException {
-        OpenFile file = segment.log().acquire();
-        try {
-            file.force();
-        } catch (IOException failure) {
-            throw new ForceFailedException(segment.log().path() + ": fsync failed", failure);
-        } finally {
-            file.release();
-        }
     }
 
     /** Leaves nothing at all; the log goes on at this offset. */
@@ -134,6 +121,7 @@ final class LogTruncation {
         log.changeEpochs(LeaderEpochs.of(handover.epochs()).truncateFromEnd(offset));
         log.highWatermark = offset;
         finish();
+        log.flush.forceCut(log.segments);
     }
 
     /** Shows readers an empty log at this offset. Returns the segments to delete. */
@@ -175,6 +163,7 @@ final class LogTruncation {
 
     private void begin(long newEnd, long cutSegment, SegmentView[] sealed, SegmentView active) throws IOException {
         log.truncations.begin();
+        log.flush.cut().begin();
         log.endOffset = newEnd;
         log.sealed.truncated(newEnd);
         log.highWatermark = Math.min(log.highWatermark, newEnd);
@@ -186,7 +175,6 @@ final class LogTruncation {
         log.context.checkpoints().lower(log.partition, log.flush.recoveryPoint(), log.startOffset, log.highWatermark);
     }
 
-    /** Records that a power failure brought back would lie below a newer watermark, and pass for those of a newer epoch. */
     private void finish() throws IOException {
         log.flush.namesChanged();
         log.replay.deleteSnapshotsAfter(log.endOffset);
@@ -198,7 +186,9 @@ final class LogTruncation {
                                 : log.segments.active().baseOffset())
                 .isEmpty();
         log.tryWriteEpochs();
-        log.context.disk().syncDirectory(log.directory);
+        if (!log.flush.cut().isMarked()) {
+            log.flush.forceCut(log.segments);
+        }
         log.publish();
     }
 

@@ -18,6 +18,7 @@ final class LogWriter {
         Optional<AbortedTransaction> aborted = chunk.marker().flatMap(log.producers::abortedBy);
         int abortedBefore = log.segments.active().aborted().count();
         ByteBuffer bytes = chunk.bytes();
+        log.forceCut();
         try {
             if (chunk.lastOffset() - log.endOffset > Integer.MAX_VALUE) {
                 // No segment spans this gap of a leader's compaction.

@@ -60,6 +60,7 @@ public final class PartitionLog implements AutoCloseable {
                 // What was written before the crash may never have been forced.
                 log.flush.namesChanged();
                 log.flush.epochsChanged();
+                log.flush.cut().recover();
             }
             if (!loader.isCheckpointed(loaded)) {
                 log.epochsNotWritten();
@@ -190,6 +191,7 @@ public final class PartitionLog implements AutoCloseable {
     /** Makes a leader epoch start at the log's end; to be called by a new leader before its first append. */
     public void startLeaderEpoch(int epoch) {
         requireOpen();
+        log.forceCut();
         log.changeEpochs(log.epochs().assign(epoch, log.endOffset));
         log.tryWriteEpochs();
         log.publish();
@@ -350,7 +352,12 @@ public final class PartitionLog implements AutoCloseable {
         return log.flush.recoveryPoint();
     }
 
-    /** Whether a flush is due by {@code flush.messages}, {@code flush.ms} or {@link WriteBehind}, or a sealed segment waits for one. */
+    /** Whether a truncation waits for a flush. An append or a new leader epoch before that would wait for the disk. */
+    public boolean hasUnforcedCut() {
+        return log.flush.cut().isPending();
+    }
+
+    /** Whether a flush is due by {@code flush.messages}, {@code flush.ms} or {@link WriteBehind}, or a sealed segment or a cut waits for one. */
     public boolean isFlushDue(long nowMs) {
         return log.flush.isDue(log.segments, log.endOffset, log.config, nowMs);
     }
@@ -372,8 +379,12 @@ public final class PartitionLog implements AutoCloseable {
     /** Notes that a ticket has been forced. Returns false when a truncation came in between, so that it says nothing about the log as it is now. */
     public boolean flushed(FlushTicket ticket) {
         boolean valid = ticket.truncations() == log.truncations.count();
-        if (valid) {
-            log.flush.flushed(ticket);
+        try {
+            if (valid) {
+                log.flush.flushed(ticket);
+            }
+        } catch (IOException failure) {
+            throw log.failed("noting a flush", failure);
         }
         return valid;
     }

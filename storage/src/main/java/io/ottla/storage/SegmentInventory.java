@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of a partition's folder, sorted into segments; what earlier deletions left over is deleted. */
 final class SegmentInventory {
+    private static final Set<String> KEPT = Set.of(SealedSegmentsFile.NAME, UnforcedCut.NAME);
+
     private final LogContext context;
     private final Path directory;
     private final TreeMap<Long, Map<String, Long>> bytesByKind = new TreeMap<>();
@@ -31,8 +34,7 @@ final class SegmentInventory {
         new SwapRecovery(context.disk(), directory).run();
         SegmentInventory inventory = new SegmentInventory(context, directory);
         for (DirectoryEntry entry : context.disk().list(directory)) {
-            boolean temporary =
-                    entry.name().endsWith(AtomicFile.TEMPORARY) && !entry.name().equals(SealedSegmentsFile.NAME);
+            boolean temporary = entry.name().endsWith(AtomicFile.TEMPORARY) && !KEPT.contains(entry.name());
             if (temporary || entry.name().endsWith(SegmentFiles.DELETED)) {
                 context.disk().delete(directory.resolve(entry.name()));
             } else {

@@ -10,6 +10,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.simulated.FileAccess;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,10 +25,7 @@ class LastingCutsTest extends LogFixture {
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 2, 3})
     void recordsThatWereCutDoNotReturnWithAPowerFailure(long cutAt) {
-        follow(at(0, 1, batch("old")), at(1, 1, batch("old")));
-        roll();
-        follow(at(2, 1, batch("old")), at(3, 1, batch("old")));
-        Fixture.flush(log);
+        followAndFlushFour();
         log.truncateTo(cutAt);
         follow(at(cutAt, 2, batch("new")));
         commitAll();
@@ -34,6 +35,59 @@ class LastingCutsTest extends LogFixture {
         reopen();
 
         assertThat(log.view().logEndOffset()).isEqualTo(cutAt);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 2, 3})
+    void aCutForcesNothingAndTheNextFlushMakesItLast(long cutAt) {
+        followAndFlushFour();
+        List<Path> forced = new ArrayList<>();
+        disk.beforeNext(FileAccess.FORCE, SegmentFiles.LOG, forced::add);
+
+        log.truncateTo(cutAt);
+
+        assertThat(forced).isEmpty();
+        assertThat(log.isFlushDue(NOW)).isTrue();
+        FlushTicket ticket = log.prepareDueFlush(NOW);
+        ticket.force();
+        log.flushed(ticket);
+        assertThat(log.hasUnforcedCut()).isFalse();
+        disk.powerGone();
+        reopen();
+        assertThat(log.view().logEndOffset()).isEqualTo(cutAt);
+    }
+
+    @Test
+    void aFlushFromBeforeTheCutDoesNotCount() {
+        followAndFlushFour();
+        FlushTicket early = log.prepareFlush(NOW);
+        early.force();
+
+        log.truncateTo(3);
+        log.flushed(early);
+
+        assertThat(log.hasUnforcedCut()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 2, 3})
+    void theCutOfAKilledProcessIsForcedBeforeTheNextEpoch(long cutAt) {
+        followAndFlushFour();
+        log.truncateTo(cutAt);
+        reopen();
+
+        log.startLeaderEpoch(2);
+
+        disk.powerGone();
+        reopen();
+        assertThat(log.view().logEndOffset()).isEqualTo(cutAt);
+    }
+
+    private void followAndFlushFour() {
+        follow(at(0, 1, batch("old")), at(1, 1, batch("old")));
+        roll();
+        follow(at(2, 1, batch("old")), at(3, 1, batch("old")));
+        Fixture.flush(log);
     }
 
     @Test

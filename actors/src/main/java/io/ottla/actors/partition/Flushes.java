@@ -33,9 +33,14 @@ final class Flushes {
         return areAwaited() ? log.flushedOffset() : log.view().logEndOffset();
     }
 
-    /** Whether everything in the log is as safe here as the topic asks for. */
+    /** Whether everything in the log is as safe here as the topic asks for, and no power failure can undo a cut. */
     boolean isSafe() {
-        return safeEnd() >= log.view().logEndOffset();
+        return safeEnd() >= log.view().logEndOffset() && !awaitsCut();
+    }
+
+    /** Whether a truncation is not forced yet. */
+    boolean awaitsCut() {
+        return log.hasUnforcedCut();
     }
 
     private boolean areAwaited() {
@@ -52,7 +57,7 @@ final class Flushes {
         forcing = true;
         FlushTicket ticket = watch.step(() -> watch.isFailing() ? log.prepareFlush(now) : log.prepareDueFlush(now));
         LogDirectory directory = replica.home().directory();
-        Executor threads = replica.flushes(areAwaited());
+        Executor threads = replica.flushes(areAwaited() || awaitsCut());
         var unused = CompletableFuture.runAsync(
                         () -> watch.run(ticket::force), job -> replica.host().runInBackground(threads, 0, job))
                 .whenComplete(

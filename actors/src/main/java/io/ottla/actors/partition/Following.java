@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
  * A follower replica. It copies the leader's log byte for byte.
  *
  * <p>Fetching from an offset acknowledges everything below it, so with {@code flush.messages=1} the next fetch waits for the disk.
+ * So it does after a cut.
  * On a full disk it fetches without records, so that it still learns the watermark and the log start, by which its own segments are deleted.
  */
 final class Following extends OnlineReplica {

@@ -110,6 +110,10 @@ final class Mirroring extends LeaderRole {
 
     @Override
     void advance() {
+        if (log.flushes().awaitsCut()) {
+            // The cut must last before it is reported as made (safety rule L5). The end of its flush leads here again.
+            return;
+        }
         long nowMs = replica.nowMs();
         long endBefore = log.view().logEndOffset();
         mirror.advance(nowMs);

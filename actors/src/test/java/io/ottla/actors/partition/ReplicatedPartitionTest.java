@@ -131,6 +131,7 @@ class ReplicatedPartitionTest {
         handle.tell(new Partition.FromLeader(
                 first.feed(), Errors.NONE, new EpochEndOffset(1, 1), MemoryRecords.EMPTY, 1, 0));
 
+        assertThat(wish().kind()).isEqualTo("disk");
         assertThat(wish().from()).isEqualTo(new FetchFrom(1, 1, 0));
         assertThat(handle.view().log().logEndOffset()).isEqualTo(1);
     }
@@ -143,6 +144,7 @@ class ReplicatedPartitionTest {
         handle.tell(
                 new Partition.FromLeader(wish().feed(), Errors.OFFSET_OUT_OF_RANGE, null, MemoryRecords.EMPTY, 90, 70));
 
+        assertThat(wish().kind()).isEqualTo("disk");
         assertThat(wish().from()).isEqualTo(new FetchFrom(70, -1, 70));
     }
 

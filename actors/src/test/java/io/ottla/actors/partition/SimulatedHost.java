@@ -40,6 +40,11 @@ public final class SimulatedHost implements ReplicaHost {
             return 0;
         }
 
+        /** Whether the replica may go offline without failing the test. */
+        default boolean mayGoOffline() {
+            return false;
+        }
+
         /** Must run {@code receive}, which hands the command to the replica. Invariants are checked around it. */
         void around(Partition.Command command, Runnable receive);
     }
@@ -139,7 +144,7 @@ public final class SimulatedHost implements ReplicaHost {
 
     private void receive(Partition.Command command) {
         machine.receive(command);
-        if (failure != null) {
+        if (failure != null && !surroundings.mayGoOffline()) {
             throw new AssertionError("the replica is offline: " + failure, failure);
         }
     }
