@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import java.util.OptionalLong;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.OpenFile;
@@ -38,7 +39,7 @@ final class LogTruncation {
         }
         // A tiered log keeps the snapshot at its first offset, which tells of the producers in the store.
         if (offset < log.segments.firstOffset() + (log.config.tier().enabled() ? 0 : 1)) {
-            restartAt(offset);
+            restartAt(offset, cutHole(log.startOffset, offset));
             return;
         }
         int index = log.segments.floorIndex(offset);
@@ -54,25 +55,51 @@ final class LogTruncation {
         if (kept != null && cut.position < last.size()) {
             kept.copy(last.view(), cut.position, cut.endOffset);
         }
+        List<Hole> left = cutHole(cut.endOffset, offset);
         SegmentView[] before = Arrays.copyOf(log.segments.sealedViews(), index);
-        begin(cut.endOffset, last.baseOffset(), before, last.view().cutTo(cut.position));
+        begin(cut.endOffset, left, last.baseOffset(), before, last.view().cutTo(cut.position));
         List<Segment> behind = log.segments.replaceFrom(index, last);
         if (kept != null) {
             kept.move(behind.subList(1, behind.size()));
         }
         deleteNewestFirst(behind.subList(1, behind.size()));
         last.truncateTo(cut.position, cut.endOffset);
+        if (!left.isEmpty()) {
+            last.flushIndexes();
+            log.segments.add(Segment.create(log.context.handles(), log.directory, log.endOffset, 0));
+            log.sealed.replace(left, left, log.segments);
+        }
         finish();
+    }
+
+    /**
+     * What a cut at {@code offset} leaves of the holes behind the last intact record, if anything. The log stays damaged there: a
+     * shorter one would pass for whole, and as leader it would have the others cut those records (safety rule R11).
+     */
+    private List<Hole> cutHole(long intactEnd, long offset) throws IOException {
+        long to = log.view().holes().stream()
+                .filter(hole -> hole.from() < offset)
+                .mapToLong(hole -> Math.min(hole.to(), offset))
+                .reduce(intactEnd, Math::max);
+        if (to == intactEnd) {
+            return List.of();
+        }
+        OptionalLong undecided = log.replay.load(log.segments, intactEnd).firstUnstableOffset(Long.MAX_VALUE);
+        return List.of(new Hole(intactEnd, to, undecided.orElse(intactEnd)));
     }
 
     /** Leaves nothing at all; the log goes on at this offset. */
     void restartAt(long offset) throws IOException {
+        restartAt(offset, List.of());
+    }
+
+    private void restartAt(long offset, List<Hole> left) throws IOException {
         if (kept != null && !log.view().holes().isEmpty()) {
             // A crash then leaves a log that lacks its start. A prefix would look whole, and could keep a key without
             // its tombstone.
             kept.moveAhead(log.segments.get(0));
         }
-        List<Segment> segments = beginEmpty(offset);
+        List<Segment> segments = beginEmpty(offset, left);
         if (kept != null) {
             kept.move(segments);
         }
@@ -85,6 +112,9 @@ final class LogTruncation {
             log.replaceEpochs(LeaderEpochs.EMPTY);
         }
         log.segments.replaceFrom(0, Segment.create(log.context.handles(), log.directory, offset, 0));
+        if (!left.isEmpty()) {
+            log.sealed.replace(left, left, log.segments);
+        }
         finish();
     }
 
@@ -100,7 +130,7 @@ final class LogTruncation {
         long offset = handover.offset();
         long end = log.endOffset;
         int firstLost = log.segments.floorIndex(lostFrom);
-        List<Segment> segments = beginEmpty(offset);
+        List<Segment> segments = beginEmpty(offset, List.of());
         if (lostFrom < end) {
             String why = "the log goes on from tiered storage, which lacks its records at offsets " + lostFrom + " to "
                     + (end - 1);
@@ -125,9 +155,9 @@ final class LogTruncation {
     }
 
     /** Shows readers an empty log at this offset. Returns the segments to delete. */
-    private List<Segment> beginEmpty(long offset) throws IOException {
-        log.startOffset = offset;
-        begin(offset, offset, new SegmentView[0], log.segments.active().view().cutTo(0));
+    private List<Segment> beginEmpty(long offset, List<Hole> left) throws IOException {
+        log.startOffset = left.isEmpty() ? offset : log.startOffset;
+        begin(log.startOffset, left, offset, new SegmentView[0], log.segments.active().view().cutTo(0));
         return IntStream.range(0, log.segments.size())
                 .mapToObj(log.segments::get)
                 .toList();
@@ -161,15 +191,17 @@ final class LogTruncation {
         }
     }
 
-    private void begin(long newEnd, long cutSegment, SegmentView[] sealed, SegmentView active) throws IOException {
+    /** The log ends at {@code intactEnd}, or behind the hole that is {@code left} there. */
+    private void begin(long intactEnd, List<Hole> left, long cutSegment, SegmentView[] sealed, SegmentView active) throws IOException {
+        long newEnd = left.isEmpty() ? intactEnd : left.get(0).to();
         log.truncations.begin();
         log.flush.cut().begin();
         log.endOffset = newEnd;
-        log.sealed.truncated(newEnd);
+        log.sealed.truncated(intactEnd, left);
         log.highWatermark = Math.min(log.highWatermark, newEnd);
         log.startOffset = Math.min(log.startOffset, newEnd);
         log.changeEpochs(log.epochs().truncateFromEnd(newEnd));
-        log.flush.truncated(newEnd, cutSegment);
+        log.flush.truncated(intactEnd, cutSegment);
         log.publish(sealed, active);
         log.context.checkpoints().lowerCleaned(log.partition, newEnd);
         log.context.checkpoints().lower(log.partition, log.flush.recoveryPoint(), log.startOffset, log.highWatermark);

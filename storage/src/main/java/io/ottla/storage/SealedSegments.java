@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import java.util.stream.Stream;
 import io.ottla.storage.SealedSegmentsFile.Content;
 import io.ottla.storage.SealedSegmentsFile.Whole;
 import io.ottla.storage.disk.Disk;
@@ -130,9 +131,9 @@ final class SealedSegments {
         return holes;
     }
 
-    /** The log ends here now. */
-    void truncated(long endOffset) {
-        holes = holes.stream().filter(hole -> hole.to() <= endOffset).toList();
+    /** The intact records end here now, and only the holes {@code behind} follow them. */
+    void truncated(long endOffset, List<Hole> behind) {
+        holes = Stream.concat(holes.stream().filter(hole -> hole.to() <= endOffset), behind.stream()).toList();
     }
 
     /** The log is about to lose all segments. */

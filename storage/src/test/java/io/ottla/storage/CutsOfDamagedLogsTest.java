@@ -1,0 +1,162 @@
+package io.ottla.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.ottla.storage.LogRepair.Outcome;
+import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.simulated.FileAccess;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Truncations and recoveries that meet a hole (safety rule R11). */
+class CutsOfDamagedLogsTest extends DamagedLogFixture {
+    @ParameterizedTest
+    @CsvSource({"12, 0", "14, 1", "17, 1", "18, 1"})
+    void aTruncationLeavesThePartOfAHoleBelowIt(long offset, int holes) throws IOException {
+        harm(Harm.ZEROED);
+        checkAll();
+
+        log.truncateTo(offset);
+
+        assertThat(log.view().logEndOffset()).isEqualTo(offset);
+        assertThat(log.view().holes()).hasSize(holes);
+        Fixture.appendMany(log, 1);
+        assertThat(Fixture.read(log.view(), offset)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 6, false", "0, 6, true", "20, 24, false", "20, 24, true", "20, 30, false", "20, 30, true"})
+    void aHoleThatATruncationEndsInIsRepaired(long lost, long cutAt, boolean restarted) throws IOException {
+        disk.delete(file(lost, SegmentFiles.LOG));
+        restart();
+
+        log.cuts().truncateTo(cutAt, END, NOW);
+        if (restarted) {
+            restart();
+        }
+
+        assertThat(log.view().highWatermark()).isEqualTo(cutAt);
+        assertThat(log.view().holes()).containsExactly(new Hole(lost, cutAt, lost));
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
+        restart();
+        assertThat(log.view().holes()).isEmpty();
+        assertThat(Fixture.read(log.view(), 0)).hasSize((int) cutAt);
+    }
+
+    @Test
+    void aRepairThatATruncationOvertakesChangesNothing() throws IOException {
+        harm(Harm.ZEROED);
+        checkAll();
+        Hole hole = log.view().holes().get(0);
+        LogRepair.Source late = offset -> {
+            log.truncateTo(11);
+            return source(any -> true).read(offset);
+        };
+
+        assertThat(repair().fill(hole, List.of(late))).isEqualTo(Outcome.NOT_YET);
+
+        assertThat(disk.content(file(10, SegmentFiles.LOG))).isEqualTo(batches.get(10L));
+    }
+
+    @Test
+    void aCheckThatATruncationOvertakesFindsNothing() {
+        flip(37, 65, 1);
+        LogRepair overtaken = log.repair(
+                mend -> {
+                    log.truncateTo(35);
+                    return log.mend(mend, NOW);
+                },
+                bytes -> {});
+
+        assertThat(overtaken.check(30)).isEmpty();
+        assertThat(log.view().holes()).isEmpty();
+    }
+
+    @Test
+    void flushedRecordsThatARecoveryCutsAreKeptAside() throws IOException {
+        harm(Harm.FLIPPED_VALUE);
+        byte[] damaged = disk.content(file(10, SegmentFiles.LOG));
+        disk.delete(file(10, SegmentFiles.OFFSET_INDEX));
+
+        reopen();
+
+        assertThat(disk.files().stream()
+                        .filter(file -> file.getParent().toString().endsWith("-stray"))
+                        .map(disk::content))
+                .containsExactly(Arrays.copyOfRange(damaged, position(13), damaged.length));
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
+        assertWhole();
+    }
+
+    @Test
+    void aRecoveryKnowsTheTransactionsThatAreOpenBehindAHole() throws IOException {
+        abortAcrossAHole();
+        directory.close();
+        disk.delete(file(40, SegmentFiles.OFFSET_INDEX));
+        reopen();
+
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
+
+        assertThat(log.view().abortedTransactions(41, 44).orElseThrow())
+                .extracting(AbortedTransaction::firstOffset)
+                .containsExactly(41L);
+    }
+
+    @Test
+    void aHoleWithTransactionsIsNotFilledIfARecoveryCouldNotKnowThem() throws IOException {
+        abortAcrossAHole();
+        directory.close();
+        disk.delete(file(40, SegmentFiles.OFFSET_INDEX));
+        disk.delete(file(42, SegmentFiles.SNAPSHOT));
+        reopen();
+
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.NEEDS_COPY);
+    }
+
+    @Test
+    void aHoleWithTransactionsIsNotFilledIfATruncationHasPassedOverIt() throws IOException {
+        harm(Harm.ZEROED);
+        checkAll();
+
+        log.truncateTo(18);
+
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.NEEDS_COPY);
+    }
+
+    /** A transaction begins at 41, in a damaged batch that ends its segment. It is aborted at 43. */
+    private void abortAcrossAHole() {
+        roll();
+        Fixture.append(log, Fixture.batchAt(NOW, "v"));
+        Fixture.append(log, Fixture.transactional(9, 0, 0, "aborted"));
+        roll();
+        Fixture.append(log, Fixture.transactional(9, 0, 1, "aborted"));
+        Fixture.appendMarker(log, Fixture.marker(9, 0, ControlRecordType.ABORT, 0));
+        commitAll();
+        noteBatches(40);
+        flip(41, 65, 1);
+    }
+
+}
