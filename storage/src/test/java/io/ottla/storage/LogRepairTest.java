@@ -197,6 +197,22 @@ class LogRepairTest extends DamagedLogFixture {
         return IntStream.range(0, 40);
     }
 
+    /** The manual's way for a compacted log. No record is left that a tombstone in the hole may have deleted. */
+    @Test
+    void deletingTheRecordsUpToTheEndOfAHoleEndsTheDamage() throws IOException {
+        configure(config -> config.cleanupPolicy(Set.of(CleanupPolicy.COMPACT, CleanupPolicy.DELETE)));
+        harm(Harm.ZEROED);
+        checkAll();
+
+        log.advanceLogStart(17);
+        restart();
+        checkAll();
+
+        assertThat(log.view().holes()).isEmpty();
+        assertThat(log.view().read(16, 10_000, END, true)).isInstanceOf(ReadResult.OutOfRange.class);
+        assertThat(Fixture.read(log.view(), 17)).hasSize(END - 17);
+    }
+
     /** The manual's steps. */
     @Test
     void cuttingTheDamagedBytesOutGivesTheirRecordsUp() throws IOException {

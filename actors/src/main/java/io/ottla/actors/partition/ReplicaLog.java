@@ -38,6 +38,12 @@ final class ReplicaLog implements MirrorLog {
     /** Whether the log is the one that the last compaction began in, not moved or copied since. */
     private boolean compacting;
 
+    /** Whether the last role that came while this log was open counted on it. */
+    private boolean counted;
+
+    /** Whether that role is the controller's order to copy the damaged log again. */
+    private boolean copyOrdered;
+
     ReplicaLog(Replica replica, PartitionLog log, PartitionActor.Settings settings) {
         this.replica = replica;
         this.log = log;
@@ -153,6 +159,12 @@ final class ReplicaLog implements MirrorLog {
         cutCopy();
     }
 
+    /** Takes note of the controller's newest decision, before the role acts on it. */
+    void decided(PartitionImage partition) {
+        copyOrdered = Losses.ordersCopy(partition, replica.nodeId(), counted);
+        counted = !partition.emptied().contains(replica.nodeId());
+    }
+
     /** Gives up as much of a damaged log as the controller's decision allows (safety rule R11). */
     void giveUpDamage(PartitionImage partition) {
         if (log.view().holes().isEmpty()) {
@@ -160,8 +172,7 @@ final class ReplicaLog implements MirrorLog {
         }
         Losses.OfDamage loss = Losses.ofDamage(
                 partition,
-                replica.nodeId(),
-                config().isCompacted() || replica.handle().needsCopy());
+                copyOrdered && (config().isCompacted() || replica.handle().needsCopy()));
         if (loss == Losses.OfDamage.LOST_START) {
             log.cuts().giveUpLostStart();
         } else if (loss == Losses.OfDamage.FROM_THE_DAMAGE_ON) {

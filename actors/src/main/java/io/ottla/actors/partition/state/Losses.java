@@ -16,12 +16,22 @@ public final class Losses {
         FROM_THE_DAMAGE_ON
     }
 
-    /** How much of this node's damaged log the controller's decision gives up. A log that can fill its holes gives up nothing. */
-    public static OfDamage ofDamage(PartitionImage partition, int nodeId, boolean needsCopy) {
+    /**
+     * Whether the controller has seen an intact leader, and orders this replica to be copied again. One that was lost or offline is
+     * listed in the same way, whatever its leader holds. That one must rejoin the ISR before it gets the order.
+     *
+     * @param wasCounted whether the decision before this one came while the log was open, and did not list the replica
+     */
+    public static boolean ordersCopy(PartitionImage partition, int nodeId, boolean wasCounted) {
+        return wasCounted && partition.isToBeCopied(nodeId);
+    }
+
+    /** How much of a damaged log is given up. {@code isCopied} says that it cannot fill its holes, and has the order to be copied. */
+    public static OfDamage ofDamage(PartitionImage partition, boolean isCopied) {
         if (partition.replicas().size() == 1) {
             return OfDamage.LOST_START;
         }
-        return needsCopy && partition.isToBeCopied(nodeId) ? OfDamage.FROM_THE_DAMAGE_ON : OfDamage.NOTHING;
+        return isCopied ? OfDamage.FROM_THE_DAMAGE_ON : OfDamage.NOTHING;
     }
 
     /**

@@ -72,9 +72,9 @@ class DamageDecisionsTest {
     void aReplicaThatCountsForNothingStillKeepsALogThatItCanFill() {
         decide(damaged(2));
 
-        assertThat(Losses.ofDamage(partition(), 2, true)).isEqualTo(Losses.OfDamage.FROM_THE_DAMAGE_ON);
-        assertThat(Losses.ofDamage(partition(), 2, false)).isEqualTo(Losses.OfDamage.NOTHING);
-        assertThat(Losses.ofDamage(partition(), 3, true)).isEqualTo(Losses.OfDamage.NOTHING);
+        assertThat(Losses.ordersCopy(partition(), 2, true)).isTrue();
+        assertThat(Losses.ordersCopy(partition(), 2, false)).isFalse();
+        assertThat(Losses.ordersCopy(partition(), 3, true)).isFalse();
     }
 
     @Test
