@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
@@ -39,7 +40,22 @@ final class KeptRecords {
 
     /** Copies the end of a segment that stays in the log. Comes first, because a failure removes the folder. */
     void copy(SegmentView segment, int position, long firstOffset) throws IOException {
-        Path copy = SegmentFiles.path(folder, firstOffset, SegmentFiles.LOG);
+        copy(segment, position, SegmentFiles.path(folder, firstOffset, SegmentFiles.LOG));
+    }
+
+    /** Warns, and moves a segment's file here, because its end cannot be read. The segment gets a copy of the bytes below its size. */
+    void exchange(Segment segment) throws IOException {
+        Path file = segment.log().path();
+        Path start = file.resolveSibling(file.getFileName() + AtomicFile.TEMPORARY);
+        copy(segment.view(), 0, start);
+        segment.log().evict();
+        disk.rename(file, folder.resolve(file.getFileName()));
+        move(List.of());
+        disk.rename(start, file);
+        disk.syncDirectory(directory);
+    }
+
+    private void copy(SegmentView segment, int position, Path copy) throws IOException {
         OpenFile source = segment.acquire();
         try (FileChannel target = disk.open(copy, Disk.Mode.CREATE)) {
             ByteBuffer window = ByteBuffer.allocate(BatchCursor.SCAN_WINDOW);

@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.producer.ProducerStates;
@@ -37,6 +38,7 @@ final class LogLoader {
     private final Path directory;
     private final LogConfig config;
     private final long nowMs;
+    private final boolean salvages;
     private final LeaderEpochFile epochFile;
     private final ProducerReplay replay;
     private Optional<LeaderEpochs> epochsFound = Optional.empty();
@@ -44,10 +46,11 @@ final class LogLoader {
     private final Set<Long> cut = new HashSet<>();
     private long untoldBytes;
 
-    LogLoader(LogContext context, TopicPartition partition, Path directory, LogConfig config, long nowMs) {
+    LogLoader(LogContext context, LogOpening opening, LogConfig config, long nowMs) {
         this.context = context;
-        this.partition = partition;
-        this.directory = directory;
+        this.partition = opening.partition();
+        this.directory = opening.directory();
+ this.salvages = opening.salvages();
         this.config = config;
         this.nowMs = nowMs;
         this.epochFile = new LeaderEpochFile(context.disk(), directory);
@@ -126,11 +129,7 @@ final class LogLoader {
                 keepProducers(recovery.producers(), base);
             }
             long next = segments.nextOffset(index, Long.MAX_VALUE);
-            intact = recovery.recover(segments.get(index), endOffset, next, (whole, position, offset) -> {
-                if (offset < flushedTo) {
-                    keepTail(whole, position, offset);
-                }
-            });
+            intact = recovery.recover(segments.get(index), endOffset, next, new Keeping(flushedTo));
             if (!intact && index + 1 < segments.size() && next <= flushedTo) {
                 // The later segments may be the last copies of their records (safety rule R11).
                 cut.add(base);
@@ -153,12 +152,34 @@ final class LogLoader {
     }
 
     /** Flushed records may follow the damage, and this may be their last copy (safety rule R12). */
-    private void keepTail(SegmentView segment, int position, long offset) throws IOException {
-        String why = "the segment " + segment.baseOffset() + " is damaged at offset " + offset
-                + ", and loses its records from there on";
-        KeptRecords kept = new KeptRecords(context, partition, directory, why, nowMs);
-        kept.copy(segment, position, offset);
-        kept.move(List.of());
+    private final class Keeping implements SegmentRecovery.Cuts {
+        private final long flushedTo;
+
+        Keeping(long flushedTo) {
+            this.flushedTo = flushedTo;
+        }
+
+        @Override
+        public void before(SegmentView whole, int position, long offset) throws IOException {
+            if (offset < flushedTo) {
+                KeptRecords kept = keep(whole.baseOffset(), "is damaged", offset);
+                kept.copy(whole, position, offset);
+                kept.move(List.of());
+            }
+        }
+
+        @Override
+        public void unreadable(Segment readable, long offset, ReadFailedException failure) throws IOException {
+            if (!salvages) {
+                throw failure;
+            }
+            keep(readable.baseOffset(), "cannot be read", offset).exchange(readable);
+        }
+
+        private KeptRecords keep(long segment, String fault, long offset) throws IOException {
+            String why = "the segment " + segment + " " + fault + " at offset " + offset + ", and loses its records from there on";
+            return new KeptRecords(context, partition, directory, why, nowMs);
+        }
     }
 
     /** Any segment of a tiered log may soon be its first, and then only its snapshot tells of the earlier producers. */

@@ -14,6 +14,7 @@ import org.apache.kafka.common.Uuid;
  * @param startOffset log start offset of the last checkpoint
  * @param highWatermark high watermark of the last checkpoint
  * @param clean whether everything was forced to disk and then left alone
+ * @param salvages whether recovery cuts a segment at bytes that cannot be read, instead of failing
  */
 public record LogOpening(
         TopicPartition partition,
@@ -22,4 +23,5 @@ public record LogOpening(
         long recoveryPoint,
         long startOffset,
         long highWatermark,
-        boolean clean) {}
+        boolean clean,
+ boolean salvages) {}

@@ -53,7 +53,7 @@ public final class PartitionLog implements AutoCloseable {
 
     public static PartitionLog open(LogContext context, LogOpening opening, LogConfig config, long nowMs) {
         try {
-            LogLoader loader = new LogLoader(context, opening.partition(), opening.directory(), config, nowMs);
+            LogLoader loader = new LogLoader(context, opening, config, nowMs);
             LoadedLog loaded = loader.load(opening.recoveryPoint(), opening.startOffset(), opening.clean());
             LogState log = new LogState(context, opening, config, loaded, loader.sealed(), nowMs);
             if (!opening.clean() || loaded.forcedTo() < loaded.endOffset()) {

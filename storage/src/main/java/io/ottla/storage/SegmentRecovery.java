@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.OpenFile;
@@ -29,6 +30,11 @@ final class SegmentRecovery {
     interface Cuts {
         /** The file loses its bytes from this position on, where the batch of this offset was due. */
         void before(SegmentView whole, int position, long offset) throws IOException;
+
+        /** The file cannot be read behind the segment's size. Throws, or replaces the file by one that ends there. */
+        default void unreadable(Segment readable, long offset, ReadFailedException failure) throws IOException {
+            throw failure;
+        }
     }
 
     /** The epochs of all segments so far. */
@@ -67,6 +73,10 @@ final class SegmentRecovery {
             while (cursor.next() && continues(cursor, segment.baseOffset(), nextBase) && cursor.crcMatches()) {
                 takeIn(cursor, segment);
             }
+        } catch (ReadFailedException failure) {
+            cuts.unreadable(segment, endOffset, failure);
+            writeIndexes(segment, true);
+            return false;
         } finally {
             file.release();
         }

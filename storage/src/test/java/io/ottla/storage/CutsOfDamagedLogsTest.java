@@ -112,6 +112,25 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
     }
 
     @Test
+    void aSegmentThatARecoveryCannotReadIsSetAsideAndRepaired() throws IOException {
+        byte[] whole = disk.content(file(10, SegmentFiles.LOG));
+        directory.close();
+        disk.delete(file(10, SegmentFiles.OFFSET_INDEX));
+        directory = Fixture.directory(disk);
+        disk.beforeNext(FileAccess.READ, "10.log", failure("Input/output error"));
+
+        log = directory.salvageLog(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
+
+        assertServesAllBut(offset -> offset >= 10 && offset < 20);
+        assertThat(disk.files().stream()
+                        .filter(file -> file.getParent().toString().endsWith("-stray"))
+                        .map(disk::content))
+                .containsExactly(whole);
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
+        assertWhole();
+    }
+
+    @Test
     void aRecoveryKnowsTheTransactionsThatAreOpenBehindAHole() throws IOException {
         abortAcrossAHole();
         directory.close();

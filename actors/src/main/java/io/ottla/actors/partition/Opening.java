@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.partition.state.Losses;
 import io.ottla.actors.reply.Stages;
 import io.ottla.storage.PartitionLog;
 import java.util.ArrayDeque;
@@ -28,8 +29,11 @@ final class Opening implements Role {
     Opening(Replica replica, PartitionActor.Settings settings, CompletionStage<?> folderIsFree) {
         this.replica = replica;
         this.settings = settings;
+        // Only a replica that has been offline knows its role here, so a read error that passes costs nothing.
+        boolean salvages = replica.wanted().role().orElse(null) instanceof Partition.Follow follow
+                && Losses.mayCutUnreadable(follow.partition(), replica.nodeId());
         var unused = folderIsFree
-                .thenApplyAsync(free -> replica.open(settings.log()), job -> replica.onDiskThread(0, job))
+                .thenApplyAsync(free -> replica.open(settings.log(), salvages), job -> replica.onDiskThread(0, job))
                 .whenComplete((log, failure) ->
                         replica.host().tell(log != null ? new Opened(log) : new OpenFailed(Stages.unwrap(failure))));
     }

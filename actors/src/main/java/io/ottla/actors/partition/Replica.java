@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import org.apache.kafka.common.TopicIdPartition;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.append.AppendResult;
@@ -90,9 +91,12 @@ record Replica(
         return host.uptimeMs();
     }
 
-    PartitionLog open(LogConfig config) {
-        return home().directory()
-                .openLog(handle.id().topicPartition(), handle.id().topicId(), config, nowMs());
+    /** With {@code salvages} the log gives up what cannot be read. */
+    PartitionLog open(LogConfig config, boolean salvages) {
+        LogDirectory directory = home().directory();
+        TopicIdPartition id = handle.id();
+        return salvages ? directory.salvageLog(id.topicPartition(), id.topicId(), config, nowMs())
+            : directory.openLog(id.topicPartition(), id.topicId(), config, nowMs());
     }
 
     void publish(PartitionView.Role role, int leaderEpoch, LogView log, long electedAtOffset) {

@@ -1,5 +1,9 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.storage.simulated.FileAccess;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.Fixture;
@@ -44,6 +48,37 @@ class DamagedFollowerTest {
         replica.tell(new Partition.Follow(Images.of(2, 2, 3, BOTH, BOTH)));
         replica.tell(new Partition.Follow(Images.withoutNodeOne(3, 4)));
         assertThat(replica.handle().view().log().logEndOffset()).isZero();
+    }
+
+    @Test
+    void aRecoveryGivesUpAnUnreadableSegmentOnlyWhileAnotherReplicaLeads() {
+        byte[] content = disk.content(segment(2));
+        failReadsOf(segment(2));
+        ScriptedReplica replica = new ScriptedReplica(disk, CONFIG);
+
+        replica.tell(new Partition.Follow(Images.of(PartitionImage.NO_LEADER, 1, 1, BOTH, List.of())));
+        replica.pass(2_000);
+        assertThat(replica.handle().view()).isNull();
+        assertThat(disk.content(segment(2))).isEqualTo(content);
+
+        replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
+        replica.pass(10_000);
+        assertThat(replica.fetches).extracting(FetchFrom::offset).containsExactly(2L);
+        assertThat(strays().map(disk::content)).containsExactly(content);
+    }
+
+    /** Reads fail until the file is set aside. */
+    private void failReadsOf(Path segment) {
+        disk.beforeNext(FileAccess.READ, segment.getFileName().toString(), file -> {
+            if (strays().findAny().isEmpty()) {
+                failReadsOf(segment);
+                throw new IOException("Input/output error");
+            }
+        });
+    }
+
+    private Stream<Path> strays() {
+        return disk.files().stream().filter(file -> file.getParent().toString().endsWith("-stray"));
     }
 
     private static Path segment(long baseOffset) {

@@ -136,7 +136,7 @@ public final class FutureLogs {
                 log.recoveryPoint(),
                 copied.localStartOffset(),
                 copied.highWatermark(),
-                true);
+                true, false);
         PartitionLog opened = PartitionLog.open(context, opening, current.config(), nowMs);
         directory.opened(opened);
         return opened;
@@ -229,7 +229,7 @@ public final class FutureLogs {
             LogConfig config,
             long nowMs) {
         LogOpening opening =
-                new LogOpening(partition, topicId, folder, clean ? Long.MAX_VALUE : 0, start, start, clean);
+                new LogOpening(partition, topicId, folder, clean ? Long.MAX_VALUE : 0, start, start, clean, false);
         FutureLog future = new FutureLog(PartitionLog.open(context, opening, config, nowMs));
         open.add(future);
         return future;

@@ -191,6 +191,15 @@ public final class LogDirectory implements AutoCloseable {
      * is {@link StrayLogs set aside}.
      */
     public PartitionLog openLog(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs) {
+        return open(partition, topicId, config, false, nowMs);
+    }
+
+    /** As {@link #openLog}, but a segment that cannot be read is set aside, and only its readable start stays. For a log that can be copied. */
+    public PartitionLog salvageLog(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs) {
+        return open(partition, topicId, config, true, nowMs);
+    }
+
+    private PartitionLog open(TopicPartition partition, Uuid topicId, LogConfig config, boolean salvages, long nowMs) {
         PartitionLog known = logs.get(partition);
         if (known != null && known.state() == PartitionLog.State.OPEN) {
             throw new IllegalStateException(partition + " is open already");
@@ -213,7 +222,7 @@ public final class LogDirectory implements AutoCloseable {
                 checkpoints.recoveryPoint(partition),
                 checkpoints.logStart(partition),
                 checkpoints.highWatermark(partition),
-                clean && existing != null);
+                clean && existing != null && !salvages, salvages);
         unchecked.add(partition);
         PartitionLog log = PartitionLog.open(context, opening, config, nowMs);
         if (log.view().logEndOffset() < opening.recoveryPoint()) {

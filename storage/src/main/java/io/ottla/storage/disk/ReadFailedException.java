@@ -3,7 +3,7 @@ package io.ottla.storage.disk;
 import java.io.IOException;
 
 /** A read failed. One bad sector does that, so it is not yet a failure of the disk (safety rule R11). */
-final class ReadFailedException extends IOException {
+public final class ReadFailedException extends IOException {
     ReadFailedException(IOException cause) {
         super(cause.getMessage(), cause);
     }

@@ -34,6 +34,11 @@ public final class Losses {
         return isCopied ? OfDamage.FROM_THE_DAMAGE_ON : OfDamage.NOTHING;
     }
 
+    /** Whether a recovery may give up what it cannot read: another replica leads, and no election counts on this one. */
+    public static boolean mayCutUnreadable(PartitionImage partition, int nodeId) {
+        return partition.hasLeader() && !partition.isr().contains(nodeId) && !partition.elr().contains(nodeId);
+    }
+
     /**
      * From which offset on a rebuild sets records aside, or {@link Adoption#NOTHING_LOST}. A follower's uncommitted records go at once.
      *
