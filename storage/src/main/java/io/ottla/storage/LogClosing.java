@@ -16,7 +16,10 @@ final class LogClosing {
             return;
         }
         log.segments.active().flushIndexes();
-        log.replay.writeSnapshot(log.producers, log.endOffset);
+        // A repair believes the snapshot behind a hole, and the producers may have been rebuilt without its batches.
+        if (log.view().holes().stream().noneMatch(hole -> hole.damage() == null && hole.to() == log.endOffset)) {
+            log.replay.writeSnapshot(log.producers, log.endOffset);
+        }
         log.flush.namesChanged();
         FlushTicket ticket = log.flush.prepareClosing(log.segments, log.endOffset, log.truncations.count());
         ticket.force();

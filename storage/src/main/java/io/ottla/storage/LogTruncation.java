@@ -211,12 +211,8 @@ final class LogTruncation {
         log.flush.namesChanged();
         log.replay.deleteSnapshotsAfter(log.endOffset);
         log.producers = log.replay.load(log.segments, log.endOffset);
-        log.replayedOverHole = !log.sealed
-                .holesFrom(
-                        log.replayedOverHole
-                                ? log.startOffset
-                                : log.segments.active().baseOffset())
-                .isEmpty();
+        long replayedFrom = log.replayedOverHole ? log.startOffset : log.segments.active().baseOffset();
+        log.replayedOverHole = log.sealed.holesFrom(log.startOffset).stream().anyMatch(hole -> hole.to() > replayedFrom);
         log.tryWriteEpochs();
         if (!log.flush.cut().isMarked()) {
             log.flush.forceCut(log.segments);

@@ -123,7 +123,7 @@ final class SealedSegments {
         }
     }
 
-    /** The holes at or above the log's start, in order. */
+    /** The holes at or above the log's start, in order. Those below it are forgotten. */
     List<Hole> holesFrom(long startOffset) {
         if (!holes.isEmpty() && holes.get(0).to() <= startOffset) {
             holes = holes.stream().filter(hole -> hole.to() > startOffset).toList();

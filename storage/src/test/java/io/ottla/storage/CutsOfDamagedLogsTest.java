@@ -66,6 +66,29 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
         assertThat(Fixture.read(log.view(), 0)).hasSize((int) cutAt);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"FLIPPED_VALUE", "DELETED"})
+    void aTruncationOfALaterSegmentLeavesTheHole(Harm harm) throws IOException {
+        harm(harm);
+        checkAll();
+        restart();
+
+        log.truncateTo(35);
+
+        assertThat(log.view().holes()).extracting(Hole::from).containsExactly(harm.from);
+    }
+
+    @Test
+    void aShutdownDoesNotVouchForTheTransactionsInAHoleThatEndsTheLog() throws IOException {
+        harm(Harm.ZEROED);
+        checkAll();
+        log.truncateTo(16);
+
+        restart();
+
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.NEEDS_COPY);
+    }
+
     @Test
     void aRepairThatATruncationOvertakesChangesNothing() throws IOException {
         harm(Harm.ZEROED);
