@@ -1,8 +1,8 @@
 package io.ottla.storage;
 
-import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.producer.ProducerStates;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class LogLoader {
         this.context = context;
         this.partition = opening.partition();
         this.directory = opening.directory();
- this.salvages = opening.salvages();
+        this.salvages = opening.salvages();
         this.config = config;
         this.nowMs = nowMs;
         this.epochFile = new LeaderEpochFile(context.disk(), directory);
@@ -177,7 +177,8 @@ final class LogLoader {
         }
 
         private KeptRecords keep(long segment, String fault, long offset) throws IOException {
-            String why = "the segment " + segment + " " + fault + " at offset " + offset + ", and loses its records from there on";
+            String why = "the segment " + segment + " " + fault + " at offset " + offset
+                    + ", and loses its records from there on";
             return new KeptRecords(context, partition, directory, why, nowMs);
         }
     }

@@ -24,4 +24,4 @@ public record LogOpening(
         long startOffset,
         long highWatermark,
         boolean clean,
- boolean salvages) {}
+        boolean salvages) {}

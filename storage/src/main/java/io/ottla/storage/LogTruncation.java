@@ -1,6 +1,5 @@
 package io.ottla.storage;
 
-import java.util.OptionalLong;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.OpenFile;
@@ -11,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -157,7 +157,12 @@ final class LogTruncation {
     /** Shows readers an empty log at this offset. Returns the segments to delete. */
     private List<Segment> beginEmpty(long offset, List<Hole> left) throws IOException {
         log.startOffset = left.isEmpty() ? offset : log.startOffset;
-        begin(log.startOffset, left, offset, new SegmentView[0], log.segments.active().view().cutTo(0));
+        begin(
+                log.startOffset,
+                left,
+                offset,
+                new SegmentView[0],
+                log.segments.active().view().cutTo(0));
         return IntStream.range(0, log.segments.size())
                 .mapToObj(log.segments::get)
                 .toList();
@@ -192,7 +197,8 @@ final class LogTruncation {
     }
 
     /** The log ends at {@code intactEnd}, or behind the hole that is {@code left} there. */
-    private void begin(long intactEnd, List<Hole> left, long cutSegment, SegmentView[] sealed, SegmentView active) throws IOException {
+    private void begin(long intactEnd, List<Hole> left, long cutSegment, SegmentView[] sealed, SegmentView active)
+            throws IOException {
         long newEnd = left.isEmpty() ? intactEnd : left.get(0).to();
         log.truncations.begin();
         log.flush.cut().begin();
@@ -211,8 +217,10 @@ final class LogTruncation {
         log.flush.namesChanged();
         log.replay.deleteSnapshotsAfter(log.endOffset);
         log.producers = log.replay.load(log.segments, log.endOffset);
-        long replayedFrom = log.replayedOverHole ? log.startOffset : log.segments.active().baseOffset();
-        log.replayedOverHole = log.sealed.holesFrom(log.startOffset).stream().anyMatch(hole -> hole.to() > replayedFrom);
+        long replayedFrom =
+                log.replayedOverHole ? log.startOffset : log.segments.active().baseOffset();
+        log.replayedOverHole =
+                log.sealed.holesFrom(log.startOffset).stream().anyMatch(hole -> hole.to() > replayedFrom);
         log.tryWriteEpochs();
         if (!log.flush.cut().isMarked()) {
             log.flush.forceCut(log.segments);

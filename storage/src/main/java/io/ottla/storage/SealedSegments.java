@@ -1,6 +1,5 @@
 package io.ottla.storage;
 
-import java.util.stream.Stream;
 import io.ottla.storage.SealedSegmentsFile.Content;
 import io.ottla.storage.SealedSegmentsFile.Whole;
 import io.ottla.storage.disk.Disk;
@@ -15,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,7 +133,8 @@ final class SealedSegments {
 
     /** The intact records end here now, and only the holes {@code behind} follow them. */
     void truncated(long endOffset, List<Hole> behind) {
-        holes = Stream.concat(holes.stream().filter(hole -> hole.to() <= endOffset), behind.stream()).toList();
+        holes = Stream.concat(holes.stream().filter(hole -> hole.to() <= endOffset), behind.stream())
+                .toList();
     }
 
     /** The log is about to lose all segments. */

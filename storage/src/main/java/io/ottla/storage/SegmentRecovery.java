@@ -1,9 +1,9 @@
 package io.ottla.storage;
 
-import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStates;
 import java.io.IOException;

@@ -1,35 +1,18 @@
 package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ottla.storage.LogRepair.Outcome;
-import io.ottla.storage.batch.BatchHeader;
-import io.ottla.storage.config.CleanupPolicy;
-import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.simulated.FileAccess;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.LongPredicate;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.apache.kafka.common.record.internal.ControlRecordType;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Truncations and recoveries that meet a hole (safety rule R11). */
 class CutsOfDamagedLogsTest extends DamagedLogFixture {
@@ -200,5 +183,4 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
         noteBatches(40);
         flip(41, 65, 1);
     }
-
 }

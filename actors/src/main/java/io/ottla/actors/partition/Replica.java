@@ -1,6 +1,5 @@
 package io.ottla.actors.partition;
 
-import org.apache.kafka.common.TopicIdPartition;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.append.AppendResult;
@@ -8,6 +7,7 @@ import io.ottla.storage.append.Rejection;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import java.util.concurrent.Executor;
+import org.apache.kafka.common.TopicIdPartition;
 
 /**
  * Data shared by all roles of a replica.
@@ -95,8 +95,9 @@ record Replica(
     PartitionLog open(LogConfig config, boolean salvages) {
         LogDirectory directory = home().directory();
         TopicIdPartition id = handle.id();
-        return salvages ? directory.salvageLog(id.topicPartition(), id.topicId(), config, nowMs())
-            : directory.openLog(id.topicPartition(), id.topicId(), config, nowMs());
+        return salvages
+                ? directory.salvageLog(id.topicPartition(), id.topicId(), config, nowMs())
+                : directory.openLog(id.topicPartition(), id.topicId(), config, nowMs());
     }
 
     void publish(PartitionView.Role role, int leaderEpoch, LogView log, long electedAtOffset) {

@@ -1,29 +1,30 @@
 package io.ottla.actors.partition;
 
-import io.ottla.actors.metadata.PartitionImage;
-import io.ottla.actors.partition.state.FetchFrom;
-import io.ottla.storage.simulated.FileAccess;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.storage.Fixture;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** When a replica gives up a damaged log (safety rules R11 and R12). Each of the log's three records has its own segment. */
 class DamagedFollowerTest {
     private static final List<Integer> BOTH = List.of(1, 2);
-    private static final LogConfig CONFIG = LogConfig.builder().segmentBytes(100).build();
+    private static final LogConfig CONFIG =
+            LogConfig.builder().segmentBytes(100).build();
 
     private final InMemoryDisk disk = new InMemoryDisk();
 
@@ -39,7 +40,8 @@ class DamagedFollowerTest {
     void aCompactedLogThatWasOfflineIsSetAsideOnlyOnANewOrder() throws IOException {
         disk.delete(segment(1));
         ScriptedReplica replica = new ScriptedReplica(
-                disk, CONFIG.toBuilder().cleanupPolicy(Set.of(CleanupPolicy.COMPACT)).build());
+                disk,
+                CONFIG.toBuilder().cleanupPolicy(Set.of(CleanupPolicy.COMPACT)).build());
 
         replica.tell(new Partition.Follow(Images.withoutNodeOne(1, 1)));
         replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));

@@ -1,8 +1,8 @@
 package io.ottla.actors.partition;
 
-import java.util.Optional;
 import io.ottla.actors.metadata.PartitionImage;
 import java.util.List;
+import java.util.Optional;
 
 /** Partitions as a controller could have decided them. */
 public final class Images {
@@ -10,8 +10,23 @@ public final class Images {
 
     /** A partition on nodes 1 and 2 whose copy on node 1 counts for nothing. Node 2 leads. */
     static PartitionImage withoutNodeOne(int leaderEpoch, int partitionEpoch) {
-        return new PartitionImage(0, List.of(1, 2), List.of(2), List.of(), PartitionImage.NO_LEADER, List.of(), List.of(), 2, leaderEpoch,
-            partitionEpoch, List.of(1), 0, Optional.empty(), false, List.of(), 0);
+        return new PartitionImage(
+                0,
+                List.of(1, 2),
+                List.of(2),
+                List.of(),
+                PartitionImage.NO_LEADER,
+                List.of(),
+                List.of(),
+                2,
+                leaderEpoch,
+                partitionEpoch,
+                List.of(1),
+                0,
+                Optional.empty(),
+                false,
+                List.of(),
+                0);
     }
 
     /** A partition with this leader and no reassignment. */

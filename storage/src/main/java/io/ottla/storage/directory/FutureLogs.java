@@ -136,7 +136,8 @@ public final class FutureLogs {
                 log.recoveryPoint(),
                 copied.localStartOffset(),
                 copied.highWatermark(),
-                true, false);
+                true,
+                false);
         PartitionLog opened = PartitionLog.open(context, opening, current.config(), nowMs);
         directory.opened(opened);
         return opened;

@@ -222,7 +222,8 @@ public final class LogDirectory implements AutoCloseable {
                 checkpoints.recoveryPoint(partition),
                 checkpoints.logStart(partition),
                 checkpoints.highWatermark(partition),
-                clean && existing != null && !salvages, salvages);
+                clean && existing != null && !salvages,
+                salvages);
         unchecked.add(partition);
         PartitionLog log = PartitionLog.open(context, opening, config, nowMs);
         if (log.view().logEndOffset() < opening.recoveryPoint()) {

@@ -36,7 +36,9 @@ public final class Losses {
 
     /** Whether a recovery may give up what it cannot read: another replica leads, and no election counts on this one. */
     public static boolean mayCutUnreadable(PartitionImage partition, int nodeId) {
-        return partition.hasLeader() && !partition.isr().contains(nodeId) && !partition.elr().contains(nodeId);
+        return partition.hasLeader()
+                && !partition.isr().contains(nodeId)
+                && !partition.elr().contains(nodeId);
     }
 
     /**
