@@ -3,9 +3,13 @@ package io.ottla.storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Takes segments beyond retention out of a log. Used by the log's single writer. */
 final class LogRetention {
+    private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
+
     private final LogState log;
     private final LogWriter writer;
 
@@ -20,6 +24,15 @@ final class LogRetention {
         if (count == log.segments.size() && !tryRoll(nowMs)) {
             // Deleting the sealed segments makes room to roll the active one next time.
             count--;
+        }
+        if (count > 0) {
+            LOG.info(
+                    "{}: deleting the segments below offset {}; log start offset={} retention.ms={} retention.bytes={}",
+                    log.directory,
+                    log.segments.get(count).baseOffset(),
+                    log.startOffset,
+                    log.config.retentionMs(),
+                    log.config.retentionBytes());
         }
         return removeFirst(count, log.config.fileDeleteDelayMs());
     }
@@ -65,12 +78,12 @@ final class LogRetention {
         return List.of(SegmentDeletion.of(log.context.disk(), log.directory, removed, delayMs));
     }
 
-    private List<Retention.Candidate> candidates() throws IOException {
+    private List<Retention.Candidate> candidates() {
         List<Retention.Candidate> candidates = new ArrayList<>();
         for (int index = 0; index < log.segments.size(); index++) {
             Segment segment = log.segments.get(index);
             long nextOffset = log.segments.nextOffset(index, log.endOffset);
-            candidates.add(new Retention.Candidate(segment.size(), nextOffset, segment.newestMs()));
+            candidates.add(new Retention.Candidate(segment.size(), nextOffset, segment::newestMs));
         }
         return candidates;
     }

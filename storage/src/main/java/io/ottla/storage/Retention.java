@@ -1,9 +1,10 @@
 package io.ottla.storage;
 
 import io.ottla.storage.config.LogConfig;
+import java.io.IOException;
 import java.util.List;
 
-/** Decides how many of the oldest segments may go. Pure. */
+/** Decides how many of the oldest segments may go. */
 final class Retention {
     private Retention() {}
 
@@ -12,27 +13,37 @@ final class Retention {
      *
      * @param bytes its size
      * @param nextOffset the first offset behind it
-     * @param newestMs its largest timestamp, or when it was written last where records have none
+     * @param age asked only if it decides, because it may read the disk
      */
-    record Candidate(long bytes, long nextOffset, long newestMs) {}
+    record Candidate(long bytes, long nextOffset, Age age) {}
+
+    /** A segment's largest timestamp, or when it was written last where records have none. */
+    interface Age {
+        long newestMs() throws IOException;
+    }
 
     /** How many segments, from the oldest on, are beyond retention; none that holds an offset at or above the high watermark. */
-    static int expired(
-            List<Candidate> segments, LogConfig config, long logStartOffset, long highWatermark, long nowMs) {
+    static int expired(List<Candidate> segments, LogConfig config, long logStartOffset, long highWatermark, long nowMs)
+            throws IOException {
         long surplusBytes = segments.stream().mapToLong(Candidate::bytes).sum() - config.retentionBytes();
         // The leader of a tiered log applies the limits to the store and the disk together, and moves the log start.
         boolean limited = config.isDeleted() && !config.tier().enabled();
         int count = 0;
         for (Candidate segment : segments) {
             boolean beforeStart = segment.nextOffset() <= logStartOffset;
-            boolean tooOld = limited && config.retentionMs() >= 0 && nowMs - segment.newestMs() > config.retentionMs();
             boolean tooMuch = limited && config.retentionBytes() >= 0 && surplusBytes - segment.bytes() >= 0;
-            if (segment.nextOffset() > highWatermark || segment.bytes() == 0 || !(beforeStart || tooOld || tooMuch)) {
+            if (segment.nextOffset() > highWatermark
+                    || segment.bytes() == 0
+                    || !(beforeStart || tooMuch || (limited && isTooOld(segment, config, nowMs)))) {
                 break;
             }
             surplusBytes -= segment.bytes();
             count++;
         }
         return count;
+    }
+
+    private static boolean isTooOld(Candidate segment, LogConfig config, long nowMs) throws IOException {
+        return config.retentionMs() >= 0 && nowMs - segment.age().newestMs() > config.retentionMs();
     }
 }

@@ -301,8 +301,9 @@ final class Segment {
      */
     Optional<Long> readTail() throws IOException {
         SegmentView view = view();
-        TimestampAndOffset found = view.maxTimestamp();
-        lastIndexedTimestampMs = found.timestampMs();
+        TimestampAndOffset found = LargestTimestamp.of(view, false);
+        lastIndexedTimestampMs =
+                Math.min(found.timestampMs(), view.lastIndexedTimestamp().timestampMs());
         long nextOffset = baseOffset;
         OpenFile open = log.acquire();
         try {
@@ -310,7 +311,6 @@ final class Segment {
             int start = cursor.position();
             while (cursor.next()) {
                 nextOffset = cursor.lastOffset() + 1;
-                found = found.max(cursor.maxTimestamp(), cursor.lastOffset());
             }
             bytesSinceIndexEntry = size - start;
             max = found;

@@ -196,13 +196,18 @@ final class SegmentView {
     TimestampAndOffset maxTimestamp() throws IOException {
         TimestampAndOffset known = max;
         if (known == null) {
-            known = segment.times()
-                    .last(times)
-                    .map(entry -> new TimestampAndOffset(entry.key(), baseOffset() + entry.value()))
-                    .orElse(TimestampAndOffset.NONE);
+            known = LargestTimestamp.of(this, true);
             max = known;
         }
         return known;
+    }
+
+    /** The last entry of the time index. */
+    TimestampAndOffset lastIndexedTimestamp() throws IOException {
+        return segment.times()
+                .last(times)
+                .map(entry -> new TimestampAndOffset(entry.key(), baseOffset() + entry.value()))
+                .orElse(TimestampAndOffset.NONE);
     }
 
     /** The timestamp of the first batch, negative where it has none. */

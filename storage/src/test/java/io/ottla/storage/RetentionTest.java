@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
@@ -13,10 +14,10 @@ class RetentionTest {
     private static final LogConfig KEEP =
             LogConfig.builder().retentionMs(-1).retentionBytes(-1).build();
     private static final List<Retention.Candidate> SEGMENTS = List.of(
-            new Retention.Candidate(100, 10, 1_000),
-            new Retention.Candidate(100, 20, 50_000),
-            new Retention.Candidate(100, 30, 90_000),
-            new Retention.Candidate(50, 40, 99_000));
+            new Retention.Candidate(100, 10, () -> 1_000),
+            new Retention.Candidate(100, 20, () -> 50_000),
+            new Retention.Candidate(100, 30, () -> 90_000),
+            new Retention.Candidate(50, 40, () -> 99_000));
 
     @Test
     void keepsEverythingWithoutLimits() {
@@ -60,6 +61,6 @@ class RetentionTest {
     }
 
     private static int expired(LogConfig config, long logStart, long highWatermark) {
-        return Retention.expired(SEGMENTS, config, logStart, highWatermark, NOW);
+        return assertDoesNotThrow(() -> Retention.expired(SEGMENTS, config, logStart, highWatermark, NOW));
     }
 }

@@ -1,0 +1,88 @@
+package io.ottla.storage;
+
+import io.ottla.storage.disk.OpenFile;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the largest timestamp of a segment that an earlier process wrote. The time index has no checksum, and retention deletes by its
+ * last entry on all replicas. So the batches must confirm that entry (safety rule R12).
+ */
+final class LargestTimestamp {
+    private static final Logger LOG = LoggerFactory.getLogger(LargestTimestamp.class);
+
+    private final SegmentView segment;
+    private final FileChannel channel;
+
+    private LargestTimestamp(SegmentView segment, FileChannel channel) {
+        this.segment = segment;
+        this.channel = channel;
+    }
+
+    /**
+     * Reads the batch that the index's last entry names and the last batches, or all batches if the entry is wrong.
+     *
+     * @param sealed whether no batch may be newer than that entry
+     */
+    static TimestampAndOffset of(SegmentView segment, boolean sealed) throws IOException {
+        if (segment.size() == 0) {
+            return TimestampAndOffset.NONE;
+        }
+        TimestampAndOffset indexed = segment.lastIndexedTimestamp();
+        OpenFile file = segment.segment().log().tryAcquire().orElse(null);
+        if (file == null) {
+            return indexed;
+        }
+        try {
+            return new LargestTimestamp(segment, file.channel()).find(indexed, sealed);
+        } catch (IOException unreadable) {
+            LOG.warn(
+                    "{}: cannot read the batches that confirm its time index: {}",
+                    segment.segment().log().path(),
+                    unreadable.getMessage());
+            return indexed;
+        } finally {
+            file.release();
+        }
+    }
+
+    private TimestampAndOffset find(TimestampAndOffset indexed, boolean sealed) throws IOException {
+        TimestampAndOffset withTail = maxOf(segment.cursorNear(channel, Long.MAX_VALUE), indexed);
+        if ((!sealed || withTail.equals(indexed))
+                && (indexed.equals(TimestampAndOffset.NONE) || isConfirmed(indexed))) {
+            return withTail;
+        }
+        BatchCursor all = segment.cursorNear(channel, segment.baseOffset());
+        TimestampAndOffset found = maxOf(all, TimestampAndOffset.NONE);
+        if (!all.isIntact() || !segment.holes().isEmpty()) {
+            // The entry's batch may be among the damaged ones.
+            return found.max(withTail.timestampMs(), withTail.offset());
+        }
+        LOG.warn(
+                "{}: the last entry has the time {}, but the batches have {}; going by the batches",
+                segment.segment().times().path(),
+                indexed.timestampMs(),
+                found.timestampMs());
+        return found;
+    }
+
+    private boolean isConfirmed(TimestampAndOffset indexed) throws IOException {
+        BatchCursor cursor = segment.cursorNear(channel, indexed.offset());
+        while (cursor.next()) {
+            if (cursor.lastOffset() >= indexed.offset()) {
+                return cursor.maxTimestamp() == indexed.timestampMs();
+            }
+        }
+        return false;
+    }
+
+    private static TimestampAndOffset maxOf(BatchCursor cursor, TimestampAndOffset atLeast) throws IOException {
+        TimestampAndOffset found = atLeast;
+        while (cursor.next()) {
+            found = found.max(cursor.maxTimestamp(), cursor.lastOffset());
+        }
+        return found;
+    }
+}
