@@ -9,19 +9,30 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One of the files of a log directory that hold an offset for every partition: lines of topic, partition and offset. */
+/**
+ * One of the files of a log directory that hold an offset for every partition: lines of topic, partition and offset.
+ *
+ * <p>A wrong digit could delete records, so the last entry is a checksum of the others. Kafka and older versions take it for a partition.
+ * When they write it back, it loses its leading zero and counts no more.
+ */
 final class OffsetCheckpointFile {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetCheckpointFile.class);
+
+    private static final String CHECKSUM = "#crc32c";
+    private static final String CHECKSUM_START = CHECKSUM + " 0 0";
 
     private final Disk disk;
     private final Path directory;
@@ -38,11 +49,18 @@ final class OffsetCheckpointFile {
     void write(Map<TopicPartition, Long> offsets) throws IOException {
         List<String> lines = offsets.entrySet().stream()
                 .map(entry -> entry.getKey().topic() + " " + entry.getKey().partition() + " " + entry.getValue())
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        lines.add(checksumOf(lines));
         offsets.forEach((partition, offset) -> stored.merge(partition, offset, Math::max));
         AtomicFile.replaceDurably(disk, directory, name, CheckpointText.format(lines));
         stored.clear();
         stored.putAll(offsets);
+    }
+
+    private static String checksumOf(List<String> lines) {
+        CRC32C crc = new CRC32C();
+        lines.forEach(line -> crc.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
+        return CHECKSUM_START + crc.getValue();
     }
 
     /** Whether the file may have an entry for the partition. */
@@ -67,23 +85,33 @@ final class OffsetCheckpointFile {
         }
     }
 
-    /** Overwrites the digits of one entry, padded with zeros, which needs no new block. */
+    /** Overwrites the digits of one entry, padded with zeros, which needs no new block. The checksum is voided first. */
     private void lowerInPlace(TopicPartition partition, long limit) throws IOException {
         Path file = directory.resolve(name);
         if (!disk.exists(file)) {
             return;
         }
         String key = Pattern.quote(partition.topic() + " " + partition.partition() + " ");
-        Matcher entry = Pattern.compile("^" + key + "([0-9]+)$", Pattern.MULTILINE)
-                .matcher(StandardCharsets.ISO_8859_1.decode(Io.readFile(disk, file)));
+        String text =
+                StandardCharsets.ISO_8859_1.decode(Io.readFile(disk, file)).toString();
+        Matcher entry =
+                Pattern.compile("^" + key + "([0-9]+)$", Pattern.MULTILINE).matcher(text);
         if (entry.find() && Long.parseLong(entry.group(1)) > limit) {
             String digits = Long.toString(limit);
             String padded = "0".repeat(entry.end(1) - entry.start(1) - digits.length()) + digits;
             try (FileChannel channel = disk.open(file, Disk.Mode.READ_WRITE)) {
-                Io.writeFully(channel, StandardCharsets.ISO_8859_1.encode(padded), entry.start(1));
-                channel.force(true);
+                int checksum = text.indexOf(CHECKSUM_START);
+                if (checksum >= 0) {
+                    overwrite(channel, checksum + CHECKSUM_START.length() - 1, "1");
+                }
+                overwrite(channel, entry.start(1), padded);
             }
         }
+    }
+
+    private static void overwrite(FileChannel channel, int position, String text) throws IOException {
+        Io.writeFully(channel, StandardCharsets.ISO_8859_1.encode(text), position);
+        channel.force(true);
     }
 
     /** Deletes the file, also for a power failure. */
@@ -93,20 +121,33 @@ final class OffsetCheckpointFile {
         stored.clear();
     }
 
-    /** The offsets; none where the file is missing or damaged, which only makes recovery read more. */
+    /** The offsets; none where the file is missing or damaged. Recovery then reads more, and a log starts at its first segment. */
     Map<TopicPartition, Long> read() throws IOException {
         Path file = directory.resolve(name);
         try {
-            Optional<Map<TopicPartition, Long>> offsets =
-                    CheckpointText.parse(Io.readFile(disk, file)).flatMap(OffsetCheckpointFile::parse);
+            Optional<Map<TopicPartition, Long>> offsets = CheckpointText.parse(Io.readFile(disk, file))
+                    .filter(OffsetCheckpointFile::isIntact)
+                    .flatMap(OffsetCheckpointFile::parse);
             if (offsets.isEmpty()) {
-                LOG.warn("{}: ignoring the damaged checkpoint; recovery will read the logs from their start", file);
+                LOG.warn(
+                        "{}: ignoring the damaged checkpoint; each log counts with its first segment's offset there",
+                        file);
             }
             offsets.ifPresent(stored::putAll);
             return offsets.orElseGet(HashMap::new);
         } catch (NoSuchFileException absent) {
             return new HashMap<>();
         }
+    }
+
+    /** A file without a checksum is believed. */
+    private static boolean isIntact(List<String[]> entries) {
+        List<String> lines =
+                entries.stream().map(entry -> String.join(" ", entry)).toList();
+        int last = lines.size() - 1;
+        return last < 0
+                || !lines.get(last).startsWith(CHECKSUM_START)
+                || lines.get(last).equals(checksumOf(lines.subList(0, last)));
     }
 
     private static Optional<Map<TopicPartition, Long>> parse(List<String[]> entries) {
@@ -118,6 +159,7 @@ final class OffsetCheckpointFile {
                 return Optional.empty();
             }
         }
+        offsets.remove(new TopicPartition(CHECKSUM, 0));
         return Optional.of(offsets);
     }
 }

@@ -50,7 +50,7 @@ class DiskErrorsTest extends LogFixture {
 
         assertThat(disk.content(ROOT.resolve(DirectoryCheckpoints.HIGH_WATERMARKS)))
                 .asString()
-                .endsWith("orders 0 1\n");
+                .startsWith("0\n2\norders 0 1\n");
     }
 
     @Test

@@ -52,6 +52,31 @@ class OffsetCheckpointFileTest extends LogFixture {
         assertThat(checkpoint.read()).isEmpty();
     }
 
+    @Test
+    void noWrongBitGivesAPartitionAnotherOffset() throws IOException {
+        checkpoint.write(offsets);
+        byte[] intact = disk.content(FILE);
+
+        for (int bit = 0; bit < 8 * intact.length; bit++) {
+            byte[] flipped = intact.clone();
+            flipped[bit / 8] ^= (byte) (1 << (bit % 8));
+            disk.setContent(FILE, flipped);
+
+            assertThat(checkpoint.read().getOrDefault(PARTITION, 100L))
+                    .as("bit %d", bit)
+                    .isEqualTo(100);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"0\n1\norders 0 7\n", "0\n2\norders 0 7\n#crc32c 0 123\n", "0\n2\n#crc32c 0 123\norders 0 7\n"})
+    void aFileThatKafkaOrAnOlderVersionWroteIsBelieved(String content) throws IOException {
+        AtomicFile.replace(disk, FILE, content);
+
+        assertThat(checkpoint.read()).isEqualTo(Map.of(PARTITION, 7L));
+    }
+
     /** A file system that copies on write needs room even to overwrite. */
     @Test
     void highWatermarksThatCannotBeOverwrittenAreDeleted() {

@@ -183,7 +183,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void writesCheckpointsAsKafkaDoes() {
+    void writesCheckpointsInKafkasFormat() {
         LogDirectory directory = openReal();
         PartitionLog log = Fixture.open(directory, SMALL);
         append(log, batch("a", "b"));
@@ -194,9 +194,11 @@ class LogDirectoryTest {
 
         assertThat(folder.resolve(DirectoryCheckpoints.RECOVERY_POINTS))
                 .as("within the segment whose indexes are not forced yet")
-                .hasContent("0\n1\norders 0 1\n");
-        assertThat(folder.resolve(DirectoryCheckpoints.HIGH_WATERMARKS)).hasContent("0\n1\norders 0 1\n");
-        assertThat(folder.resolve(DirectoryCheckpoints.LOG_STARTS)).hasContent("0\n1\norders 0 0\n");
+                .hasContent("0\n2\norders 0 1\n#crc32c 0 0185932720\n");
+        assertThat(folder.resolve(DirectoryCheckpoints.HIGH_WATERMARKS))
+                .hasContent("0\n2\norders 0 1\n#crc32c 0 0185932720\n");
+        assertThat(folder.resolve(DirectoryCheckpoints.LOG_STARTS))
+                .hasContent("0\n2\norders 0 0\n#crc32c 0 0414680007\n");
         assertThat(folder.resolve("orders-0/partition.metadata"))
                 .hasContent("version: 0\ntopic_id: " + TOPIC_ID + "\n");
         assertThat(folder.resolve("orders-0/leader-epoch-checkpoint")).hasContent("0\n1\n1 0\n");
