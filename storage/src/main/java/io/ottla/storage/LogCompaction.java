@@ -57,6 +57,7 @@ public final class LogCompaction {
     private final String suffix = "." + NUMBERS.incrementAndGet() + SegmentFiles.CLEANED;
 
     private volatile boolean foundDiskFull;
+    private boolean keepsDeletions;
 
     LogCompaction(LogState log, Cleanable cleanable, long nowMs) {
         this.context = log.context;
@@ -72,6 +73,11 @@ public final class LogCompaction {
     /** What it is going to look at. */
     public Cleanable cleanable() {
         return cleanable;
+    }
+
+    /** Has {@link #run} keep all tombstones and transaction markers, because another replica may lack them. */
+    public void keepDeletions() {
+        keepsDeletions = true;
     }
 
     /** Whether {@link #run} was void because the disk had no room. */
@@ -160,7 +166,8 @@ public final class LogCompaction {
         }
         forceWhatWasRead();
         TransactionTracker transactions = new TransactionTracker(aborted);
-        CompactionFilter filter = new CompactionFilter(nowMs, config.deleteRetentionMs(), map, transactions, producers);
+        CompactionFilter filter =
+                new CompactionFilter(nowMs, config.deleteRetentionMs(), !keepsDeletions, map, transactions, producers);
         SegmentRewrite rewrite = new SegmentRewrite(
                 context, directory, suffix, config, pace, filter, transactions, buffers, options.bufferBytes());
         return replaceAll(rewrite, filter, map, end, owner);

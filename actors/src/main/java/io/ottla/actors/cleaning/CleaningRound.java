@@ -1,6 +1,7 @@
 package io.ottla.actors.cleaning;
 
 import io.ottla.actors.health.WorkWatch;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.storage.CompactionResult;
@@ -18,6 +19,7 @@ final class CleaningRound implements Supplier<Boolean> {
     private static final Logger LOG = LoggerFactory.getLogger(CleaningRound.class);
 
     private final PartitionRegistry partitions;
+    private final Supplier<MetadataImage> metadata;
     private final Claims claims;
     private final CleanerSettings settings;
     private final Clock clock;
@@ -25,11 +27,13 @@ final class CleaningRound implements Supplier<Boolean> {
 
     CleaningRound(
             PartitionRegistry partitions,
+            Supplier<MetadataImage> metadata,
             Claims claims,
             CleanerSettings settings,
             Clock clock,
             BooleanSupplier stopped) {
         this.partitions = partitions;
+        this.metadata = metadata;
         this.claims = claims;
         this.settings = settings;
         this.clock = clock;
@@ -61,12 +65,28 @@ final class CleaningRound implements Supplier<Boolean> {
         }
     }
 
+    /**
+     * Whether every replica has what a compaction reads that has begun. One that missed a tombstone or a marker for good would serve
+     * deleted keys and aborted records.
+     */
+    private boolean allReplicasAreInSync(PartitionHandle replica) {
+        return metadata.get()
+                .topics()
+                .topic(replica.id().topicId())
+                .flatMap(topic -> topic.partition(replica.id().partition()))
+                .filter(partition -> partition.isr().containsAll(partition.replicas()))
+                .isPresent();
+    }
+
     private void compact(PartitionHandle replica, WorkWatch watch) {
         ReplicaOwner owner = new ReplicaOwner(replica);
         LogCompaction compaction = owner.start().orElse(null);
         if (compaction == null) {
             claims.wasVoid(replica, settings.backoff());
             return;
+        }
+        if (!allReplicasAreInSync(replica)) {
+            compaction.keepDeletions();
         }
         long startMs = clock.millis();
         CompactionResult result =

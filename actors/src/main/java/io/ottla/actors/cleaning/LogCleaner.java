@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.health.WorkWatch;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
@@ -39,6 +40,7 @@ public final class LogCleaner extends AbstractBehavior<LogCleaner.Command> {
 
     private final TimerScheduler<Command> timers;
     private final PartitionRegistry partitions;
+    private final Supplier<MetadataImage> metadata;
     private final Supplier<BrokerSettings> settings;
     private final Clock clock;
     private final WorkWatch search = new WorkWatch();
@@ -52,11 +54,13 @@ public final class LogCleaner extends AbstractBehavior<LogCleaner.Command> {
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             PartitionRegistry partitions,
+            Supplier<MetadataImage> metadata,
             Supplier<BrokerSettings> settings,
             Clock clock) {
         super(context);
         this.timers = timers;
         this.partitions = partitions;
+        this.metadata = metadata;
         this.settings = settings;
         this.clock = clock;
         Warnings.of(context.getSystem()).add(new CleanerWarnings(partitions, settings, search));
@@ -65,9 +69,12 @@ public final class LogCleaner extends AbstractBehavior<LogCleaner.Command> {
 
     /** A cleaner of these replicas. */
     public static Behavior<Command> create(
-            PartitionRegistry partitions, Supplier<BrokerSettings> settings, Clock clock) {
+            PartitionRegistry partitions,
+            Supplier<MetadataImage> metadata,
+            Supplier<BrokerSettings> settings,
+            Clock clock) {
         return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new LogCleaner(context, timers, partitions, settings, clock)));
+                Behaviors.withTimers(timers -> new LogCleaner(context, timers, partitions, metadata, settings, clock)));
     }
 
     /** What the cleaner can be told. */
@@ -133,7 +140,7 @@ public final class LogCleaner extends AbstractBehavior<LogCleaner.Command> {
 
     private void startRound(CleanerSettings now) {
         running++;
-        CleaningRound round = new CleaningRound(partitions, claims, now, clock, () -> stopped);
+        CleaningRound round = new CleaningRound(partitions, metadata, claims, now, clock, () -> stopped);
         getContext().pipeToSelf(CompletableFuture.supplyAsync(round, threads), (worked, failure) -> {
             if (failure != null) {
                 LOG.error("a compaction round failed; the next one runs as scheduled", failure);

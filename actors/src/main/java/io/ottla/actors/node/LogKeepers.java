@@ -24,7 +24,7 @@ final class LogKeepers {
     static LogKeepers start(ActorSystem<?> system, LogChecker.Node node) {
         return new LogKeepers(
                 system.systemActorOf(
-                        LogCleaner.create(node.partitions(), node.settings(), node.clock()),
+                        LogCleaner.create(node.partitions(), node.metadata()::image, node.settings(), node.clock()),
                         VitalActor.LOG_CLEANER.path(),
                         Props.empty()),
                 system.systemActorOf(LogChecker.create(node), VitalActor.LOG_CHECKER.path(), Props.empty()));

@@ -9,6 +9,9 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.partition.Images;
 import io.ottla.actors.partition.Partition;
@@ -30,6 +33,7 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +47,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.StreamSupport;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -68,6 +73,7 @@ class LogCleanerTest {
     private final ActorTestKit kit = ActorTestKit.create();
     private final PartitionRegistry partitions = new PartitionRegistry();
     private final CompletableFuture<LogDirectory> failedDirectory = new CompletableFuture<>();
+    private volatile MetadataImage image = MetadataImage.EMPTY;
     private LogDirectory directory;
 
     @BeforeEach
@@ -101,6 +107,52 @@ class LogCleanerTest {
         await().until(() -> size(leader) < before / 2 && size(follower) < before / 2);
         assertThat(size(deleting)).isEqualTo(before);
         append(leader, "k");
+    }
+
+    @Test
+    void aTombstoneStaysUntilAllReplicasAreInSync() throws Exception {
+        PartitionHandle table = leading(
+                "table",
+                COMPACTED.toBuilder()
+                        .deleteRetentionMs(0)
+                        .minCleanableDirtyRatio(0)
+                        .build());
+        Uuid id = table.id().topicId();
+        MetadataImage whole = MetadataReplay.replay(
+                image, List.of(new MetadataEvent.TopicCreated("table", id, 2, List.of(List.of(NODE, 2)))));
+        image = MetadataReplay.replay(
+                whole,
+                new MetadataEvent.PartitionsChanged(
+                        List.of(new MetadataEvent.PartitionChange(id, 0, NODE, false, List.of(NODE)))));
+        append(table, new SimpleRecord(1L, new byte[1], null));
+        start("log.cleaner.threads", "1");
+
+        // The first compaction gives the tombstone its horizon, and the second would remove it.
+        for (int round = 0; round < 3; round++) {
+            fillAndAwaitCompaction(table);
+        }
+        assertThat(hasTombstone()).isTrue();
+
+        image = whole;
+        await().until(() -> {
+            fillAndAwaitCompaction(table);
+            return !hasTombstone();
+        });
+    }
+
+    private static void fillAndAwaitCompaction(PartitionHandle handle) throws Exception {
+        fill(handle);
+        await().until(() -> size(handle) < 2L * COMPACTED.segmentBytes());
+    }
+
+    private boolean hasTombstone() throws IOException {
+        byte[] first = Files.readAllBytes(folder.resolve("table-0").resolve("00000000000000000000.log"));
+        return StreamSupport.stream(
+                        MemoryRecords.readableRecords(ByteBuffer.wrap(first))
+                                .records()
+                                .spliterator(),
+                        false)
+                .anyMatch(record -> !record.hasValue());
     }
 
     @Test
@@ -283,7 +335,7 @@ class LogCleanerTest {
     private ActorRef<LogCleaner.Command> start(String name, String value) {
         BrokerSettings settings =
                 BrokerSettings.of(Map.of("node.id", "1", "log.cleaner.backoff.ms", "50", name, value));
-        return kit.spawn(LogCleaner.create(partitions, () -> settings, Clock.systemUTC()));
+        return kit.spawn(LogCleaner.create(partitions, () -> image, () -> settings, Clock.systemUTC()));
     }
 
     private PartitionHandle leading(String topic, LogConfig config) {
@@ -312,12 +364,16 @@ class LogCleanerTest {
     }
 
     private static void append(PartitionHandle handle, String key) throws Exception {
-        MemoryRecords records = MemoryRecords.withRecords(
-                Compression.NONE,
+        append(
+                handle,
                 new SimpleRecord(
                         System.currentTimeMillis(),
                         key.getBytes(StandardCharsets.UTF_8),
                         "some value".getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static void append(PartitionHandle handle, SimpleRecord record) throws Exception {
+        MemoryRecords records = MemoryRecords.withRecords(Compression.NONE, record);
         CompletableFuture<AppendReply> reply = new CompletableFuture<>();
         handle.tell(new Partition.Append(records, (short) 1, AppendOrigin.CLIENT, -1, reply::complete));
         assertThat(reply.get(10, TimeUnit.SECONDS)).isInstanceOf(AppendReply.Accepted.class);

@@ -18,19 +18,26 @@ public final class CompactionFilter extends RecordFilter {
     private final OffsetMap map;
     private final TransactionTracker transactions;
     private final Map<Long, LastOfProducer> producers;
+    private final boolean expires;
     private boolean lastOfSegment;
     private boolean discardRecords;
     private long recordsRead;
     private long recordsWithoutKey;
 
-    /** Decides by what the map knows; horizons are set at {@code nowMs + deleteRetentionMs}. */
+    /**
+     * Decides by what the map knows; horizons are set at {@code nowMs + deleteRetentionMs}.
+     *
+     * @param expires whether tombstones and markers go once their horizon has passed
+     */
     public CompactionFilter(
             long nowMs,
             long deleteRetentionMs,
+            boolean expires,
             OffsetMap map,
             TransactionTracker transactions,
             Map<Long, LastOfProducer> producers) {
         super(nowMs, deleteRetentionMs);
+        this.expires = expires;
         this.map = map;
         this.transactions = transactions;
         this.producers = producers;
@@ -84,6 +91,6 @@ public final class CompactionFilter extends RecordFilter {
     }
 
     private boolean isBeyondHorizon(RecordBatch batch) {
-        return batch.deleteHorizonMs().orElse(Long.MAX_VALUE) <= currentTime;
+        return expires && batch.deleteHorizonMs().orElse(Long.MAX_VALUE) <= currentTime;
     }
 }
