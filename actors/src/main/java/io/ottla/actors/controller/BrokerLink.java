@@ -37,6 +37,7 @@ public final class BrokerLink {
      * @param fenced whether that process is fenced
      * @param sequenceNr the last committed event
      * @param to whom it is meant for; empty from an older version
+     * @param timeMs the time of day that most nodes have reached; empty if that is not known
      */
     public record Heartbeat(
             long controllerEpoch,
@@ -46,6 +47,7 @@ public final class BrokerLink {
             boolean fenced,
             long sequenceNr,
             Optional<Addressee> to,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> timeMs,
             ActorRef<HeartbeatAnswer> replyTo)
             implements ToNode {}
 
@@ -59,6 +61,7 @@ public final class BrokerLink {
      * @param asked whom the heartbeat was meant for; if that is another process, it is gone. Empty from an older version
      * @param damaged its logs that have a hole; a process that reads no more than level 3 does not check
      * @param stalls what it cannot do; a process that reads no more than level 3 does not look
+     * @param timeMs its time of day; empty from an older version
      */
     public record HeartbeatAnswer(
             int brokerId,
@@ -68,7 +71,8 @@ public final class BrokerLink {
             int level,
             Optional<Addressee> asked,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DamagedLog> damaged,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<StallReport> stalls)
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<StallReport> stalls,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> timeMs)
             implements ControlMessage {
         public HeartbeatAnswer {
             damaged = Objects.requireNonNullElse(damaged, List.of());
@@ -76,7 +80,16 @@ public final class BrokerLink {
 
         /** The answer of an older version. */
         public HeartbeatAnswer(int brokerId, UUID incarnation, long has, boolean ready, int level) {
-            this(brokerId, incarnation, has, ready, level, Optional.empty(), List.of(), Optional.empty());
+            this(
+                    brokerId,
+                    incarnation,
+                    has,
+                    ready,
+                    level,
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty());
         }
     }
 

@@ -37,6 +37,7 @@ import io.ottla.actors.partition.Tiering;
 import io.ottla.actors.producer.ProducerIdBlocks;
 import io.ottla.actors.remote.DroppedMessages;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
 import java.time.Clock;
 import java.util.List;
@@ -119,8 +120,12 @@ public final class BrokerNode<C extends Coordination> {
                 new VersionRefusal(serving, system::terminate));
 
         MetadataCache metadata = new MetadataCache();
+        ClusterClock clusterClock = new ClusterClock(clock, Uptime::ms);
         ControllerContact contact = new ControllerContact(
-                identity.incarnation(), membership.gate(), QuorumJournal.get(system.classicSystem())::lacksMajority);
+                identity.incarnation(),
+                membership.gate(),
+                QuorumJournal.get(system.classicSystem())::lacksMajority,
+                clusterClock);
         KnownAddresses nodes =
                 new KnownAddresses(metadata, serving, () -> Uptime.ms() - contact.heardAtMs() > settings.stallMs());
         serve(membership, identity, nodes, controller, settings);
@@ -138,7 +143,7 @@ public final class BrokerNode<C extends Coordination> {
                 membership.peers()::connectionLost,
                 partitions.moveRates(),
                 Uptime::ms);
-        CoordinationContext shared = new CoordinationContext(context, partitions, client, disks::replays, clock);
+        CoordinationContext shared = new CoordinationContext(context, partitions, client, disks::replays, clusterClock);
         C coordinators = coordination.apply(shared);
         OutboundStreams streams = outbound.create(context);
         Replication replication = replication(system, identity, metadata, controller, streams, tiers.apply(shared));
@@ -151,7 +156,7 @@ public final class BrokerNode<C extends Coordination> {
                 coordinators,
                 coordinators::topicsDeleted,
                 serving,
-                clock);
+                clusterClock);
         vitals.whenOneHasEnded(contact::silence);
         ActorRef<NodeActor.Command> actor = node(system, identity, parts, controller, contact, membership.probe());
         LogChecks checks = new LogChecks();

@@ -4,7 +4,7 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.partition.PartitionEvents;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.Replication;
-import java.time.Clock;
+import io.ottla.actors.time.ClusterClock;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param events told what becomes of the replicas, besides the node's actor itself
  * @param topicsDeleted told the names of topics that were deleted, once the metadata is published without them
  * @param serving completed when the controller lets this node serve
- * @param clock the time
+ * @param clock the time by which things expire
  */
 public record BrokerParts(
         MetadataCache metadata,
@@ -32,4 +32,4 @@ public record BrokerParts(
         PartitionEvents events,
         Consumer<Set<String>> topicsDeleted,
         CompletableFuture<@Nullable Void> serving,
-        Clock clock) {}
+        ClusterClock clock) {}

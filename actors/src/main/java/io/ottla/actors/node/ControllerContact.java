@@ -7,6 +7,7 @@ import io.ottla.actors.controller.BrokerLink.MetadataPart;
 import io.ottla.actors.controller.DamagedLog;
 import io.ottla.actors.controller.StallReport;
 import io.ottla.actors.remote.ClusterGate;
+import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ final class ControllerContact {
     private final UUID incarnation;
     private final ClusterGate cluster;
     private final LongPredicate lacksMajority;
+    private final ClusterClock clock;
     private long epoch;
 
     /** The epoch of the last controller that named no addressee but knew this process: an older version of this cluster. */
@@ -33,7 +35,8 @@ final class ControllerContact {
     private volatile long heardAtMs = Uptime.ms();
 
     /** {@code lacksMajority} tells whether a controller of this epoch runs on this node, and has not heard its voters lately. */
-    ControllerContact(UUID incarnation, ClusterGate cluster, LongPredicate lacksMajority) {
+    ControllerContact(UUID incarnation, ClusterGate cluster, LongPredicate lacksMajority, ClusterClock clock) {
+        this.clock = clock;
         this.lacksMajority = lacksMajority;
         this.incarnation = incarnation;
         this.cluster = cluster;
@@ -74,6 +77,10 @@ final class ControllerContact {
             heardAtMs = Uptime.ms();
         }
         return true;
+    }
+
+    ClusterClock clock() {
+        return clock;
     }
 
     /** When a controller was last accepted, by {@link Uptime}; before the first, when the node started. */

@@ -357,7 +357,13 @@ final class LocalReplicas {
                 : parts.disks().place(id, parts.settings().get());
         NodePartitionEvents events = new NodePartitionEvents(context.getSelf(), parts.events());
         Behavior<Partition.Command> replica = absent
-                ? PartitionActor.createOffline(nodeId, handle, place.home(), parts.replication(), events, parts.clock())
+                ? PartitionActor.createOffline(
+                        nodeId,
+                        handle,
+                        place.home(),
+                        parts.replication(),
+                        events,
+                        parts.clock().own())
                 : PartitionActor.create(
                         nodeId,
                         handle,
@@ -367,7 +373,7 @@ final class LocalReplicas {
                         place.home().threads(),
                         parts.replication(),
                         events,
-                        parts.clock());
+                        parts.clock().own());
         // A replica that left a moment ago still refuses late commands under the name that it had.
         spawned++;
         ActorRef<Partition.Command> actor = context.spawn(

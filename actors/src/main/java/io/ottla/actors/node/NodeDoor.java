@@ -13,6 +13,7 @@ import io.ottla.actors.controller.BrokerLink.ToNode;
 import io.ottla.actors.membership.PeerProbe;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataCache;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -89,7 +90,9 @@ final class NodeDoor {
                             Feature.OTTLA_VERSION.max(),
                             heartbeat.to(),
                             contact.damaged(),
-                            contact.stalls()));
+                            contact.stalls(),
+                            Optional.of(contact.clock().own().millis())));
+            heartbeat.timeMs().ifPresent(contact.clock()::heard);
         }
         // An older controller that knows another process here may be this cluster's; registering again does no harm.
         boolean concernsThisBroker = heartbeat

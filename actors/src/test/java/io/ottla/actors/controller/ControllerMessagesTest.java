@@ -140,7 +140,8 @@ class ControllerMessagesTest {
                         Optional.of(new BrokerLink.Addressee("cluster", 2, INCARNATION)),
                         List.of(new DamagedLog(TOPIC, 3, true)),
                         Optional.of(new StallReport(
-                                StallReport.Disks.SOME, List.of(new StallReport.Replica(TOPIC, 4)), List.of(2)))),
+                                StallReport.Disks.SOME, List.of(new StallReport.Replica(TOPIC, 4)), List.of(2))),
+                        Optional.of(1_800_000_000_000L)),
                 new Controller.BalanceDescribed(
                         Errors.NONE,
                         "",
@@ -207,6 +208,7 @@ class ControllerMessagesTest {
                         true,
                         9,
                         Optional.of(new BrokerLink.Addressee("cluster", 2, INCARNATION)),
+                        Optional.of(1_800_000_000_000L),
                         ref()),
                 new BrokerLink.Look(new NodeAddress("host", 9092), NODE, ref()),
                 new BrokerLink.AskLogs(INCARNATION, ref()),

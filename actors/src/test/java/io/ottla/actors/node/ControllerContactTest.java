@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.remote.ClusterGate;
+import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -17,7 +19,11 @@ class ControllerContactTest {
 
     @Test
     void onlyAControllerThatHearsItsVotersCountsAsHeard() {
-        ControllerContact contact = new ControllerContact(PROCESS, new ClusterGate(), epoch -> epoch == CUT_OFF_EPOCH);
+        ControllerContact contact = new ControllerContact(
+                PROCESS,
+                new ClusterGate(),
+                epoch -> epoch == CUT_OFF_EPOCH,
+                new ClusterClock(Clock.systemUTC(), Uptime::ms));
         long startedMs = contact.heardAtMs();
         await().until(() -> Uptime.ms() > startedMs);
 
@@ -29,6 +35,6 @@ class ControllerContactTest {
     }
 
     private static Heartbeat heartbeat(long epoch) {
-        return new Heartbeat(epoch, 2, PROCESS, 1, false, 0, Optional.empty(), null);
+        return new Heartbeat(epoch, 2, PROCESS, 1, false, 0, Optional.empty(), Optional.empty(), null);
     }
 }

@@ -19,6 +19,8 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.Replication;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.actors.time.ClusterClock;
+import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
@@ -285,7 +287,7 @@ class LocalReplicasTest {
                 new Events(),
                 deleted -> {},
                 new CompletableFuture<>(),
-                Clock.systemUTC());
+                new ClusterClock(Clock.systemUTC(), Uptime::ms));
     }
 
     private static void stop(ActorRef<NodeActor.Command> node) {

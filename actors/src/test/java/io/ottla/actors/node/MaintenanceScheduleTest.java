@@ -11,6 +11,8 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.partition.PartitionEvents;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.Replication;
+import io.ottla.actors.time.ClusterClock;
+import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.simulated.InMemoryDisk;
@@ -43,7 +45,7 @@ class MaintenanceScheduleTest {
                     new PartitionEvents() {},
                     deleted -> {},
                     new CompletableFuture<>(),
-                    Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+                    new ClusterClock(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC), Uptime::ms));
             MaintenanceSchedule schedule = new MaintenanceSchedule(parts, elapsedMs::get);
             Behavior<NodeActor.Command> node = Behaviors.setup(context -> {
                 LocalReplicas replicas = new LocalReplicas(context, 1, parts);

@@ -181,8 +181,16 @@ class MetadataReceiverTest {
     @Test
     void anOlderControllersMetadataCountsOnceItsHeartbeatHasNamedThisProcess() {
         TestInbox<BrokerLink.HeartbeatAnswer> answers = TestInbox.create();
-        assertThat(contact.accepts(
-                        new Heartbeat(5, 2, IDENTITY.incarnation(), 1, true, 0, Optional.empty(), answers.getRef())))
+        assertThat(contact.accepts(new Heartbeat(
+                        5,
+                        2,
+                        IDENTITY.incarnation(),
+                        1,
+                        true,
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        answers.getRef())))
                 .isTrue();
 
         receiver.run(image(5, 3));

@@ -13,6 +13,11 @@ import io.ottla.actors.controller.singleton.ScriptedProbe;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.remote.ClusterGate;
+import io.ottla.actors.time.ClusterClock;
+import io.ottla.actors.time.Uptime;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +57,8 @@ class NodeDoorTest {
                 Feature.OTTLA_VERSION.max(),
                 heartbeat().to(),
                 List.of(),
-                Optional.empty()));
+                Optional.empty(),
+                Optional.of(7L)));
         assertThat(heard).hasSize(1);
     }
 
@@ -98,7 +104,11 @@ class NodeDoorTest {
     static ControllerContact contactOf(NodeIdentity identity) {
         ClusterGate gate = new ClusterGate();
         gate.belongTo(identity.clusterId());
-        return new ControllerContact(identity.incarnation(), gate, epoch -> false);
+        return new ControllerContact(
+                identity.incarnation(),
+                gate,
+                epoch -> false,
+                new ClusterClock(Clock.fixed(Instant.ofEpochMilli(7), ZoneOffset.UTC), Uptime::ms));
     }
 
     private Heartbeat heartbeat() {
@@ -107,6 +117,6 @@ class NodeDoorTest {
 
     private Heartbeat heartbeat(long epoch, Optional<String> cluster, int broker, UUID incarnation) {
         Optional<Addressee> to = cluster.map(id -> new Addressee(id, broker, incarnation));
-        return new Heartbeat(epoch, 2, incarnation, 1, false, 0, to, answers.getRef());
+        return new Heartbeat(epoch, 2, incarnation, 1, false, 0, to, Optional.empty(), answers.getRef());
     }
 }

@@ -22,6 +22,7 @@ import io.ottla.actors.partition.Replication;
 import io.ottla.actors.partition.readers.FollowerSession;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
@@ -58,7 +59,8 @@ class SelfCheckTest {
     private final CompletableFuture<Boolean> diskWorks = new CompletableFuture<>();
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final Map<Integer, Long> silentLeaders = new HashMap<>();
-    private final ControllerContact contact = new ControllerContact(PROCESS, new ClusterGate(), epoch -> false);
+    private final ControllerContact contact = new ControllerContact(
+            PROCESS, new ClusterGate(), epoch -> false, new ClusterClock(Clock.systemUTC(), Uptime::ms));
     private boolean portsAreClosed;
     private ActorTestKit kit;
     private BrokerParts parts;
@@ -82,7 +84,7 @@ class SelfCheckTest {
                 new Coordinators(),
                 deleted -> {},
                 new CompletableFuture<>(),
-                Clock.systemUTC());
+                new ClusterClock(Clock.systemUTC(), Uptime::ms));
         for (int id = 1; id <= 3; id++) {
             publish(new MetadataEvent.BrokerRegistered(
                     id,

@@ -1,6 +1,7 @@
 package io.ottla.multinode.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ottla.multinode.clock.ClockAgentJar;
 import io.ottla.multinode.harness.ClusterOfProcesses;
@@ -13,13 +14,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The clocks of three nodes are five hours apart: nothing in the cluster may depend on them. */
+/** The clocks of three nodes are far apart: nothing in the cluster may depend on them. */
 @Tag("long")
 @Tag("part:cluster")
 class ClocksIT {
@@ -48,6 +53,44 @@ class ClocksIT {
             }
             cluster.closeAndForget();
         }
+    }
+
+    @Test
+    void aLeaderWhoseClockIsAYearAheadDeletesOnlyWhatHasExpired() {
+        ClockAgentJar agent = ClockAgentJar.in(folder);
+        NodeSettings settings = NodeSettings.named("ClocksIT-year")
+                .with("log.initial.task.delay.ms", "0")
+                .with("log.retention.check.interval.ms", "200");
+        try (ClusterOfProcesses cluster = ClusterOfProcesses.start(
+                        3,
+                        settings,
+                        (node, same) -> same.withEnvironment(
+                                "OTTLA_OPTS", agent.option(Duration.ofDays(node == 1 ? 365 : 0))));
+                Admin admin = JavaClients.admin(cluster.bootstrap());
+                Producer<String, String> producer = JavaClients.producer(cluster.bootstrap(), Map.of())) {
+            JavaClients.get(admin.createTopics(
+                            List.of(new NewTopic("ages", Map.of(0, List.of(1, 2, 3), 1, List.of(1, 2, 3)))))
+                    .all());
+            long nowMs = System.currentTimeMillis();
+            JavaClients.get(producer.send(new ProducerRecord<>("ages", 0, nowMs, "key", "new")));
+            // Each of these goes in a check of its own, so the new record has been through one.
+            for (long offset = 1; offset <= 2; offset++) {
+                long expiredMs = nowMs - Duration.ofDays(8).toMillis();
+                JavaClients.get(producer.send(new ProducerRecord<>("ages", 1, expiredMs, "key", "old")));
+                long start = offset;
+                await().until(() -> startOf(admin, 1) == start);
+            }
+
+            assertThat(startOf(admin, 0)).isZero();
+            cluster.closeAndForget();
+        }
+    }
+
+    private static long startOf(Admin admin, int number) {
+        TopicPartition partition = new TopicPartition("ages", number);
+        return JavaClients.get(admin.listOffsets(Map.of(partition, OffsetSpec.earliest()))
+                        .partitionResult(partition))
+                .offset();
     }
 
     /** What the leaders of three partitions take for the time, in hours from now. */

@@ -15,6 +15,7 @@ import io.ottla.actors.controller.DamagedLog;
 import io.ottla.actors.controller.StallReport;
 import io.ottla.actors.controller.state.KnownDamage;
 import io.ottla.actors.controller.state.KnownStalls;
+import io.ottla.actors.controller.state.liveness.ClockBook;
 import io.ottla.actors.controller.state.liveness.LivenessBook;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.controller.state.partition.ReportedLogs;
@@ -52,6 +53,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     private final Courier courier;
     private final LivenessBook book;
     private final VoterDuty voters;
+    private final ClockBook clocks = new ClockBook();
     private final LogQuestions questions = new LogQuestions();
 
     /** The highest level of ottla.version that registered processes have said they read. */
@@ -153,6 +155,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
                             .toList());
             damage.keySet().retainAll(reads.keySet());
             stalls.keySet().retainAll(reads.keySet());
+            clocks.retain(reads.keySet());
         }
         tellBalancer();
         if (first) {
@@ -239,6 +242,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
                             broker.fenced(),
                             image.sequenceNr(),
                             BrokerLink.addressee(host.cluster(), broker),
+                            clocks.timeMs(image.nodes().size(), nowMs()),
                             answers));
         }
     }
@@ -256,6 +260,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         }
         long now = nowMs();
         book.heard(broker.id(), broker.incarnation(), now);
+        answer.timeMs().ifPresent(timeMs -> clocks.heard(broker.incarnation(), timeMs, now));
         if (reads.put(broker.incarnation(), answer.level()) == null) {
             tellBalancer();
         }

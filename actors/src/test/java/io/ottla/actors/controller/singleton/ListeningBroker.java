@@ -121,6 +121,7 @@ public final class ListeningBroker {
                             Feature.OTTLA_VERSION.max(),
                             heartbeat.to(),
                             List.of(),
+                            Optional.empty(),
                             Optional.empty()));
         }
     }

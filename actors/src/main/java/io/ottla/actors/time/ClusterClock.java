@@ -1,0 +1,77 @@
+package io.ottla.actors.time;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The time by which a node lets things expire. It is the node's own, but never much later than that of most nodes, so one wrong clock
+ * deletes nothing (safety rule R12). Thread-safe.
+ */
+public final class ClusterClock extends Clock {
+    /** Within this the node goes by its own clock. It covers heartbeats that come late. */
+    static final long TOLERANCE_MS = 60_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterClock.class);
+    private static final long UNKNOWN = Long.MIN_VALUE;
+
+    private final Clock own;
+    private final LongSupplier steadyMs;
+
+    /** The cluster's time minus {@code steadyMs}, so that a jump of the own clock does not move it. */
+    private volatile long originMs = UNKNOWN;
+
+    private boolean differs;
+
+    /** {@code steadyMs} never jumps. */
+    public ClusterClock(Clock own, LongSupplier steadyMs) {
+        this.own = own;
+        this.steadyMs = steadyMs;
+    }
+
+    /** The node's own clock. */
+    public Clock own() {
+        return own;
+    }
+
+    /** The controller says that this is the time of most nodes. */
+    public synchronized void heard(long clusterMs) {
+        originMs = clusterMs - steadyMs.getAsLong();
+        long aheadMs = own.millis() - clusterMs;
+        boolean differed = differs;
+        differs = Math.abs(aheadMs) > (differed ? TOLERANCE_MS / 2 : TOLERANCE_MS);
+        if (differs && !differed) {
+            LOG.warn(
+                    "this node's clock is {} s {} the cluster's; its retention goes by the earlier one",
+                    Duration.ofMillis(Math.abs(aheadMs)).toSeconds(),
+                    aheadMs > 0 ? "ahead of" : "behind");
+        }
+    }
+
+    @Override
+    public long millis() {
+        long origin = originMs;
+        return origin == UNKNOWN ? own.millis() : Math.min(own.millis(), origin + steadyMs.getAsLong() + TOLERANCE_MS);
+    }
+
+    @Override
+    public Instant instant() {
+        return Instant.ofEpochMilli(millis());
+    }
+
+    @Override
+    public ZoneId getZone() {
+        return own.getZone();
+    }
+
+    @Override
+    public Clock withZone(ZoneId zone) {
+        InstantSource time = () -> Instant.ofEpochMilli(millis());
+        return time.withZone(zone);
+    }
+}
