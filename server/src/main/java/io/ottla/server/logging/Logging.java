@@ -184,6 +184,7 @@ public final class Logging {
     private <A extends Appender<ILoggingEvent>> A started(A appender) {
         appender.setContext(context);
         appender.addFilter(new LinkClientFilter());
+        appender.addFilter(new RepeatFilter());
         appender.start();
         return appender;
     }

@@ -79,6 +79,7 @@ public final class ControllerGuardian extends AbstractBehavior<Controller.Comman
             ControllerDecisions decisions,
             Consumer<NewerJournalException> endNode) {
         super(context);
+        context.setLoggerName(ControllerGuardian.class);
         this.endNode = endNode;
         this.host = host;
         this.decisions = decisions;
