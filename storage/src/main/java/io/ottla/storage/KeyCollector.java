@@ -15,6 +15,7 @@ final class KeyCollector {
     private final SegmentScan scan;
     private final OffsetMap map;
     private final BufferSupplier buffers;
+    private boolean sawTransaction;
 
     KeyCollector(SegmentScan scan, OffsetMap map, BufferSupplier buffers) {
         this.scan = scan;
@@ -28,6 +29,7 @@ final class KeyCollector {
         TransactionTracker transactions = new TransactionTracker(aborted);
         for (SegmentView segment : segments) {
             boolean complete = scan.scan(segment, from, (records, batch, isLast) -> {
+                sawTransaction |= batch.isTransactional();
                 boolean fits = transactions.isObsolete(batch) || batch.isControlBatch() || putAll(batch, from);
                 if (fits) {
                     map.lookedAtUpTo(batch.lastOffset());
@@ -58,6 +60,11 @@ final class KeyCollector {
                 return true;
             });
         }
+    }
+
+    /** Whether a dirty batch belongs to a transaction. */
+    boolean sawTransaction() {
+        return sawTransaction;
     }
 
     private boolean putAll(MutableRecordBatch batch, long from) {

@@ -164,6 +164,9 @@ public final class LogCompaction {
         if (config.compactionVersions() > 1) {
             keys.collectClean(segmentsBelow(from), from, aborted);
         }
+        if (keys.sawTransaction() || !aborted.isEmpty()) {
+            checkTransactionIndexes(from, end, pace);
+        }
         forceWhatWasRead();
         TransactionTracker transactions = new TransactionTracker(aborted);
         CompactionFilter filter =
@@ -171,6 +174,28 @@ public final class LogCompaction {
         SegmentRewrite rewrite = new SegmentRewrite(
                 context, directory, suffix, config, pace, filter, transactions, buffers, options.bufferBytes());
         return replaceAll(rewrite, filter, map, end, owner);
+    }
+
+    /** A wrong index would let aborted records replace committed ones, or remove committed ones (safety rule R11). */
+    private void checkTransactionIndexes(long from, long end, CompactionThrottle pace) throws IOException {
+        ProducerReplay replay = new ProducerReplay(context, directory);
+        boolean awaitsMarker = false;
+        for (int index = 0; index < view.segmentCount(); index++) {
+            SegmentView segment = view.segment(index);
+            boolean isDirty = view.nextOffset(index) > from && segment.baseOffset() < end;
+            if (isDirty
+                    || awaitsMarker
+                    || segment.abortedTransactions().stream().anyMatch(one -> one.firstOffset() < end)) {
+                TransactionIndexCheck check = new TransactionIndexCheck(replay, view, segment, from);
+                if (!SegmentCheck.visitAll(view, index, pace, check) || check.isInconclusive() || check.isWrong()) {
+                    throw view.isOutdated() || segment.segment().log().isGone()
+                            ? new SegmentGoneException(segment.baseOffset())
+                            : new StorageException(segment.segment().aborted().path()
+                                    + ": the batches do not confirm the transaction index");
+                }
+                awaitsMarker = view.nextOffset(index) >= end && check.isOpenBelow(end);
+            }
+        }
     }
 
     /** What supersedes a record, or aborts it, must be on the disk before the record goes: a power failure would take both. */

@@ -29,6 +29,45 @@ public abstract sealed class LogMend {
         }
     }
 
+    /** The active segment must be sealed, so that its indexes can be replaced. */
+    static final class Seal extends LogMend {
+        final SegmentView segment;
+
+        Seal(LogView view, SegmentView segment) {
+            super(view);
+            this.segment = segment;
+        }
+    }
+
+    /** Forced indexes whose files end in {@code suffix} replace those of a sealed segment. */
+    static final class Reindex extends LogMend {
+        final SegmentView segment;
+        final String suffix;
+
+        Reindex(LogView view, SegmentView segment, String suffix) {
+            super(view);
+            this.segment = segment;
+            this.suffix = suffix;
+        }
+    }
+
+    /** The leader epochs must become those that the batches carry. */
+    static final class Epochs extends LogMend {
+        final EpochRuns ofBatches;
+
+        Epochs(LogView view, EpochRuns ofBatches) {
+            super(view);
+            this.ofBatches = ofBatches;
+        }
+    }
+
+    /** The file of the leader epochs may differ from those in force. Void if it does not. */
+    static final class EpochFile extends LogMend {
+        EpochFile(LogView view) {
+            super(view);
+        }
+    }
+
     /** Another replica's batches belong at this position of a hole within a segment. */
     static final class Patch extends LogMend {
         final Hole hole;

@@ -27,6 +27,16 @@ final class LogMending {
         }
         if (mend instanceof LogMend.Checked checked) {
             return note(checked, nowMs);
+        } else if (mend instanceof LogMend.Seal seal) {
+            return seal(seal.segment.segment(), nowMs);
+        } else if (mend instanceof LogMend.Reindex reindex) {
+            return reindex(reindex.segment.segment(), reindex.suffix);
+        } else if (mend instanceof LogMend.Epochs epochs) {
+            log.writeEpochs(epochs.ofBatches.correct(log.epochs()));
+            log.publish();
+            return true;
+        } else if (mend instanceof LogMend.EpochFile) {
+            return log.restoreEpochFile();
         }
         return mend instanceof LogMend.Patch patch ? patch(patch) : refill((LogMend.Refill) mend);
     }
@@ -43,6 +53,35 @@ final class LogMending {
         log.sealed.replace(segment.holes(), checked.holes, log.segments);
         log.replayedOverHole &= !log.sealed.holesFrom(log.startOffset).isEmpty();
         log.publish();
+        return true;
+    }
+
+    private boolean seal(Segment segment, long nowMs) throws IOException {
+        if (segment == log.segments.active() && segment.size() > 0) {
+            writer.roll(nowMs);
+            log.publish();
+        }
+        return segment != log.segments.active();
+    }
+
+    /** Readers of older views find the segment gone, and read again. */
+    private boolean reindex(Segment segment, String suffix) throws IOException {
+        long base = segment.baseOffset();
+        int index = log.segments.floorIndex(base);
+        if (log.segments.get(index) != segment || !log.view().holes().isEmpty()) {
+            return false;
+        }
+        segment.markGone();
+        try {
+            for (String kind :
+                    List.of(SegmentFiles.TRANSACTION_INDEX, SegmentFiles.OFFSET_INDEX, SegmentFiles.TIME_INDEX)) {
+                rename(base, kind, suffix);
+            }
+        } finally {
+            log.segments.replace(index, 1, Segment.found(log.context, log.directory, base, segment.writtenMs()));
+            log.publish();
+        }
+        log.sealed.note(log.segments);
         return true;
     }
 
@@ -100,16 +139,20 @@ final class LogMending {
     /** The records get their name last: without their transaction index, aborted ones would pass for committed. */
     private void rename(long base, String suffix) throws IOException {
         for (String kind : SegmentFiles.OF_COMPACTION) {
-            Path written = SegmentFiles.path(log.directory, base, kind + suffix);
-            Path target = SegmentFiles.path(log.directory, base, kind);
             if (kind.equals(SegmentFiles.LOG)) {
                 disk.syncDirectory(log.directory);
             }
-            if (disk.exists(written)) {
-                disk.rename(written, target);
-            } else {
-                disk.delete(target);
-            }
+            rename(base, kind, suffix);
+        }
+    }
+
+    private void rename(long base, String kind, String suffix) throws IOException {
+        Path written = SegmentFiles.path(log.directory, base, kind + suffix);
+        Path target = SegmentFiles.path(log.directory, base, kind);
+        if (disk.exists(written)) {
+            disk.rename(written, target);
+        } else {
+            disk.delete(target);
         }
     }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ public final class LogRepair {
     private final LogState log;
     private final Owner owner;
     private final CompactionThrottle pace;
+    private final List<IndexFault> indexFaults = new ArrayList<>();
 
     /** The log's single writer. */
     public interface Owner {
@@ -59,13 +61,20 @@ public final class LogRepair {
         this.pace = pace;
     }
 
-    /** Reads the local segment that holds this offset. What it finds replaces the log's holes in that segment, and is returned. */
+    /** Reads the local segment that holds this offset. What it finds replaces the log's holes in that segment, and is returned. In a log without holes it also rebuilds wrong indexes and leader epochs, see {@link #indexFaults}. */
     public List<Hole> check(long offset) {
         LogView view = log.view();
         int index = view.floorIndex(offset);
         SegmentView segment = view.segment(index);
         try {
-            List<Hole> found = findHoles(segment, view.endOfRecords(index));
+            IndexRepair indexes = new IndexRepair(log, view, index, owner, pace);
+            List<Hole> found = findHoles(segment, view.endOfRecords(index), indexes);
+            if (found.isEmpty() && view.holes().isEmpty()) {
+                if (indexes.seal()) {
+                    return check(segment.baseOffset());
+                }
+                indexFaults.addAll(indexes.rebuild());
+            }
             boolean holds = found.equals(segment.holes()) || owner.mend(new LogMend.Checked(view, segment, found));
             // A cut or a deletion during the check looks like damage.
             return holds || (!view.isOutdated() && !segment.segment().log().isGone()) ? found : List.of();
@@ -76,7 +85,17 @@ public final class LogRepair {
         }
     }
 
-    private List<Hole> findHoles(SegmentView segment, long endOffset) throws IOException {
+    /** The wrong indexes and leader epochs that this object's checks have found. */
+    public List<IndexFault> indexFaults() {
+        return List.copyOf(indexFaults);
+    }
+
+    /** What the names of a repair's new files end in. */
+    static String nextSuffix() {
+        return ".repair-" + NUMBERS.incrementAndGet() + SegmentFiles.CLEANED;
+    }
+
+    private List<Hole> findHoles(SegmentView segment, long endOffset, SegmentCheck.Visitor visitor) throws IOException {
         if (segment.size() == 0 || endOffset == segment.baseOffset()) {
             return List.of();
         }
@@ -94,7 +113,7 @@ public final class LogRepair {
         try {
             // A deleted file can be read for as long as it is open.
             return log.context.disk().exists(segment.segment().log().path())
-                    ? new SegmentCheck(segment, file.channel(), endOffset, pace).findHoles()
+                    ? new SegmentCheck(segment, file.channel(), endOffset, pace, visitor).findHoles()
                     : whole;
         } finally {
             file.release();
@@ -172,7 +191,7 @@ public final class LogRepair {
             return copy.differs() ? Outcome.NEEDS_COPY : Outcome.NOT_YET;
         }
         long base = BatchHeader.baseOffset(first, 0);
-        String suffix = ".repair-" + NUMBERS.incrementAndGet() + SegmentFiles.CLEANED;
+        String suffix = nextSuffix();
         Optional<LogMend.Refill> refill;
         boolean contradictsIndexes;
         try {

@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.ProducerStates;
 import java.io.IOException;
@@ -153,6 +154,28 @@ final class LogState {
         } catch (IOException failure) {
             throw failed("forcing a truncation", failure);
         }
+    }
+
+    /** Whether the checkpoint holds the epochs of this view; from any thread. */
+    boolean epochFileHolds(LogView shown) throws IOException {
+        try {
+            return ofRecords(epochFile.read().orElse(LeaderEpochs.EMPTY), shown)
+                    .equals(ofRecords(shown.epochs(), shown));
+        } catch (ReadFailedException unreadable) {
+            return false;
+        }
+    }
+
+    private static LeaderEpochs ofRecords(LeaderEpochs all, LogView shown) {
+        return all.truncateFromStart(shown.logStartOffset()).truncateFromEnd(shown.logEndOffset());
+    }
+
+    /** Writes the checkpoint again if it has changed on the disk. Returns whether it had. */
+    boolean restoreEpochFile() throws IOException {
+        boolean changed = !epochsUnwritten && !epochFileHolds(view);
+        epochsUnwritten |= changed;
+        writeEpochs(epochs);
+        return changed;
     }
 
     /** Says that the checkpoint does not hold the epochs in force. */

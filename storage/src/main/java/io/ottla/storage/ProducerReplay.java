@@ -60,6 +60,11 @@ final class ProducerReplay {
 
     /** The content of a snapshot at this offset; from any thread. Empty if the log has changed meanwhile. */
     Optional<ByteBuffer> snapshotAt(LogView view, long offset) throws IOException {
+        return stateAt(view, offset).map(ProducerStates::snapshot);
+    }
+
+    /** As {@link #snapshotAt}, the state itself. */
+    Optional<ProducerStates> stateAt(LogView view, long offset) throws IOException {
         try {
             ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
             long from = view.segment(0).baseOffset();
@@ -73,7 +78,7 @@ final class ProducerReplay {
             for (int index = view.floorIndex(from); from < offset && index <= view.floorIndex(offset - 1); index++) {
                 replay(view.segment(index), from, offset, producers);
             }
-            return view.isOutdated() ? Optional.empty() : Optional.of(producers.snapshot());
+            return view.isOutdated() ? Optional.empty() : Optional.of(producers);
         } catch (NoSuchFileException | SegmentGoneException meanwhile) {
             return Optional.empty();
         }
@@ -129,15 +134,19 @@ final class ProducerReplay {
             producers.append(SequencedBatch.read(cursor.headerBytes(), 0));
             return Optional.empty();
         }
-        Optional<TransactionMarker> marker;
-        try {
-            marker = TransactionMarker.read(cursor.batchBytes(), 0);
-        } catch (InvalidRecordException malformed) {
-            throw new StorageException(String.valueOf(malformed.getMessage()), malformed);
-        }
+        Optional<TransactionMarker> marker = marker(cursor);
         Optional<AbortedTransaction> aborted = marker.flatMap(producers::abortedBy);
         marker.ifPresent(producers::append);
         return aborted;
+    }
+
+    /** The marker in the control batch under the cursor. */
+    static Optional<TransactionMarker> marker(BatchCursor cursor) throws IOException {
+        try {
+            return TransactionMarker.read(cursor.batchBytes(), 0);
+        } catch (InvalidRecordException malformed) {
+            throw new StorageException(String.valueOf(malformed.getMessage()), malformed);
+        }
     }
 
     /** Skips snapshots below the first segment: the batches that ended their transactions may be gone. */

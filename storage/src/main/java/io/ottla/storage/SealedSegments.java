@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.SealedSegmentsFile.Aborts;
 import io.ottla.storage.SealedSegmentsFile.Content;
 import io.ottla.storage.SealedSegmentsFile.Whole;
 import io.ottla.storage.disk.Disk;
@@ -151,7 +152,7 @@ final class SealedSegments {
         Content content = content(segments, 0);
         Set<Whole> whole = new HashSet<>(content.whole());
         whole.add(ending(segments.active(), nextOffset));
-        file.write(new Content(content.start(), whole, content.gaps(), content.damaged()));
+        file.write(new Content(content.start(), whole, content.gaps(), content.damaged(), content.aborts()));
         noted = segments.sealedViews();
     }
 
@@ -179,6 +180,29 @@ final class SealedSegments {
         if (noted == null ? segments.size() > 1 : noted != segments.sealedViews()) {
             write(segments, 0);
         }
+    }
+
+    /** As {@link #note}, with the aborted transactions of the active segment. */
+    void noteAtClose(SegmentList segments, boolean written) throws IOException {
+        if (written && segments.active().aborted().count() > 0) {
+            write(segments, 0);
+        } else {
+            note(segments);
+        }
+    }
+
+    /** The offsets of the segments whose transaction index is missing or shorter than it was. For a log that is being loaded. */
+    Set<Long> withLostAborts(SegmentList segments) throws IOException {
+        Set<Long> lost = new HashSet<>();
+        for (Aborts had : file.read().map(Content::aborts).orElse(List.of())) {
+            Segment segment = segments.get(segments.floorIndex(had.baseOffset()));
+            if (segment.baseOffset() == had.baseOffset()
+                    && segment.size() == had.bytes()
+                    && segment.aborted().count() < had.count()) {
+                lost.add(had.baseOffset());
+            }
+        }
+        return lost;
     }
 
     /** So many of the oldest segments are about to be deleted on purpose. */
@@ -223,6 +247,14 @@ final class SealedSegments {
                 start,
                 whole,
                 Set.copyOf(gaps),
-                holes.stream().filter(hole -> hole.damage() != null).toList());
+                holes.stream().filter(hole -> hole.damage() != null).toList(),
+                IntStream.range(first, segments.size())
+                        .mapToObj(segments::get)
+                        .filter(segment -> segment.aborted().count() > 0)
+                        .map(segment -> new Aborts(
+                                segment.baseOffset(),
+                                segment.size(),
+                                segment.aborted().count()))
+                        .toList());
     }
 }

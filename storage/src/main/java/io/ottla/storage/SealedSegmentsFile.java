@@ -21,6 +21,7 @@ import java.util.Set;
  * <pre>
  * start 0                  the first segment's offset
  * whole 0 1048201 977      a segment's offset and bytes, and the offset of the next one
+ * aborts 0 1048201 3       a segment's offset and bytes, and the entries of its transaction index
  * gap 5000000000           the segment before this offset may end earlier
  * damage 0 4096 8192 5 9   a segment's offset, its damaged bytes, and the offsets that they held
  * end
@@ -39,8 +40,11 @@ final class SealedSegmentsFile {
     /** A sealed segment that ends where the next begins. */
     record Whole(long baseOffset, int bytes, long nextOffset) {}
 
+    /** A segment of this size has so many aborted transactions. */
+    record Aborts(long baseOffset, int bytes, int count) {}
+
     /** What the file says. */
-    record Content(long start, Set<Whole> whole, Set<Long> gaps, List<Hole> damaged) {}
+    record Content(long start, Set<Whole> whole, Set<Long> gaps, List<Hole> damaged, List<Aborts> aborts) {}
 
     SealedSegmentsFile(Disk disk, Path directory) {
         this.disk = disk;
@@ -64,9 +68,13 @@ final class SealedSegmentsFile {
         Set<Whole> whole = new HashSet<>();
         Set<Long> gaps = new HashSet<>();
         List<Hole> damaged = new ArrayList<>();
+        List<Aborts> aborts = new ArrayList<>();
         for (String[] words : lines.subList(1, lines.size() - 1)) {
             if (words[0].equals("gap")) {
                 gaps.add(Long.parseLong(words[1]));
+            } else if (words[0].equals("aborts")) {
+                aborts.add(
+                        new Aborts(Long.parseLong(words[1]), Integer.parseInt(words[2]), Integer.parseInt(words[3])));
             } else if (words[0].equals("damage")) {
                 Hole.Damage bytes = new Hole.Damage(
                         Long.parseLong(words[1]), Integer.parseInt(words[2]), Integer.parseInt(words[3]));
@@ -75,7 +83,7 @@ final class SealedSegmentsFile {
                 whole.add(new Whole(Long.parseLong(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3])));
             }
         }
-        return new Content(Long.parseLong(lines.get(0)[1]), whole, gaps, damaged);
+        return new Content(Long.parseLong(lines.get(0)[1]), whole, gaps, damaged, aborts);
     }
 
     /** An older content does no harm unless it lacks a gap or damage, so only a file with those is forced. */
@@ -85,6 +93,9 @@ final class SealedSegmentsFile {
                 .sorted(Comparator.comparingLong(Whole::baseOffset))
                 .forEach(one ->
                         text.append("whole " + one.baseOffset() + " " + one.bytes() + " " + one.nextOffset() + "\n"));
+        content.aborts()
+                .forEach(one ->
+                        text.append("aborts " + one.baseOffset() + " " + one.bytes() + " " + one.count() + "\n"));
         content.gaps().stream().sorted().forEach(next -> text.append("gap " + next + "\n"));
         for (Hole hole : content.damaged()) {
             Hole.Damage bytes = Objects.requireNonNull(hole.damage());

@@ -4,6 +4,7 @@ import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.OpenFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -23,16 +24,41 @@ final class SegmentCheck {
     private final FileChannel channel;
     private final long endOffset;
     private final CompactionThrottle pace;
+    private final Visitor visitor;
+
+    /** Takes the intact batches. */
+    interface Visitor {
+        void visit(BatchCursor batch) throws IOException;
+    }
 
     /** A position in the file, and the lowest offset that a batch there may have. */
     private record Place(int position, long offset) {}
 
     /** {@code endOffset} is the offset behind the segment's last record. */
     SegmentCheck(SegmentView segment, FileChannel channel, long endOffset, CompactionThrottle pace) {
+        this(segment, channel, endOffset, pace, batch -> {});
+    }
+
+    /** The visitor sees each batch once and in order, unless holes are found. */
+    SegmentCheck(SegmentView segment, FileChannel channel, long endOffset, CompactionThrottle pace, Visitor visitor) {
+        this.visitor = visitor;
         this.segment = segment;
         this.channel = channel;
         this.endOffset = endOffset;
         this.pace = pace;
+    }
+
+    /** Shows the visitor the batches of one of the view's segments. Returns whether they are intact. */
+    static boolean visitAll(LogView view, int index, CompactionThrottle pace, Visitor visitor) throws IOException {
+        SegmentView segment = view.segment(index);
+        OpenFile file = segment.acquire();
+        try {
+            return new SegmentCheck(segment, file.channel(), view.endOfRecords(index), pace, visitor)
+                    .findHoles()
+                    .isEmpty();
+        } finally {
+            file.release();
+        }
     }
 
     /** Reads the whole file. Throws only where the process is to blame, as for too many open files. */
@@ -81,6 +107,7 @@ final class SegmentCheck {
         BatchCursor cursor = new BatchCursor(channel, from.position(), segment.size(), windowBytes);
         try {
             while (!isEnd(at, limit) && cursor.next() && follows(cursor, at.offset()) && cursor.crcMatches()) {
+                visitor.visit(cursor);
                 pace.moved(cursor.sizeInBytes());
                 at = new Place(cursor.position() + cursor.sizeInBytes(), cursor.lastOffset() + 1);
             }

@@ -247,6 +247,18 @@ final class SegmentView {
                 .orElse(baseOffset());
     }
 
+    Optional<List<IndexEntry>> storedOffsets() throws IOException {
+        return segment.offsets().stored(offsets);
+    }
+
+    Optional<List<IndexEntry>> storedTimes() throws IOException {
+        return segment.times().stored(times);
+    }
+
+    Optional<List<AbortedTransaction>> storedAborts() throws IOException {
+        return segment.aborted().stored(abortedCount);
+    }
+
     boolean hasAbortedTransactions() {
         return abortedCount > 0;
     }

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -207,6 +209,20 @@ final class SparseIndex {
             return Optional.of(new IndexEntry(view.keys()[slot], view.values()[slot]));
         }
         return view.inFile() == 0 ? Optional.empty() : floorInFile(view.inFile(), Long.MAX_VALUE);
+    }
+
+    /** All entries, read by the file's name; empty if it is missing, short or unreadable. */
+    Optional<List<IndexEntry>> stored(IndexEntries view) throws IOException {
+        return Io.tryReadStart(disk, file.path(), view.inFile() * entryBytes).map(bytes -> {
+            List<IndexEntry> all = new ArrayList<>();
+            for (int slot = 0; slot < view.inFile(); slot++) {
+                all.add(new IndexEntry(keyAt(bytes, slot), bytes.getInt(slot * entryBytes + keyBytes)));
+            }
+            for (int slot = 0; slot < view.pending(); slot++) {
+                all.add(new IndexEntry(view.keys()[slot], view.values()[slot]));
+            }
+            return all;
+        });
     }
 
     /** Leaves no entry; the file exists afterwards. */

@@ -105,6 +105,11 @@ public final class TransactionIndex {
         return Optional.of(parse(bytes.flip()));
     }
 
+    /** The first so many entries, read by the file's name; empty if it is missing, short or unreadable. */
+    Optional<List<AbortedTransaction>> stored(int entries) throws IOException {
+        return Io.tryReadStart(disk, file.path(), entries * ENTRY_BYTES).map(TransactionIndex::parse);
+    }
+
     public static List<AbortedTransaction> parse(ByteBuffer bytes) {
         List<AbortedTransaction> transactions = new ArrayList<>();
         while (bytes.remaining() >= ENTRY_BYTES) {

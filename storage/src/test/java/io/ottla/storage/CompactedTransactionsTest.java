@@ -10,8 +10,10 @@ import static io.ottla.storage.Fixture.NOW;
 import static io.ottla.storage.Fixture.marker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.simulated.InMemoryDisk;
+import java.nio.file.Path;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -19,14 +21,16 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A producer's committed records count in a compaction, also when an earlier compaction has passed one of its aborts. */
 class CompactedTransactionsTest {
     private static final long PRODUCER = 7;
 
+    private final InMemoryDisk disk = new InMemoryDisk();
     private final PartitionLog log = Fixture.open(
-            Fixture.directory(new InMemoryDisk()),
-            COMPACTED.toBuilder().deleteRetentionMs(0).build());
+            Fixture.directory(disk), COMPACTED.toBuilder().deleteRetentionMs(0).build());
     private int sequence;
 
     @BeforeEach
@@ -58,12 +62,41 @@ class CompactedTransactionsTest {
         assertThat(table(records(log.view()))).doesNotContainKey("tea");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWrongIndexStopsTheCompactionUntilACheckHasRebuiltIt(boolean markerInALaterSegment) {
+        transaction("committed", ControlRecordType.COMMIT);
+        write("aborted");
+        if (markerInALaterSegment) {
+            seal(log);
+        }
+        Fixture.appendMarker(log, marker(PRODUCER, 0, ControlRecordType.ABORT, 0));
+        Path index = LogFixture.file(log.view().segmentBytes().lastKey(), SegmentFiles.TRANSACTION_INDEX);
+        log.updateHighWatermark(log.view().logEndOffset());
+        if (!markerInALaterSegment) {
+            seal(log);
+        }
+        byte[] entries = disk.content(index);
+        entries[entries.length - TransactionIndex.ENTRY_BYTES + 9] ^= 4;
+        disk.setContent(index, entries);
+
+        assertThatThrownBy(() -> compact(log, NOW)).hasMessageContaining(".txnindex");
+
+        log.view().segmentBytes().keySet().forEach(log.repair(mend -> log.mend(mend, NOW), bytes -> {})::check);
+        compact(log, NOW);
+        assertThat(table(records(log.view()))).containsEntry("tea", "committed");
+    }
+
     private void transaction(@Nullable String value, ControlRecordType end) {
+        write(value);
+        Fixture.appendMarker(log, marker(PRODUCER, 0, end, 0));
+    }
+
+    private void write(@Nullable String value) {
         SimpleRecord record =
                 new SimpleRecord(NOW, "tea".getBytes(UTF_8), value == null ? null : value.getBytes(UTF_8));
         Fixture.append(
                 log, MemoryRecords.withTransactionalRecords(Compression.NONE, PRODUCER, (short) 0, sequence++, record));
-        Fixture.appendMarker(log, marker(PRODUCER, 0, end, 0));
     }
 
     private void sealAndCompact() {

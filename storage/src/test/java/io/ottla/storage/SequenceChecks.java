@@ -66,6 +66,13 @@ final class SequenceChecks {
         }
     }
 
+    /** A check finds nothing wrong with indexes and leader epochs that no fault has damaged. */
+    static void indexes(PartitionLog log) {
+        LogRepair repair = log.repair(mend -> log.mend(mend, Fixture.NOW), bytes -> {});
+        log.view().segmentBytes().keySet().forEach(repair::check);
+        assertThat(repair.indexFaults()).as("false alarms").isEmpty();
+    }
+
     /** All that can be read, by offset. */
     static Map<Long, Entry> read(LogView view) {
         Map<Long, Entry> read = new LinkedHashMap<>();

@@ -257,6 +257,9 @@ final class SequenceRun extends SequenceLog {
         assertThat(view.logStartOffset()).isEqualTo(start);
         SequenceChecks.lookups(view, read, between(view.logStartOffset(), view.logEndOffset()));
         SequenceChecks.transactions(view, read, history);
+        if (trace.size() % 8 == 0) {
+            SequenceChecks.indexes(log);
+        }
         if (!begun.isEmpty() && random.nextInt(4) == 0) {
             trace.add("  a compaction from before goes on");
             run(begun.remove(0));

@@ -4,6 +4,7 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.storage.Hole;
+import io.ottla.storage.IndexFault;
 import io.ottla.storage.LogMend;
 import io.ottla.storage.LogRepair;
 import io.ottla.storage.compaction.CompactionThrottle;
@@ -17,12 +18,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the checker's jobs share. They block on threads of their own, and end with a {@link CancellationException} when they are
  * stopped. Nothing interrupts them: that would close files in use.
  */
 record CheckTools(LogChecks checks, BooleanSupplier stopped) {
+    private static final Logger LOG = LoggerFactory.getLogger(CheckTools.class);
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** The same, but also stopped by this. */
@@ -71,12 +76,24 @@ record CheckTools(LogChecks checks, BooleanSupplier stopped) {
 
     /** Checks the segment that holds this offset, and returns its holes. Empty while the log is closed or being moved. */
     Optional<List<Hole>> check(PartitionHandle replica, long offset, CompactionThrottle pace) {
+        return check(replica, offset, pace, fault -> {});
+    }
+
+    /** The same, and tells of wrong indexes and leader epochs. */
+    Optional<List<Hole>> check(
+            PartitionHandle replica, long offset, CompactionThrottle pace, Consumer<IndexFault> faults) {
         List<Hole> known = holes(replica);
-        Optional<List<Hole>> found = repair(replica, bytes -> {
-                    checks.checkedBytes.add(bytes);
-                    pace.moved(bytes);
-                })
-                .map(repair -> repair.check(offset));
+        Optional<LogRepair> repair = repair(replica, bytes -> {
+            checks.checkedBytes.add(bytes);
+            pace.moved(bytes);
+        });
+        Optional<List<Hole>> found = repair.map(open -> open.check(offset));
+        for (IndexFault fault : repair.map(LogRepair::indexFaults).orElse(List.of())) {
+            LOG.warn("{}: {}", replica.id().topicPartition(), fault.reason());
+            checks.found.increment();
+            checks.repaired.add(fault.rebuilt() ? 1 : 0);
+            faults.accept(fault);
+        }
         found.ifPresent(holes -> checks.found.add(
                 holes.stream().filter(hole -> !known.contains(hole)).count()));
         return found;

@@ -1,6 +1,7 @@
 package io.ottla.actors.checking;
 
 import io.ottla.storage.Hole;
+import io.ottla.storage.IndexFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -23,7 +24,7 @@ public final class RequestedCheck {
     private boolean finished;
     private @Nullable String failure;
 
-    /** A hole in a replica, or why the replica could not be checked. The offsets of a hole are {@code [from, to)}. */
+    /** A hole or a wrong index in a replica, or why the replica could not be checked. The offsets of a hole are {@code [from, to)}. */
     public record Finding(
             String topic,
             int partition,
@@ -87,6 +88,10 @@ public final class RequestedCheck {
 
     void found(TopicPartition partition, Hole hole) {
         add(new Finding(partition.topic(), partition.partition(), hole.from(), hole.to(), hole.describe()));
+    }
+
+    void found(TopicPartition partition, IndexFault fault) {
+        add(new Finding(partition.topic(), partition.partition(), null, null, fault.reason()));
     }
 
     void skipped(TopicPartition partition, String why) {

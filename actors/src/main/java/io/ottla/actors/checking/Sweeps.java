@@ -71,7 +71,7 @@ record Sweeps(PartitionRegistry partitions, CheckTools tools) {
         boolean open = replica.view() != null;
         try {
             for (long base : CheckTools.segments(replica).keySet()) {
-                Optional<List<Hole>> holes = until.check(replica, base, pace);
+                Optional<List<Hole>> holes = until.check(replica, base, pace, fault -> check.found(partition, fault));
                 holes.ifPresent(all -> all.forEach(hole -> check.found(partition, hole)));
                 open &= holes.isPresent();
             }

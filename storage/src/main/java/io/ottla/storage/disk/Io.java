@@ -4,7 +4,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Whole reads and writes on channels that may do them in pieces. */
 public final class Io {
@@ -53,6 +55,19 @@ public final class Io {
         } catch (IOException failure) {
             throw new ForceFailedException(file + ": fsync failed", failure);
         }
+    }
+
+    /** The first so many bytes of a small file; empty if it is missing, shorter or unreadable. */
+    public static Optional<ByteBuffer> tryReadStart(Disk disk, Path file, int bytes) throws IOException {
+        ByteBuffer content = ByteBuffer.allocate(bytes);
+        if (bytes > 0) {
+            try (FileChannel channel = disk.open(file, Disk.Mode.READ)) {
+                readFully(channel, content, 0);
+            } catch (NoSuchFileException | EOFException | ReadFailedException damaged) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(content.flip());
     }
 
     /** The whole content of a small file. */

@@ -38,11 +38,11 @@ record ReplicaFamilies(Replicas replicas, Disks disks) {
                 .counter("ottla_log_checked_bytes", "Bytes that checks for damage have read", replicas.checkedBytes())
                 .counter(
                         "ottla_log_damage_found",
-                        "Ranges of damaged records that checks have found",
+                        "Ranges of damaged records and wrong indexes that checks have found",
                         replicas.holesFound())
                 .counter(
                         "ottla_log_repairs",
-                        "Ranges of records that were repaired from other replicas",
+                        "Ranges of records that were repaired, and indexes that were rebuilt",
                         replicas.holesRepaired())
                 .gauge(
                         "kafka_log_logmanager_offlinelogdirectorycount",

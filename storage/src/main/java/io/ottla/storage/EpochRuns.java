@@ -1,0 +1,59 @@
+package io.ottla.storage;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The leader epochs that a log's batches carry. No checksum covers them, so they replace the log's own only if they never fall. One thread.
+ */
+final class EpochRuns implements SegmentCheck.Visitor {
+    private final List<Run> runs = new ArrayList<>();
+    private boolean fall;
+
+    /** Batches of one epoch, with the offsets from {@code first} to {@code last}. */
+    private record Run(int epoch, long first, long last, boolean isOneBatch) {}
+
+    @Override
+    public void visit(BatchCursor batch) throws IOException {
+        int epoch = batch.leaderEpoch();
+        Run before = runs.isEmpty() ? null : runs.get(runs.size() - 1);
+        if (before != null && epoch == before.epoch) {
+            runs.set(runs.size() - 1, new Run(epoch, before.first, batch.lastOffset(), false));
+        } else if (before != null && epoch < before.epoch) {
+            fall = true;
+        } else if (epoch >= 0) {
+            runs.add(new Run(epoch, batch.baseOffset(), batch.lastOffset(), true));
+        }
+    }
+
+    /** Whether the batches are to blame. So is a last one that alone has a newer epoch than the log knows. */
+    boolean areDamaged(LeaderEpochs known) {
+        Run last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
+        return fall
+                || (last != null
+                        && last.isOneBatch
+                        && last.epoch > known.latest().orElse(-1));
+    }
+
+    /** These epochs, without what contradicts the batches and with what they lack. Epochs without batches here stay where they fit. */
+    LeaderEpochs correct(LeaderEpochs known) {
+        LeaderEpochs corrected = LeaderEpochs.EMPTY;
+        long lastOffset = -1;
+        for (Run run : runs) {
+            corrected = keep(known, corrected, lastOffset, run.first, run.epoch).assign(run.epoch, run.first);
+            lastOffset = run.last;
+        }
+        return keep(known, corrected, lastOffset, Long.MAX_VALUE, Integer.MAX_VALUE);
+    }
+
+    private static LeaderEpochs keep(LeaderEpochs known, LeaderEpochs before, long after, long upTo, int highestEpoch) {
+        LeaderEpochs kept = before;
+        for (EpochStart start : known.starts()) {
+            if (start.offset() > after && start.offset() <= upTo && start.epoch() <= highestEpoch) {
+                kept = SegmentRecovery.addIfNewer(kept, start.epoch(), start.offset());
+            }
+        }
+        return kept;
+    }
+}

@@ -1,0 +1,147 @@
+package io.ottla.storage;
+
+import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.producer.AbortedTransaction;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Compares the indexes and leader epochs of one intact segment with its batches, and rebuilds what is wrong (safety rule R11). It needs no
+ * other replica. Runs on the thread of a {@link LogRepair}.
+ */
+final class IndexRepair implements SegmentCheck.Visitor {
+    private final LogState log;
+    private final LogView view;
+    private final int index;
+    private final SegmentView segment;
+    private final LogRepair.Owner owner;
+    private final CompactionThrottle pace;
+    private final TransactionIndexCheck aborts;
+    private final SparseIndexCheck sparse;
+    private long otherEpochAt = -1;
+
+    IndexRepair(LogState log, LogView view, int index, LogRepair.Owner owner, CompactionThrottle pace)
+            throws IOException {
+        this.log = log;
+        this.view = view;
+        this.index = index;
+        this.segment = view.segment(index);
+        this.owner = owner;
+        this.pace = pace;
+        this.aborts = new TransactionIndexCheck(
+                log.replay, view, segment, log.context.checkpoints().cleanedTo(log.partition));
+        this.sparse = new SparseIndexCheck(segment);
+    }
+
+    @Override
+    public void visit(BatchCursor batch) throws IOException {
+        aborts.visit(batch);
+        sparse.visit(batch);
+        int epoch = batch.leaderEpoch();
+        boolean isKnown = epoch < 0
+                || batch.baseOffset() < view.localStartOffset()
+                || view.epochOf(batch.baseOffset()).orElse(-1) == epoch;
+        otherEpochAt = isKnown || otherEpochAt >= 0 ? otherEpochAt : batch.baseOffset();
+    }
+
+    /** After the last batch: seals an active segment whose indexes are wrong. Returns whether it must be checked again for that. */
+    boolean seal() throws IOException {
+        return isActive() && !wrongFiles().isEmpty() && owner.mend(new LogMend.Seal(view, segment));
+    }
+
+    /** After the last batch: rebuilds what is wrong, and returns that. */
+    List<IndexFault> rebuild() throws IOException {
+        List<IndexFault> faults = new ArrayList<>();
+        if (otherEpochAt >= 0) {
+            IndexFault fault = rebuildEpochs();
+            // A crash can bring back records that were deleted, without their epochs.
+            if (!fault.rebuilt() || view.epochOf(otherEpochAt).isPresent()) {
+                faults.add(fault);
+            }
+        } else if (isActive() && !log.epochFileHolds(view) && owner.mend(new LogMend.EpochFile(view))) {
+            faults.add(fault(LeaderEpochFile.NAME, true));
+        }
+        List<String> wrong = wrongFiles();
+        if (!wrong.isEmpty()) {
+            boolean rebuilt = !isActive() && !aborts.isInconclusive() && rebuildIndexes();
+            // A cut or a deletion during the check looks like damage.
+            if (rebuilt || !segment.segment().log().isGone()) {
+                wrong.forEach(name -> faults.add(fault(name, rebuilt)));
+            }
+        }
+        return view.isOutdated() ? List.of() : faults;
+    }
+
+    private boolean isActive() {
+        return index == view.segmentCount() - 1;
+    }
+
+    private List<String> wrongFiles() throws IOException {
+        List<String> kinds = new ArrayList<>();
+        if (aborts.isWrong()) {
+            kinds.add(SegmentFiles.TRANSACTION_INDEX);
+        }
+        if (sparse.areOffsetsWrong()) {
+            kinds.add(SegmentFiles.OFFSET_INDEX);
+        }
+        if (sparse.areTimesWrong(!isActive())) {
+            kinds.add(SegmentFiles.TIME_INDEX);
+        }
+        return kinds.stream()
+                .map(kind -> SegmentFiles.path(Path.of(""), segment.baseOffset(), kind)
+                        .toString())
+                .toList();
+    }
+
+    private static IndexFault fault(String file, boolean rebuilt) {
+        return new IndexFault(
+                file + " was wrong or missing, and " + (rebuilt ? "is rebuilt" : "cannot be rebuilt now"), rebuilt);
+    }
+
+    private boolean rebuildIndexes() throws IOException {
+        String suffix = LogRepair.nextSuffix();
+        long base = segment.baseOffset();
+        Segment beside = new Segment(log.context.handles(), log.directory, base, suffix, Map.of(), 0);
+        int intervalBytes = log.config.indexIntervalBytes();
+        try {
+            if (!read(
+                    index,
+                    batch -> beside.note(
+                            batch.lastOffset(), batch.maxTimestamp(), batch.sizeInBytes(), intervalBytes))) {
+                return false;
+            }
+            for (AbortedTransaction aborted : aborts.wanted()) {
+                beside.aborted().append(aborted);
+            }
+            beside.flushIndexes();
+            SegmentFiles.force(log.context.disk(), log.directory, base, suffix);
+            boolean made = owner.mend(new LogMend.Reindex(view, segment, suffix));
+            log.context.disk().syncDirectory(log.directory);
+            return made;
+        } finally {
+            beside.markGone();
+            CompactedSegment.delete(log.context.disk(), log.directory, base, suffix);
+        }
+    }
+
+    private IndexFault rebuildEpochs() throws IOException {
+        EpochRuns runs = new EpochRuns();
+        boolean whole = true;
+        for (int each = 0; each < view.segmentCount() && whole; each++) {
+            whole = read(each, runs);
+        }
+        if (runs.areDamaged(view.epochs())) {
+            return new IndexFault(
+                    "a batch has a damaged leader epoch; the first that differs is at offset " + otherEpochAt, false);
+        }
+        return fault(LeaderEpochFile.NAME, whole && owner.mend(new LogMend.Epochs(view, runs)));
+    }
+
+    /** Returns whether the segment is intact. */
+    private boolean read(int which, SegmentCheck.Visitor visitor) throws IOException {
+        return SegmentCheck.visitAll(view, which, pace, visitor);
+    }
+}
