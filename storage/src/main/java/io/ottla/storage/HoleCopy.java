@@ -81,6 +81,17 @@ final class HoleCopy {
         return bytes.slice(bytes.position(), at - bytes.position());
     }
 
+    /** The offset behind the intact batches that these bytes begin with; {@code from} if there are none. */
+    static long intactEnd(ByteBuffer bytes, long from) {
+        long end = from;
+        for (int at = bytes.position();
+                isIntact(bytes, at) && BatchHeader.lastOffset(bytes, at) >= end;
+                at += BatchHeader.sizeInBytes(bytes, at)) {
+            end = BatchHeader.lastOffset(bytes, at) + 1;
+        }
+        return end;
+    }
+
     private static boolean isIntact(ByteBuffer bytes, int at) {
         if (bytes.limit() - at < BatchHeader.BYTES) {
             return false;

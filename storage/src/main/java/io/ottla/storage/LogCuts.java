@@ -1,6 +1,8 @@
 package io.ottla.storage;
 
+import io.ottla.storage.config.LogConfig;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,10 +54,7 @@ public final class LogCuts {
      * leader may have removed a tombstone whose key is still here. Does nothing to a whole log.
      */
     public void cutDamage(long nowMs) {
-        log.view().holes().stream().findFirst().ifPresent(hole -> {
-            // A damaged file is set aside as a whole, which reads nothing of it.
-            long first = hole.damage() == null ? hole.from() : hole.damage().segment();
-            long offset = log.config.isCompacted() ? log.startOffset : Math.max(first, log.startOffset);
+        copiedFrom(log.view(), log.config).ifPresent(offset -> {
             try {
                 LogTruncation truncation = new LogTruncation(
                         log,
@@ -72,6 +71,16 @@ public final class LogCuts {
                 throw log.failed("cutting the damaged log at offset " + offset, failure);
             }
         });
+    }
+
+    /** Where {@link #cutDamage} cuts; empty for a whole log. */
+    static Optional<Long> copiedFrom(LogView view, LogConfig config) {
+        // A damaged file is set aside as a whole, which reads nothing of it.
+        return view.holes().stream()
+                .findFirst()
+                .map(hole -> hole.damage() == null ? hole.from() : hole.damage().segment())
+                .map(first ->
+                        config.isCompacted() ? view.localStartOffset() : Math.max(first, view.localStartOffset()));
     }
 
     /** Lets a log whose oldest segments are gone start at the next one. For a log without another copy. */

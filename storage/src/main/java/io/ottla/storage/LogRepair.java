@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -130,6 +131,28 @@ public final class LogRepair {
         } catch (IOException failure) {
             throw log.failed("repairing the offsets from " + hole.from(), failure);
         }
+    }
+
+    /**
+     * Reads from another replica the committed records that a new copy of this damaged log would give up. Only a replica that serves
+     * them all may be copied: one that knows of no damage may just not have looked.
+     *
+     * @param from where an earlier call for this replica has stopped
+     * @return the offset that it does not serve intact; empty if it has served all
+     */
+    public OptionalLong findLacking(Source source, long from) {
+        LogView view = log.view();
+        long next = Math.max(from, LogCuts.copiedFrom(view, log.config).orElse(view.highWatermark()));
+        while (next < view.highWatermark()) {
+            ByteBuffer batches = source.read(next);
+            pace.moved(batches.remaining());
+            long end = HoleCopy.intactEnd(batches, next);
+            if (end == next) {
+                return OptionalLong.of(next);
+            }
+            next = end;
+        }
+        return OptionalLong.empty();
     }
 
     private Outcome patch(Hole hole, Hole.Damage damage, List<Source> sources) throws IOException {

@@ -130,6 +130,19 @@ class LogRepairTest extends DamagedLogFixture {
     }
 
     @Test
+    void aReplicaMustServeAllThatANewCopyWouldGiveUp() throws IOException {
+        harm(Harm.FLIPPED_VALUE);
+        checkAll();
+        assertThat(repair().findLacking(source(offset -> offset != 4), 0)).isEmpty();
+
+        configure(config -> config.cleanupPolicy(Set.of(CleanupPolicy.COMPACT)));
+        assertThat(repair().findLacking(source(offset -> offset != 4), 0)).hasValue(4);
+
+        batches.get(25L)[65] ^= 2;
+        assertThat(repair().findLacking(source(offset -> true), 4)).hasValue(25);
+    }
+
+    @Test
     void aDamagedCopyIsNotTaken() throws IOException {
         harm(Harm.FLIPPED_VALUE);
         checkAll();

@@ -1,6 +1,7 @@
 package io.ottla.actors.checking;
 
 import io.ottla.actors.controller.DamagedLog;
+import io.ottla.actors.health.ReplicaWork;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import java.util.List;
@@ -12,8 +13,10 @@ public record DamagedReplicas(PartitionRegistry replicas) {
         return replicas.all().stream()
                 .filter(DamagedReplicas::isDamaged)
                 .limit(DamagedLog.MAX_NAMED)
-                .map(replica ->
-                        new DamagedLog(replica.id().topicId(), replica.id().partition(), replica.needsCopy()))
+                .map(replica -> new DamagedLog(
+                        replica.id().topicId(),
+                        replica.id().partition(),
+                        replica.needsCopy() && replica.work().wholeSource() != ReplicaWork.NO_SOURCE))
                 .toList();
     }
 

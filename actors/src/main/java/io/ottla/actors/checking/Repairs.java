@@ -1,5 +1,6 @@
 package io.ottla.actors.checking;
 
+import io.ottla.actors.health.ReplicaWork;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
@@ -43,6 +44,11 @@ final class Repairs {
     private final Map<PartitionHandle, Retry> retries = new HashMap<>();
     private final Set<PartitionHandle> failedToCompact = new HashSet<>();
 
+    private final Map<PartitionHandle, Lacking> lacking = new HashMap<>();
+
+    /** This leader has served the records below the offset, and then failed to. */
+    private record Lacking(int leader, long offset) {}
+
     private record Retry(long pauseMs, long dueMs) {}
 
     Repairs(int nodeId, PartitionRegistry partitions, MetadataCache metadata, OtherReplicas others, CheckTools tools) {
@@ -83,7 +89,9 @@ final class Repairs {
 
     private void forget(PartitionHandle whole) {
         retries.remove(whole);
+        lacking.remove(whole);
         whole.work().unfillable(false);
+        whole.work().wholeSource(ReplicaWork.NO_SOURCE);
     }
 
     private static Runnable guarded(PartitionHandle replica, Runnable job) {
@@ -121,6 +129,27 @@ final class Repairs {
         if (replica.logConfig().filter(config -> !config.isCompacted()).isPresent()) {
             tools.repair(replica, tools.pace(BYTES_PER_SECOND)).ifPresent(repair -> fill(replica, repair));
         }
+        if (replica.needsCopy()) {
+            tools.repair(replica, tools.pace(BYTES_PER_SECOND)).ifPresent(repair -> proveLeader(replica, repair));
+        }
+    }
+
+    /** The damaged log may hold the last copy of records, so it asks to be copied only when its leader has served them all. */
+    private void proveLeader(PartitionHandle replica, LogRepair repair) {
+        int leader = replica.in(metadata.image()).map(PartitionImage::leader).orElse(PartitionImage.NO_LEADER);
+        if (leader == replica.work().wholeSource()) {
+            return;
+        }
+        replica.work().wholeSource(ReplicaWork.NO_SOURCE);
+        if (leader == nodeId || leader == PartitionImage.NO_LEADER) {
+            return;
+        }
+        Lacking before = lacking.remove(replica);
+        long from = before != null && before.leader() == leader ? before.offset() : 0;
+        repair.findLacking(offset -> read(leader, replica, offset, new HashSet<>()), from)
+                .ifPresentOrElse(
+                        offset -> lacking.put(replica, new Lacking(leader, offset)),
+                        () -> replica.work().wholeSource(leader));
     }
 
     private static List<Long> damagedSegments(PartitionHandle replica) {

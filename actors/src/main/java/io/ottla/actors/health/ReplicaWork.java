@@ -12,6 +12,9 @@ import org.apache.kafka.common.TopicPartition;
  * replica leaves the node. Any thread.
  */
 public final class ReplicaWork {
+    /** No node has shown that the damaged log can be copied from it. */
+    public static final int NO_SOURCE = -1;
+
     private final WorkWatch opening = new WorkWatch();
     private final WorkWatch flush = new WorkWatch();
     private final WorkWatch retention = new WorkWatch();
@@ -21,6 +24,7 @@ public final class ReplicaWork {
     private final AtomicLong suspect = new AtomicLong(-1);
 
     private volatile boolean unfillable;
+    private volatile int wholeSource = NO_SOURCE;
 
     /** A read at this offset failed, or its records were of no use. The segment is checked within a second. */
     public void suspect(long offset) {
@@ -40,6 +44,15 @@ public final class ReplicaWork {
 
     public void unfillable(boolean isUnfillable) {
         unfillable = isUnfillable;
+    }
+
+    /** The node that has served intact all the records that a new copy of the damaged log would give up, or {@link #NO_SOURCE}. */
+    public int wholeSource() {
+        return wholeSource;
+    }
+
+    public void wholeSource(int node) {
+        wholeSource = node;
     }
 
     /** Watches the fsyncs of the log. */

@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.health.ReplicaWork;
 import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
@@ -41,7 +42,7 @@ final class ReplicaLog implements MirrorLog {
     /** Whether the last role that came while this log was open counted on it. */
     private boolean counted;
 
-    /** Whether that role is the controller's order to copy the damaged log again. */
+    /** Whether that role is the controller's order to copy the damaged log again, from a leader that has shown all records. */
     private boolean copyOrdered;
 
     ReplicaLog(Replica replica, PartitionLog log, PartitionActor.Settings settings) {
@@ -161,7 +162,8 @@ final class ReplicaLog implements MirrorLog {
 
     /** Takes note of the controller's newest decision, before the role acts on it. */
     void decided(PartitionImage partition) {
-        copyOrdered = Losses.ordersCopy(partition, replica.nodeId(), counted);
+        copyOrdered = Losses.ordersCopy(partition, replica.nodeId(), counted)
+                && partition.leader() == replica.handle().work().wholeSource();
         counted = !partition.emptied().contains(replica.nodeId());
     }
 
@@ -178,6 +180,7 @@ final class ReplicaLog implements MirrorLog {
         } else if (loss == Losses.OfDamage.FROM_THE_DAMAGE_ON) {
             log.cuts().cutDamage(replica.nowMs());
             replica.handle().work().unfillable(false);
+            replica.handle().work().wholeSource(ReplicaWork.NO_SOURCE);
             cutCopy();
         }
     }

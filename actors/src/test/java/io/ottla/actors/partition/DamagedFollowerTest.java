@@ -25,6 +25,8 @@ class DamagedFollowerTest {
     private static final List<Integer> BOTH = List.of(1, 2);
     private static final LogConfig CONFIG =
             LogConfig.builder().segmentBytes(100).build();
+    private static final LogConfig COMPACTED =
+            CONFIG.toBuilder().cleanupPolicy(Set.of(CleanupPolicy.COMPACT)).build();
 
     private final InMemoryDisk disk = new InMemoryDisk();
 
@@ -39,9 +41,9 @@ class DamagedFollowerTest {
     @Test
     void aCompactedLogThatWasOfflineIsSetAsideOnlyOnANewOrder() throws IOException {
         disk.delete(segment(1));
-        ScriptedReplica replica = new ScriptedReplica(
-                disk,
-                CONFIG.toBuilder().cleanupPolicy(Set.of(CleanupPolicy.COMPACT)).build());
+        ScriptedReplica replica = new ScriptedReplica(disk, COMPACTED);
+
+        replica.handle().work().wholeSource(2);
 
         replica.tell(new Partition.Follow(Images.withoutNodeOne(1, 1)));
         replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
@@ -50,6 +52,18 @@ class DamagedFollowerTest {
         replica.tell(new Partition.Follow(Images.of(2, 2, 3, BOTH, BOTH)));
         replica.tell(new Partition.Follow(Images.withoutNodeOne(3, 4)));
         assertThat(replica.handle().view().log().logEndOffset()).isZero();
+    }
+
+    @Test
+    void aCompactedLogStaysIfItsLeaderHasNotShownAllRecords() throws IOException {
+        disk.delete(segment(1));
+        ScriptedReplica replica = new ScriptedReplica(disk, COMPACTED);
+        replica.handle().work().wholeSource(3);
+
+        replica.tell(new Partition.Follow(Images.of(2, 1, 1, BOTH, BOTH)));
+        replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
+
+        assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(3);
     }
 
     @Test
