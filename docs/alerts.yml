@@ -49,6 +49,10 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: '{{ $value }} replicas of {{ $labels.instance }} are damaged and not repaired'}
+      - alert: OttlaCutRecords
+        expr: ottla_warnings{kind="cut_records"} > 0
+        labels: {severity: warning}
+        annotations: {summary: '{{ $labels.instance }} keeps committed records that a replica has cut'}
       - alert: OttlaFlushFailing
         expr: ottla_warnings{kind="flush"} > 0
         for: 2m

@@ -30,10 +30,22 @@ final class KeptRecords {
      */
     KeptRecords(LogContext context, TopicPartition partition, Path directory, String why, long nowMs)
             throws IOException {
+        this(context, directory, why, PartitionFolder.strayName(partition, Instant.ofEpochMilli(nowMs)));
+    }
+
+    /** As the constructor, for committed records that no other replica may have. The node warns while their folder exists. */
+    static KeptRecords ofCutTail(LogState log, String why, long nowMs) throws IOException {
+        String name = PartitionFolder.cutTailName(log.partition, Instant.ofEpochMilli(nowMs));
+        KeptRecords kept = new KeptRecords(log.context, log.directory, why, name);
+        log.context.cutTails().add(kept.folder);
+        return kept;
+    }
+
+    private KeptRecords(LogContext context, Path directory, String why, String name) throws IOException {
         this.disk = context.disk();
         this.directory = directory;
         this.why = why;
-        this.folder = context.root().resolve(PartitionFolder.strayName(partition, Instant.ofEpochMilli(nowMs)));
+        this.folder = context.root().resolve(name);
         disk.createDirectories(folder);
         disk.syncDirectory(context.root());
     }

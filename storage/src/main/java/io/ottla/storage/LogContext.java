@@ -6,6 +6,8 @@ import io.ottla.storage.disk.FileHandles;
 import io.ottla.storage.disk.PageCache;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The resources shared by all logs of a directory.
@@ -16,6 +18,7 @@ import java.nio.file.Path;
  * @param options the directory's settings
  * @param checkpoints the offsets that survive a crash
  * @param validators one for each thread that appends, because its buffers are too large to have one for each log
+ * @param cutTails the stray logs with committed records that a replica has cut
  */
 public record LogContext(
         Disk disk,
@@ -23,7 +26,8 @@ public record LogContext(
         FileHandles handles,
         LogDirectoryOptions options,
         DirectoryCheckpoints checkpoints,
-        ThreadLocal<BatchValidator> validators) {
+        ThreadLocal<BatchValidator> validators,
+        Set<Path> cutTails) {
     public static LogContext create(Disk disk, Path root, LogDirectoryOptions options) throws IOException {
         return new LogContext(
                 disk,
@@ -31,6 +35,7 @@ public record LogContext(
                 new FileHandles(disk, options.maxOpenFiles(), PageCache.ofThisMachine()),
                 options,
                 DirectoryCheckpoints.read(disk, root),
-                ThreadLocal.withInitial(BatchValidator::new));
+                ThreadLocal.withInitial(BatchValidator::new),
+                ConcurrentHashMap.newKeySet());
     }
 }

@@ -42,7 +42,8 @@ public final class LogCuts {
     private @Nullable KeptRecords keepCommitted(long offset, long from, long committedTo, long nowMs)
             throws IOException {
         return Math.max(offset, from) < committedTo
-                ? keep(
+                ? KeptRecords.ofCutTail(
+                        log,
                         "its leader or source lacks records that may be committed, so the log loses the "
                                 + (log.endOffset - from) + " offsets from " + from + " to " + (log.endOffset - 1),
                         nowMs)

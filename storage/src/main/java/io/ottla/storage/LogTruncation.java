@@ -134,8 +134,7 @@ final class LogTruncation {
         if (lostFrom < end) {
             String why = "the log goes on from tiered storage, which lacks its records at offsets " + lostFrom + " to "
                     + (end - 1);
-            new KeptRecords(log.context, log.partition, log.directory, why, nowMs)
-                    .move(segments.subList(firstLost, segments.size()));
+            KeptRecords.ofCutTail(log, why, nowMs).move(segments.subList(firstLost, segments.size()));
         }
         deleteNewestFirst(segments);
         log.sealed.forget();

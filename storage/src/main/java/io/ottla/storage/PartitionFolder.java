@@ -19,6 +19,7 @@ import org.apache.kafka.common.Uuid;
  * topic-7.0123abcd-delete    a deleted one, whose files are going
  * topic-7.0123abcd-stray     one that nobody can say the topic of, or a second one; left alone
  * topic-7.20261231T235959Z.01ab-stray   one that the metadata has not claimed since then; deleted after a while
+ * topic-7.20261231T235959Z.cut_01ab-stray   committed records that a replica cut then; deleted after a while
  * topic-7.0123abcd-future    a copy on its way here from another log directory
  * </pre>
  */
@@ -30,6 +31,7 @@ public final class PartitionFolder {
 
     private static final String DELETED = "-delete";
     private static final String STRAY = "-stray";
+    private static final String CUT = "cut_";
     private static final String FUTURE = "-future";
     private static final DateTimeFormatter SINCE =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -52,9 +54,22 @@ public final class PartitionFolder {
 
     /** The name of a log that has been unclaimed since this time. */
     public static String strayName(TopicPartition partition, Instant since) {
+        return strayName(partition, since, "");
+    }
+
+    /** The name of a stray log with committed records that a replica cut at this time. */
+    static String cutTailName(TopicPartition partition, Instant since) {
+        return strayName(partition, since, CUT);
+    }
+
+    public static boolean isCutTail(String name) {
+        return straySince(name).isPresent() && name.startsWith(CUT, name.lastIndexOf('.') + 1);
+    }
+
+    private static String strayName(TopicPartition partition, Instant since, String kind) {
         String random =
                 Uuid.randomUuid().toString().replaceAll("[^A-Za-z0-9]", "0").substring(0, 8);
-        return unique(partition, SINCE.format(since) + "." + random, STRAY);
+        return unique(partition, SINCE.format(since) + "." + kind + random, STRAY);
     }
 
     /** Since when the log in a folder of this name has been unclaimed; empty for all others. */

@@ -8,6 +8,7 @@ import io.ottla.storage.Deletion;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DiskWatch;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,7 @@ final class DirectoryWork implements WarningSource {
     }
 
     void checkpoint() {
+        directory.strays().forgetRemovedTails();
         boolean written = checkpoints.step(() -> {
             directory.checkpoint();
             return directory.hadRoomForCheckpoints();
@@ -133,6 +135,15 @@ final class DirectoryWork implements WarningSource {
         checkpoints.finding(WarningKind.FLUSH, path, nowMs).ifPresent(found);
         deletions.finding(WarningKind.RETENTION, path, nowMs).ifPresent(found);
         unclaimed.finding(WarningKind.RETENTION, path, nowMs).ifPresent(found);
+        directory.strays().cutTails().forEach(folder -> found.accept(cut(folder)));
+    }
+
+    private static Finding cut(Path folder) {
+        return Finding.of(
+                WarningKind.CUT_RECORDS,
+                folder.toString(),
+                "a replica has cut records that may have been committed; this folder keeps them until ottla.unclaimed.logs.retention.ms has passed",
+                0);
     }
 
     private static Finding stalled(String path, DiskWatch.Waiting call) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.time.Uptime;
+import io.ottla.storage.Fixture;
 import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.PartitionLog;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.simulated.InMemoryDisk;
@@ -33,6 +35,32 @@ class DirectoryWorkTest {
             });
 
             disk.setCapacity(Long.MAX_VALUE);
+            work.checkpoint();
+
+            assertThat(findings(work)).isEmpty();
+        }
+    }
+
+    @Test
+    void aCutOfCommittedRecordsIsAWarningUntilTheirFolderIsGone() {
+        InMemoryDisk disk = new InMemoryDisk();
+        try (LogDirectory directory = Fixture.directory(disk)) {
+            PartitionLog log = Fixture.open(directory, LogConfig.DEFAULT);
+            List.of("a", "b", "c").forEach(value -> Fixture.append(log, Fixture.batch(value)));
+            log.cuts().truncateTo(2, 2, Fixture.NOW);
+            assertThat(findings(new DirectoryWork(directory))).isEmpty();
+
+            log.cuts().truncateTo(1, 2, Fixture.NOW);
+            assertThat(findings(new DirectoryWork(directory)))
+                    .extracting(Finding::kind)
+                    .containsExactly(WarningKind.CUT_RECORDS);
+        }
+        try (LogDirectory restarted = Fixture.directory(disk)) {
+            DirectoryWork work = new DirectoryWork(restarted);
+            work.checkpoint();
+            assertThat(findings(work)).singleElement().matches(found -> disk.exists(Path.of(found.subject())));
+
+            work.deleteUnclaimedSince(Fixture.NOW + 1_000);
             work.checkpoint();
 
             assertThat(findings(work)).isEmpty();

@@ -94,6 +94,11 @@ public final class WarningProblems {
                         Diagnosis.CRITICAL,
                         "A replica is damaged",
                         "Start a node whose replica has these records. Without one, put the file back or give the records up.");
+            case "cut_records" ->
+                new Wording(
+                        Diagnosis.WARNING,
+                        "Committed records were cut",
+                        "Read them back from that folder if you need them, then delete it or move it away.");
             case "stalled_follower" ->
                 new Wording(
                         Diagnosis.WARNING,

@@ -42,10 +42,14 @@ public record Health(int status, String body) {
         }
     }
 
-    /** What the node says an operator should act on. */
+    /** What the node says an operator should act on. Cut records alone do not count: that warning outlasts the fault by days. */
     public List<String> warnings() {
         try {
-            return status == 0 ? List.of() : JSON.readTree(body).findValuesAsText("warning");
+            return status == 0
+                    ? List.of()
+                    : JSON.readTree(body).findValuesAsText("warning").stream()
+                            .filter(text -> !text.matches("cut_records: \\d+"))
+                            .toList();
         } catch (JsonProcessingException e) {
             throw new AssertionError("a health endpoint answered " + status + " without JSON: " + body, e);
         }

@@ -8,10 +8,8 @@ import io.ottla.storage.LogOpening;
 import io.ottla.storage.PartitionFolder;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.PartitionMetadataFile;
-import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.AtomicFile;
-import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.DiskWatch;
@@ -67,7 +65,7 @@ public final class LogDirectory implements AutoCloseable {
     // What nobody has checked since a crash: the next start must not believe it, however orderly this one ends.
     private final Set<TopicPartition> unchecked = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> shortened = ConcurrentHashMap.newKeySet();
-    private final Set<TopicPartition> neverFlushed = ConcurrentHashMap.newKeySet();
+    private final Set<TopicPartition> neverFlushed;
     private final Object checking = new Object();
     private volatile boolean othersMissing;
     private volatile boolean hadRoomForCheckpoints = true;
@@ -81,11 +79,10 @@ public final class LogDirectory implements AutoCloseable {
         this.checkpoints = context.checkpoints();
         this.futures = new FutureLogs(this, context);
         this.strays = new StrayLogs(this, context);
-        for (DirectoryEntry entry : context.disk().list(path)) {
-            if (entry.directory()) {
-                findOrFinishOff(entry.name());
-            }
-        }
+        FolderScan scan = new FolderScan(this, context, cleanBefore);
+        scan.run();
+        scan.logs().forEach(log -> found.put(log.partition(), log));
+        this.neverFlushed = scan.neverFlushed();
         if (!cleanBefore) {
             unchecked.addAll(found.keySet());
         }
@@ -134,7 +131,7 @@ public final class LogDirectory implements AutoCloseable {
 
     /** The partitions whose folders a power failure emptied before their first flush. They were removed when this was opened. */
     public Set<TopicPartition> neverFlushed() {
-        return Set.copyOf(neverFlushed);
+        return neverFlushed;
     }
 
     /** Whether this log ended below its recovery point when it was opened, so that flushed records are gone. Told once. */
@@ -408,50 +405,6 @@ public final class LogDirectory implements AutoCloseable {
                 throw new StorageException(doomed + ": cannot be deleted", failure);
             }
         });
-    }
-
-    private void findOrFinishOff(String name) throws IOException {
-        Path folder = path.resolve(name);
-        if (PartitionFolder.isDeleted(name)) {
-            deleteFolder(folder);
-            return;
-        }
-        if (PartitionFolder.parseFuture(name).isPresent()) {
-            futures.foundFolder(folder, PartitionFolder.parseFuture(name).getAsInt(), cleanBefore);
-            return;
-        }
-        Optional<TopicPartition> partition = PartitionFolder.parse(name);
-        if (partition.isEmpty()) {
-            return;
-        }
-        Optional<Uuid> topicId = PartitionMetadataFile.read(context.disk(), folder);
-        if (topicId.isEmpty()) {
-            if (!cleanBefore && checkpoints.recoveryPoint(partition.get()) == 0 && hasEmptyMetadataFile(folder)) {
-                neverFlushed.add(partition.get());
-            }
-            LOG.warn("{}: no intact {}, so its topic is unknown", folder, PartitionMetadataFile.NAME);
-        } else if (lacksSegments(partition.get(), folder)) {
-            LOG.warn("{}: no segment is left, so the folder does not count as a log", folder);
-        } else {
-            found.put(partition.get(), new FoundLog(partition.get(), topicId.get(), folder));
-            return;
-        }
-        checkpoints.forget(partition.get());
-        strays.keep(partition.get(), folder);
-    }
-
-    private boolean hasEmptyMetadataFile(Path folder) throws IOException {
-        return context.disk().list(folder).stream()
-                .anyMatch(entry -> entry.name().equals(PartitionMetadataFile.NAME) && entry.bytes() == 0);
-    }
-
-    /** A log has at least one segment. Only one that was being restarted at a later offset may lack it for a moment. */
-    private boolean lacksSegments(TopicPartition partition, Path folder) throws IOException {
-        long start = checkpoints.logStart(partition);
-        boolean wasEmptied = start > 0 && start >= checkpoints.recoveryPoint(partition);
-        return !wasEmptied
-                && context.disk().list(folder).stream()
-                        .noneMatch(entry -> entry.name().contains(SegmentFiles.LOG));
     }
 
     void deleteFolder(Path folder) throws IOException {

@@ -8,6 +8,7 @@ import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
@@ -54,6 +55,16 @@ public final class StrayLogs {
     /** Keeps a log whose topic nobody can tell, or that is there a second time, for as long as nobody removes it. */
     void keep(TopicPartition partition, Path folder) {
         rename(partition, folder, PartitionFolder.strayName(partition));
+    }
+
+    /** The folders with committed records that replicas have cut (safety rule R12), in order. Reads no file. */
+    public List<Path> cutTails() {
+        return context.cutTails().stream().sorted().toList();
+    }
+
+    /** Drops the folders from {@link #cutTails} that were deleted or moved away. */
+    public void forgetRemovedTails() {
+        context.cutTails().removeIf(folder -> !context.disk().exists(folder));
     }
 
     /** Deletes the logs that have been unclaimed since before this time. */

@@ -16,6 +16,9 @@ public enum WarningKind {
     OFFLINE_REPLICA,
     /** A replica's log has a hole. */
     DAMAGED_REPLICA,
+    /** A replica has cut records that may have been committed, and a stray log keeps them. */
+    CUT_RECORDS,
+
     /** A partition with a replica on this node has no leader. */
     NO_LEADER,
     /** A follower has not fetched successfully for some seconds. */

@@ -1,0 +1,103 @@
+package io.ottla.storage.directory;
+
+import io.ottla.storage.LogContext;
+import io.ottla.storage.PartitionFolder;
+import io.ottla.storage.PartitionMetadataFile;
+import io.ottla.storage.SegmentFiles;
+import io.ottla.storage.disk.DirectoryEntry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sorts the folders of a log directory that is being opened, and finishes the deletions that were under way. One thread. */
+final class FolderScan {
+    private static final Logger LOG = LoggerFactory.getLogger(FolderScan.class);
+
+    private final LogDirectory directory;
+    private final LogContext context;
+    private final boolean cleanBefore;
+    private final List<FoundLog> logs = new ArrayList<>();
+    private final Set<TopicPartition> neverFlushed = new HashSet<>();
+
+    FolderScan(LogDirectory directory, LogContext context, boolean cleanBefore) {
+        this.directory = directory;
+        this.context = context;
+        this.cleanBefore = cleanBefore;
+    }
+
+    void run() throws IOException {
+        for (DirectoryEntry entry : context.disk().list(context.root())) {
+            if (entry.directory()) {
+                findOrFinishOff(entry.name());
+            }
+        }
+    }
+
+    List<FoundLog> logs() {
+        return logs;
+    }
+
+    /** See {@link LogDirectory#neverFlushed}. */
+    Set<TopicPartition> neverFlushed() {
+        return Set.copyOf(neverFlushed);
+    }
+
+    private void findOrFinishOff(String name) throws IOException {
+        Path folder = context.root().resolve(name);
+        if (PartitionFolder.isDeleted(name)) {
+            directory.deleteFolder(folder);
+            return;
+        }
+        if (PartitionFolder.isCutTail(name)) {
+            context.cutTails().add(folder);
+        }
+        if (PartitionFolder.parseFuture(name).isPresent()) {
+            directory
+                    .futures()
+                    .foundFolder(folder, PartitionFolder.parseFuture(name).getAsInt(), cleanBefore);
+            return;
+        }
+        Optional<TopicPartition> partition = PartitionFolder.parse(name);
+        if (partition.isEmpty()) {
+            return;
+        }
+        Optional<Uuid> topicId = PartitionMetadataFile.read(context.disk(), folder);
+        if (topicId.isEmpty()) {
+            if (!cleanBefore
+                    && context.checkpoints().recoveryPoint(partition.get()) == 0
+                    && hasEmptyMetadataFile(folder)) {
+                neverFlushed.add(partition.get());
+            }
+            LOG.warn("{}: no intact {}, so its topic is unknown", folder, PartitionMetadataFile.NAME);
+        } else if (lacksSegments(partition.get(), folder)) {
+            LOG.warn("{}: no segment is left, so the folder does not count as a log", folder);
+        } else {
+            logs.add(new FoundLog(partition.get(), topicId.get(), folder));
+            return;
+        }
+        context.checkpoints().forget(partition.get());
+        directory.strays().keep(partition.get(), folder);
+    }
+
+    private boolean hasEmptyMetadataFile(Path folder) throws IOException {
+        return context.disk().list(folder).stream()
+                .anyMatch(entry -> entry.name().equals(PartitionMetadataFile.NAME) && entry.bytes() == 0);
+    }
+
+    /** A log has at least one segment. Only one that was being restarted at a later offset may lack it for a moment. */
+    private boolean lacksSegments(TopicPartition partition, Path folder) throws IOException {
+        long start = context.checkpoints().logStart(partition);
+        boolean wasEmptied = start > 0 && start >= context.checkpoints().recoveryPoint(partition);
+        return !wasEmptied
+                && context.disk().list(folder).stream()
+                        .noneMatch(entry -> entry.name().contains(SegmentFiles.LOG));
+    }
+}
