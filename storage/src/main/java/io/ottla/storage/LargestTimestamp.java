@@ -51,7 +51,7 @@ final class LargestTimestamp {
     private TimestampAndOffset find(TimestampAndOffset indexed, boolean sealed) throws IOException {
         TimestampAndOffset withTail = maxOf(segment.cursorNear(channel, Long.MAX_VALUE), indexed);
         if ((!sealed || withTail.equals(indexed))
-                && (indexed.equals(TimestampAndOffset.NONE) || isConfirmed(indexed))) {
+                && (indexed.equals(TimestampAndOffset.NONE) || segment.confirms(channel, indexed))) {
             return withTail;
         }
         BatchCursor all = segment.cursorNear(channel, segment.baseOffset());
@@ -66,16 +66,6 @@ final class LargestTimestamp {
                 indexed.timestampMs(),
                 found.timestampMs());
         return found;
-    }
-
-    private boolean isConfirmed(TimestampAndOffset indexed) throws IOException {
-        BatchCursor cursor = segment.cursorNear(channel, indexed.offset());
-        while (cursor.next()) {
-            if (cursor.lastOffset() >= indexed.offset()) {
-                return cursor.maxTimestamp() == indexed.timestampMs();
-            }
-        }
-        return false;
     }
 
     private static TimestampAndOffset maxOf(BatchCursor cursor, TimestampAndOffset atLeast) throws IOException {

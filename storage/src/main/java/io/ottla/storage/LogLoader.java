@@ -218,12 +218,12 @@ final class LogLoader {
     /** The first segment that cannot be believed: by the recovery point, or because its indexes are missing. */
     private int firstToCheck(SegmentList segments, SegmentInventory inventory, long recoveryPoint, boolean clean)
             throws IOException {
-        Set<Long> lostAborts = sealed.withLostAborts(segments);
+        Set<Long> wrongAborts = sealed.withWrongAborts(segments);
         int first = clean ? segments.size() : segments.floorIndex(recoveryPoint);
         for (int index = 0; index < first; index++) {
             Segment segment = segments.get(index);
             if (segment.size() > 0
-                    && (!inventory.hasIndexes(segment.baseOffset()) || lostAborts.contains(segment.baseOffset()))) {
+                    && (!inventory.hasIndexes(segment.baseOffset()) || wrongAborts.contains(segment.baseOffset()))) {
                 LOG.warn(
                         "{}: an index is missing or damaged; rebuilding it",
                         segment.log().path());

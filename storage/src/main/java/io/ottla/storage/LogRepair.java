@@ -86,6 +86,22 @@ public final class LogRepair {
         }
     }
 
+    /** The base offsets of the segments whose transaction index cannot be read. That also fails reads of earlier segments. */
+    public List<Long> findUnreadableIndexes() {
+        LogView view = log.view();
+        List<Long> found = new ArrayList<>();
+        try {
+            for (int index = 0; index < view.segmentCount(); index++) {
+                if (view.segment(index).storedAborts().isEmpty()) {
+                    found.add(view.segment(index).baseOffset());
+                }
+            }
+        } catch (IOException failure) {
+            throw view.failed("reading the transaction indexes", failure);
+        }
+        return found;
+    }
+
     /** The wrong indexes and leader epochs that this object's checks have found. */
     public List<IndexFault> indexFaults() {
         return List.copyOf(indexFaults);

@@ -191,14 +191,14 @@ final class SealedSegments {
         }
     }
 
-    /** The offsets of the segments whose transaction index is missing or shorter than it was. For a log that is being loaded. */
-    Set<Long> withLostAborts(SegmentList segments) throws IOException {
+    /** The offsets of the segments whose transaction index is missing or has changed. For a log that is being loaded. */
+    Set<Long> withWrongAborts(SegmentList segments) throws IOException {
         Set<Long> lost = new HashSet<>();
         for (Aborts had : file.read().map(Content::aborts).orElse(List.of())) {
             Segment segment = segments.get(segments.floorIndex(had.baseOffset()));
             if (segment.baseOffset() == had.baseOffset()
                     && segment.size() == had.bytes()
-                    && segment.aborted().count() < had.count()) {
+                    && segment.aborted().checksum() != had.checksum()) {
                 lost.add(had.baseOffset());
             }
         }
@@ -227,7 +227,7 @@ final class SealedSegments {
         }
     }
 
-    private Content content(SegmentList segments, int first) {
+    private Content content(SegmentList segments, int first) throws IOException {
         Set<Long> behindHoles = new HashSet<>();
         holes.stream().filter(hole -> hole.damage() == null).forEach(hole -> behindHoles.add(hole.to()));
         Set<Whole> whole = new HashSet<>();
@@ -248,13 +248,18 @@ final class SealedSegments {
                 whole,
                 Set.copyOf(gaps),
                 holes.stream().filter(hole -> hole.damage() != null).toList(),
-                IntStream.range(first, segments.size())
-                        .mapToObj(segments::get)
-                        .filter(segment -> segment.aborted().count() > 0)
-                        .map(segment -> new Aborts(
-                                segment.baseOffset(),
-                                segment.size(),
-                                segment.aborted().count()))
-                        .toList());
+                aborts(segments, first));
+    }
+
+    private static List<Aborts> aborts(SegmentList segments, int first) throws IOException {
+        List<Aborts> all = new ArrayList<>();
+        for (int index = first; index < segments.size(); index++) {
+            Segment segment = segments.get(index);
+            if (segment.aborted().count() > 0) {
+                all.add(new Aborts(
+                        segment.baseOffset(), segment.size(), segment.aborted().checksum()));
+            }
+        }
+        return all;
     }
 }

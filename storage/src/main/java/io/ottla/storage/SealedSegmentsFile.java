@@ -21,7 +21,7 @@ import java.util.Set;
  * <pre>
  * start 0                  the first segment's offset
  * whole 0 1048201 977      a segment's offset and bytes, and the offset of the next one
- * aborts 0 1048201 3       a segment's offset and bytes, and the entries of its transaction index
+ * aborts 0 1048201 3041877 a segment's offset and bytes, and the checksum of its transaction index
  * gap 5000000000           the segment before this offset may end earlier
  * damage 0 4096 8192 5 9   a segment's offset, its damaged bytes, and the offsets that they held
  * end
@@ -40,8 +40,8 @@ final class SealedSegmentsFile {
     /** A sealed segment that ends where the next begins. */
     record Whole(long baseOffset, int bytes, long nextOffset) {}
 
-    /** A segment of this size has so many aborted transactions. */
-    record Aborts(long baseOffset, int bytes, int count) {}
+    /** A segment of this size has a transaction index with this checksum. */
+    record Aborts(long baseOffset, int bytes, long checksum) {}
 
     /** What the file says. */
     record Content(long start, Set<Whole> whole, Set<Long> gaps, List<Hole> damaged, List<Aborts> aborts) {}
@@ -73,8 +73,7 @@ final class SealedSegmentsFile {
             if (words[0].equals("gap")) {
                 gaps.add(Long.parseLong(words[1]));
             } else if (words[0].equals("aborts")) {
-                aborts.add(
-                        new Aborts(Long.parseLong(words[1]), Integer.parseInt(words[2]), Integer.parseInt(words[3])));
+                aborts.add(new Aborts(Long.parseLong(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3])));
             } else if (words[0].equals("damage")) {
                 Hole.Damage bytes = new Hole.Damage(
                         Long.parseLong(words[1]), Integer.parseInt(words[2]), Integer.parseInt(words[3]));
@@ -95,7 +94,7 @@ final class SealedSegmentsFile {
                         text.append("whole " + one.baseOffset() + " " + one.bytes() + " " + one.nextOffset() + "\n"));
         content.aborts()
                 .forEach(one ->
-                        text.append("aborts " + one.baseOffset() + " " + one.bytes() + " " + one.count() + "\n"));
+                        text.append("aborts " + one.baseOffset() + " " + one.bytes() + " " + one.checksum() + "\n"));
         content.gaps().stream().sorted().forEach(next -> text.append("gap " + next + "\n"));
         for (Hole hole : content.damaged()) {
             Hole.Damage bytes = Objects.requireNonNull(hole.damage());

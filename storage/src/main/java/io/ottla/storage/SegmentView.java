@@ -122,12 +122,23 @@ final class SegmentView {
 
     /** An offset above those of all batches that start before this position; where the index does not tell, the largest long. */
     long boundAbove(long position) throws IOException {
-        return position >= size
-                ? Long.MAX_VALUE
-                : segment.offsets()
-                        .ceilingByValue(offsets, (int) position)
-                        .map(entry -> baseOffset() + entry.key() + 1)
-                        .orElse(Long.MAX_VALUE);
+        Optional<IndexEntry> entry = position >= size || !holes.isEmpty()
+                ? Optional.empty()
+                : segment.offsets().ceilingByValue(offsets, (int) position).filter(one -> one.value() >= position);
+        OpenFile file = entry.isEmpty() ? null : segment.log().tryAcquire().orElse(null);
+        if (file == null) {
+            return Long.MAX_VALUE;
+        }
+        try {
+            // The batch must confirm the entry: a bound that is too low would show aborted records.
+            long indexed = baseOffset() + entry.get().key();
+            BatchCursor probe = new BatchCursor(file.channel(), entry.get().value(), size, 0);
+            return probe.next() && probe.baseOffset() >= baseOffset() && probe.baseOffset() <= indexed
+                    ? indexed + 1
+                    : Long.MAX_VALUE;
+        } finally {
+            file.release();
+        }
     }
 
     /** A cursor before a batch at or before the one that holds this offset. */
@@ -239,12 +250,25 @@ final class SegmentView {
     }
 
     /** An offset before which no record of this segment has a timestamp at or past this one. */
-    long startOfTimestampSearch(long timestampMs) throws IOException {
+    long startOfTimestampSearch(FileChannel channel, long timestampMs) throws IOException {
         // Entries hold the maximum up to an offset: below the last entry that is smaller, everything is too early.
-        return segment.times()
+        Optional<TimestampAndOffset> indexed = segment.times()
                 .floor(times, timestampMs - 1)
-                .map(entry -> baseOffset() + entry.value() + 1)
-                .orElse(baseOffset());
+                .map(entry -> new TimestampAndOffset(entry.key(), baseOffset() + entry.value()));
+        return indexed.isPresent() && confirms(channel, indexed.get())
+                ? indexed.get().offset() + 1
+                : baseOffset();
+    }
+
+    /** Whether the batch that an entry of the time index names has that timestamp. */
+    boolean confirms(FileChannel channel, TimestampAndOffset indexed) throws IOException {
+        BatchCursor cursor = cursorNear(channel, indexed.offset());
+        while (cursor.next()) {
+            if (cursor.lastOffset() >= indexed.offset()) {
+                return cursor.maxTimestamp() == indexed.timestampMs();
+            }
+        }
+        return false;
     }
 
     Optional<List<IndexEntry>> storedOffsets() throws IOException {

@@ -54,7 +54,6 @@ final class SparseIndexCheck implements SegmentCheck.Visitor {
     boolean areTimesWrong(boolean sealed) throws IOException {
         return timesWrong
                 || !times.isEmpty()
-                || (sealed && lastIndexedMs != maxMs)
-                || segment.maxTimestamp().timestampMs() != maxMs;
+                || maxMs != (sealed ? lastIndexedMs : segment.maxTimestamp().timestampMs());
     }
 }

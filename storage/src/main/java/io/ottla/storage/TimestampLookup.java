@@ -119,7 +119,7 @@ final class TimestampLookup {
 
     private Optional<OffsetAndTimestamp> inSegment(SegmentView segment, OpenFile file, long timestampMs)
             throws IOException {
-        long start = Math.max(view.logStartOffset(), segment.startOfTimestampSearch(timestampMs));
+        long start = Math.max(view.logStartOffset(), segment.startOfTimestampSearch(file.channel(), timestampMs));
         BatchCursor cursor = segment.cursorNear(file.channel(), start);
         while (cursor.next()) {
             if (cursor.lastOffset() >= start && cursor.maxTimestamp() >= timestampMs) {

@@ -12,6 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The aborted transactions whose marker lies in one segment; most segments have none, and no file then.
@@ -30,11 +33,15 @@ public final class TransactionIndex {
     private int count;
     private boolean fileExists;
 
+    /** The sum of the entries' checksums; null until the file is read for it. */
+    private @Nullable Long checksum;
+
     TransactionIndex(FileHandles handles, Path path, long fileBytes) {
         this.disk = handles.disk();
         this.file = new FileHandle(handles, path);
         this.fileExists = fileBytes >= 0;
         this.count = fileExists ? Math.toIntExact(fileBytes / ENTRY_BYTES) : 0;
+        this.checksum = count == 0 ? 0L : null;
     }
 
     Path path() {
@@ -64,6 +71,25 @@ public final class TransactionIndex {
             open.release();
         }
         count++;
+        checksum = checksum == null ? null : checksum + checksumOf(bytes, 0);
+    }
+
+    /** Of the entries as they were written, or as they were first read. Negative if they cannot be read. */
+    long checksum() throws IOException {
+        if (checksum == null) {
+            checksum = Io.tryReadStart(disk, file.path(), count * ENTRY_BYTES)
+                    .map(bytes -> IntStream.range(0, count)
+                            .mapToLong(entry -> checksumOf(bytes, entry))
+                            .sum())
+                    .orElse(-1L);
+        }
+        return checksum;
+    }
+
+    private static long checksumOf(ByteBuffer entries, int entry) {
+        CRC32C crc = new CRC32C();
+        crc.update(entries.slice(entry * ENTRY_BYTES, ENTRY_BYTES));
+        return crc.getValue();
     }
 
     void truncateTo(int entries) throws IOException {
@@ -77,6 +103,7 @@ public final class TransactionIndex {
             open.release();
         }
         count = entries;
+        checksum = count == 0 ? 0L : null;
     }
 
     /** Leaves only the transactions whose marker lies below this offset. */

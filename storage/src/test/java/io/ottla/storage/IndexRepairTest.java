@@ -3,6 +3,7 @@ package io.ottla.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.simulated.FileAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,9 +29,38 @@ class IndexRepairTest extends DamagedLogFixture {
     @CsvSource({"9, 4", "17, 1", "17, 8", "25, 1", "33, 64"})
     void aWrongTransactionIndexIsRebuilt(int at, int mask) {
         flipIn(file(10, SegmentFiles.TRANSACTION_INDEX), at, mask);
-        restart();
 
         assertRebuilt("10.txnindex");
+    }
+
+    @Test
+    void aTransactionIndexThatCannotBeReadIsNamed() {
+        assertThat(repair().findUnreadableIndexes()).isEmpty();
+        disk.beforeNext(FileAccess.READ, ".txnindex", failure("Input/output error"));
+        assertThat(repair().findUnreadableIndexes()).containsExactly(10L);
+
+        disk.beforeNext(FileAccess.READ, ".txnindex", failure("Input/output error"));
+        assertRebuilt("10.txnindex");
+    }
+
+    @Test
+    void aWrongTimeIndexDoesNotMoveALookup() {
+        damage(file(10, SegmentFiles.TIME_INDEX), bytes -> bytes.putLong(0, NOW));
+        restart();
+
+        assertThat(log.view().offsetForTimestamp(NOW + 11).orElseThrow().offset())
+                .isEqualTo(11);
+    }
+
+    @Test
+    void aWrongOffsetIndexHidesNoAbortedTransaction() {
+        Path index = file(0, SegmentFiles.OFFSET_INDEX);
+        damage(index, bytes -> bytes.putInt(bytes.limit() - 8, 5).putInt(bytes.limit() - 4, position(9)));
+        restart();
+        LogSlice slice = Fixture.slice(log.view().read(0, position(9), END, true));
+
+        assertThat(log.view().abortedTransactions(0, slice, END)).contains(aborted);
+        slice.release();
     }
 
     @ParameterizedTest
@@ -70,14 +100,15 @@ class IndexRepairTest extends DamagedLogFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, true", "10, false", "30, true", "30, false"})
-    void aStartRebuildsAMissingOrShortTransactionIndex(long segment, boolean missing) throws IOException {
+    @CsvSource({"10, missing", "10, short", "10, wrong", "30, missing", "30, short", "30, wrong"})
+    void aStartRebuildsATransactionIndexThatHasChanged(long segment, String how) throws IOException {
         List<AbortedTransaction> all = abortInTheActiveSegment();
         directory.close();
         Path index = file(segment, SegmentFiles.TRANSACTION_INDEX);
-        disk.setContent(index, Arrays.copyOf(disk.content(index), 20));
-        if (missing) {
-            disk.delete(index);
+        switch (how) {
+            case "missing" -> disk.delete(index);
+            case "short" -> disk.setContent(index, Arrays.copyOf(disk.content(index), 20));
+            default -> flipIn(index, 9, 4);
         }
 
         reopen();

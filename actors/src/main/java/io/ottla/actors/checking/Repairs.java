@@ -108,6 +108,8 @@ final class Repairs {
         List<Hole> before = CheckTools.holes(replica);
         calmUntilMs.put(replica, Uptime.ms() + AFTER_FALSE_ALARM_MS);
         tools.check(replica, offset, tools.pace(BYTES_PER_SECOND));
+        tools.repair(replica, tools.pace(BYTES_PER_SECOND))
+                .ifPresent(repair -> checkAll(replica, repair.findUnreadableIndexes()));
         if (!CheckTools.holes(replica).equals(before)) {
             calmUntilMs.remove(replica);
         }
