@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** JSON in UTF-8, checked by its schema when it is written. */
 public final class JsonSchemaCodec implements DataCodec {
-    private static final int REPORTED_ERRORS = 10;
-
     private final Schema schema;
     private final Optional<String> title;
+    private final boolean divides;
 
     /**
      * A codec.
@@ -30,11 +30,15 @@ public final class JsonSchemaCodec implements DataCodec {
         Map<String, String> texts = references.stream().collect(Collectors.toMap(NamedSchema::name, NamedSchema::text));
         try {
             this.schema = SchemaRegistry.withDefaultDialect(
-                            SpecificationVersion.DRAFT_7, builder -> builder.schemas(texts))
+                            SpecificationVersion.DRAFT_7,
+                            builder -> builder.schemas(texts).schemaRegistryConfig(BoundedCheck.CONFIG))
                     .getSchema(text);
         } catch (RuntimeException e) {
             throw new InvalidSchema(String.valueOf(e.getMessage()));
         }
+        this.divides = Stream.concat(Stream.of(text), texts.values().stream())
+                .flatMap(one -> JsonData.parse(one.getBytes(StandardCharsets.UTF_8)).stream())
+                .anyMatch(document -> document.findValue("multipleOf") != null);
         this.title = JsonData.parse(text.getBytes(StandardCharsets.UTF_8))
                 .map(node -> node.path("title").textValue());
     }
@@ -46,20 +50,31 @@ public final class JsonSchemaCodec implements DataCodec {
 
     @Override
     public byte[] encode(JsonNode data) {
+        byte[] bytes = JsonData.bytes(data);
         List<Error> errors;
         try {
-            errors = schema.validate(data);
+            requirePlainNumbers(data);
+            errors = BoundedCheck.errors(schema, data, bytes.length);
         } catch (RuntimeException e) {
             throw new UnfitData("The data cannot be checked by its JSON schema: " + e.getMessage());
         }
         if (!errors.isEmpty()) {
             throw new UnfitData("The data does not fit the JSON schema: "
-                    + errors.stream()
-                            .limit(REPORTED_ERRORS)
-                            .map(Error::toString)
-                            .collect(Collectors.joining("; ")));
+                    + errors.stream().map(Error::toString).collect(Collectors.joining("; ")));
         }
-        return JsonData.bytes(data);
+        return bytes;
+    }
+
+    /** {@code multipleOf} divides exactly, which takes hours for a number such as 1e999999999. */
+    private void requirePlainNumbers(JsonNode data) {
+        if (!divides) {
+            return;
+        }
+        if (data.isBigDecimal() && Math.abs((long) data.decimalValue().scale()) > Decimals.MAX_DIGITS) {
+            throw new UnfitData(
+                    "a number has an exponent beyond " + Decimals.MAX_DIGITS + ", and the schema has multipleOf");
+        }
+        data.forEach(this::requirePlainNumbers);
     }
 
     @Override

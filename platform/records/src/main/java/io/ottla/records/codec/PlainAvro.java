@@ -36,27 +36,28 @@ record PlainAvro(Schema schema) implements PlainCodec {
 
     @Override
     public JsonNode sample() {
-        return sample(schema, new HashSet<>());
+        return sample(schema, new HashSet<>(), new SampleSize());
     }
 
     /** {@code open} has the records around this place, so that a record that contains itself ends. */
-    private static JsonNode sample(Schema type, Set<String> open) {
+    private static JsonNode sample(Schema type, Set<String> open, SampleSize size) {
         return switch (type.getType()) {
-            case RECORD -> sampleRecord(type, open);
+            case RECORD -> sampleRecord(type, open, size);
             case UNION ->
                 type.getTypes().stream()
                         .filter(branch -> branch.getType() != Schema.Type.NULL && mayEnter(branch, open))
                         .findFirst()
-                        .map(branch -> sample(branch, open))
+                        .map(branch -> sample(branch, open, size))
                         .orElse(NullNode.instance);
             case ARRAY ->
-                mayEnter(type.getElementType(), open)
-                        ? JsonData.NODES.arrayNode().add(sample(type.getElementType(), open))
+                mayEnter(type.getElementType(), open) && size.takes(0)
+                        ? JsonData.NODES.arrayNode().add(sample(type.getElementType(), open, size))
                         : JsonData.NODES.arrayNode();
             case MAP -> JsonData.NODES.objectNode();
             case ENUM ->
-                TextNode.valueOf(type.getEnumSymbols().stream().findFirst().orElse(""));
-            case BYTES, FIXED -> AvroMeanings.sampleOfBytes(type);
+                size.counted(TextNode.valueOf(
+                        type.getEnumSymbols().stream().findFirst().orElse("")));
+            case BYTES, FIXED -> size.counted(AvroMeanings.sampleOfBytes(type));
             case STRING -> TextNode.valueOf(AvroMeanings.isUuid(type) ? new UUID(0, 0).toString() : "");
             case INT, LONG -> AvroTimes.show(type, 0);
             case FLOAT, DOUBLE -> DoubleNode.valueOf(0);
@@ -69,11 +70,16 @@ record PlainAvro(Schema schema) implements PlainCodec {
         return open.size() < SAMPLE_DEPTH && !open.contains(type.getFullName());
     }
 
-    private static JsonNode sampleRecord(Schema type, Set<String> open) {
+    private static JsonNode sampleRecord(Schema type, Set<String> open, SampleSize size) {
         ObjectNode fields = JsonData.NODES.objectNode();
         if (mayEnter(type, open)) {
             open.add(type.getFullName());
-            type.getFields().forEach(field -> fields.set(field.name(), sample(field.schema(), open)));
+            for (Schema.Field field : type.getFields()) {
+                if (!size.takes(field.name().length())) {
+                    break;
+                }
+                fields.set(field.name(), sample(field.schema(), open, size));
+            }
             open.remove(type.getFullName());
         }
         return fields;

@@ -55,39 +55,41 @@ final class PlainJson implements PlainCodec {
     @Override
     public JsonNode sample() {
         JsonNode root = JsonText.parse(text);
-        return sample(root, root, 0);
+        return sample(root, root, 0, new SampleSize());
     }
 
-    private static JsonNode sample(JsonNode root, JsonNode schema, int depth) {
+    private static JsonNode sample(JsonNode root, JsonNode schema, int depth, SampleSize size) {
         JsonNode given = Stream.of(
                         schema.path("const"), schema.path("default"), schema.at("/examples/0"), schema.at("/enum/0"))
                 .filter(value -> !value.isMissingNode() && !value.isNull())
                 .findFirst()
                 .orElse(null);
         if (given != null || depth > SAMPLE_DEPTH) {
-            return given == null ? NullNode.instance : given;
+            return given == null ? NullNode.instance : size.counted(given);
         }
         String reference = schema.path("$ref").asText();
         if (reference.startsWith("#/")) {
-            return sample(root, root.at(reference.substring(1)), depth + 1);
+            return sample(root, root.at(reference.substring(1)), depth + 1, size);
         }
         for (JsonNode branch : schema.has("oneOf") ? schema.path("oneOf") : schema.path("anyOf")) {
             if (!branch.path("type").asText().equals("null")) {
-                return sample(root, branch, depth + 1);
+                return sample(root, branch, depth + 1, size);
             }
         }
         return switch (type(schema)) {
             case "string" ->
                 TextNode.valueOf(
                         SAMPLES_BY_FORMAT.getOrDefault(schema.path("format").asText(), ""));
-            case "integer", "number" -> schema.has("minimum") ? schema.path("minimum") : LongNode.valueOf(0);
+            case "integer", "number" ->
+                schema.has("minimum") ? size.counted(schema.path("minimum")) : LongNode.valueOf(0);
             case "boolean" -> BooleanNode.FALSE;
             case "array" -> JsonData.NODES.arrayNode();
             default -> {
                 ObjectNode object = JsonData.NODES.objectNode();
                 schema.path("properties")
-                        .properties()
-                        .forEach(one -> object.set(one.getKey(), sample(root, one.getValue(), depth + 1)));
+                        .propertyStream()
+                        .takeWhile(one -> size.takes(one.getKey().length()))
+                        .forEach(one -> object.set(one.getKey(), sample(root, one.getValue(), depth + 1, size)));
                 yield object;
             }
         };

@@ -110,19 +110,28 @@ final class PlainProtobuf implements PlainCodec {
 
     @Override
     public JsonNode sample() {
-        DynamicMessage message = sample(mapping.firstMessage(), 0);
+        DynamicMessage message = sample(mapping.firstMessage(), 0, new SampleSize());
         return ProtobufMeanings.show(message.getDescriptorForType(), mapping.json(message));
     }
 
-    private static DynamicMessage sample(Descriptor type, int depth) {
+    private static DynamicMessage sample(Descriptor type, int depth, SampleSize size) {
         DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
+        // The JSON mapping shows the fields of a message also where they are not set.
+        type.getFields().forEach(field -> size.takes(field.getJsonName().length() + defaultChars(field)));
         for (FieldDescriptor field : type.getFields()) {
             boolean nested = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
             boolean chosen = field.getContainingOneof() != null && message.hasOneof(field.getContainingOneof());
-            if (!field.isRepeated() && !chosen && (!nested || depth < SAMPLE_DEPTH)) {
-                message.setField(field, nested ? sample(field.getMessageType(), depth + 1) : field.getDefaultValue());
+            if (!field.isRepeated() && !chosen && (!nested || (depth < SAMPLE_DEPTH && size.hasRoom()))) {
+                message.setField(
+                        field, nested ? sample(field.getMessageType(), depth + 1, size) : field.getDefaultValue());
             }
         }
         return message.buildPartial();
+    }
+
+    private static int defaultChars(FieldDescriptor field) {
+        return field.getJavaType() == FieldDescriptor.JavaType.ENUM
+                ? field.getDefaultValue().toString().length()
+                : field.toProto().getDefaultValue().length();
     }
 }

@@ -21,9 +21,9 @@ record Condition(String part, List<String> path, String operator, Operand wanted
     private static final String STRING = "\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+'";
     private static final Pattern ONE = Pattern.compile(
             "\\s*+((?:" + STRING + "|[^\\s=!<>~\"'])++)\\s*+(==?|!=|<=?|>=?|~)\\s*+(?:(" + STRING
-                    + ")|([^\\s=<>\"'].*?))\\s*(?:$|(?<=\\s)(?i:and|&&)\\s++(?!$))",
+                    + ")|([^\\s=<>\"'](?:.*?\\S)??))\\s*+(?:$|(?<=\\s)(?i:and|&&)\\s++(?!$))",
             Pattern.DOTALL);
-    private static final Pattern MISJOINED = Pattern.compile("[\\s,;].*[=<>~]|\\s(?i:and|&&)$");
+    private static final Pattern MISJOINED = Pattern.compile("^[^\\s,;]*+[^=<>~]++[=<>~]|\\s(?i:and|&&)$");
     private static final Pattern UNDERSCORE = Pattern.compile("_+(.)");
     private static final int MAX_LISTED = 12;
     private static final Pattern STEP = Pattern.compile(STRING + "|[^.\\[\\]]+");
@@ -101,7 +101,7 @@ record Condition(String part, List<String> path, String operator, Operand wanted
         if (node.isArray() && !indexed) {
             return node.valueStream().anyMatch(item -> any(item, steps, test));
         }
-        if (steps.isEmpty()) {
+        if (steps.isEmpty() || node.isMissingNode()) {
             return test.test(node);
         }
         return any(

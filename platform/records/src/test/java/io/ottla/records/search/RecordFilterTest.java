@@ -77,6 +77,14 @@ class RecordFilterTest {
         assertThatThrownBy(() -> filter(null, null, where)).hasMessageContaining("is no condition");
     }
 
+    @Test
+    void refusesConditionsThatAreTooLong() {
+        assertThat(filter(null, null, "a=b" + " ".repeat(9_996) + "c").isEmpty())
+                .isFalse();
+        assertThatThrownBy(() -> filter(null, null, "a=b" + " ".repeat(150_000) + "c"))
+                .hasMessage("the conditions have more than 10000 characters");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Köln", "KÖLN", "\"id\": 5,", "say \"hi\"", "\"items\": [\n    {"})
     void findsTextAsItIsShownOrMeant(String text) {

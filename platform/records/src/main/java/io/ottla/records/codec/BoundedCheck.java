@@ -1,0 +1,84 @@
+package io.ottla.records.codec;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.Error;
+import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.regex.RegularExpression;
+import com.networknt.schema.regex.RegularExpressions;
+import java.util.List;
+import java.util.Objects;
+
+/** One check of a value against a JSON Schema, with a limit on its steps and on the errors that it keeps (safety rule X1). */
+final class BoundedCheck extends ExecutionContext {
+    /** For the schemas that are checked here. The validator gives a pattern no context, so it finds its steps by the thread. */
+    static final SchemaRegistryConfig CONFIG = SchemaRegistryConfig.builder()
+            .regularExpressionFactory(BoundedCheck::compile)
+            .build();
+
+    private static final int KEPT_ERRORS = 10;
+    private static final int STEPS_OF_KEYWORD = 20;
+    private static final ThreadLocal<Steps> STEPS = new ThreadLocal<>();
+
+    private final Steps steps;
+
+    private BoundedCheck(Schema schema, Steps steps) {
+        super(schema.createExecutionContext().getExecutionConfig());
+        this.steps = steps;
+    }
+
+    /**
+     * The first errors of a value that has so many bytes.
+     *
+     * @throws UnfitData if the check takes too long or nests too deeply
+     */
+    static List<Error> errors(Schema schema, JsonNode value, int bytes) {
+        BoundedCheck check = new BoundedCheck(schema, new Steps(bytes));
+        STEPS.set(check.steps);
+        try {
+            schema.validate(check, value);
+            return check.getErrors();
+        } catch (StackOverflowError endless) {
+            throw new UnfitData("the check nests too deeply; the schema may refer to itself without end,"
+                    + " or a pattern repeats a group too often");
+        } finally {
+            STEPS.remove();
+        }
+    }
+
+    private static RegularExpression compile(String regex) {
+        CountedPattern pattern = new CountedPattern(
+                RegularExpressions.replaceLongformCharacterProperties(RegularExpressions.replaceDollarAnchors(regex)));
+        return text -> pattern.isIn(text, Objects.requireNonNull(STEPS.get(), "a pattern is matched within a check"));
+    }
+
+    @Override
+    public void evaluationPathAddLast(String keyword) {
+        steps.take(STEPS_OF_KEYWORD);
+        super.evaluationPathAddLast(keyword);
+    }
+
+    @Override
+    public void evaluationPathAddLast(int branch) {
+        steps.take(STEPS_OF_KEYWORD);
+        super.evaluationPathAddLast(branch);
+    }
+
+    @Override
+    public List<Error> getErrors() {
+        List<Error> errors = super.getErrors();
+        if (errors.size() > KEPT_ERRORS) {
+            errors.subList(KEPT_ERRORS, errors.size()).clear();
+        }
+        return errors;
+    }
+
+    @Override
+    public void addError(Error error) {
+        steps.take(STEPS_OF_KEYWORD);
+        if (getErrors().size() < KEPT_ERRORS) {
+            super.addError(error);
+        }
+    }
+}
