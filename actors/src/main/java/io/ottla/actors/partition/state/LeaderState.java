@@ -189,7 +189,10 @@ public final class LeaderState {
             return Optional.empty();
         }
         pausedUntilMs = Long.MIN_VALUE;
-        return propose(nowMs);
+        // One that has fallen behind meanwhile may hang. If it does not, its next fetch leads to a proposal.
+        boolean idles = Arrays.stream(followers)
+                .anyMatch(follower -> !partition.isr().contains(follower.id()) && follower.end() >= own.endOffset());
+        return idles ? propose(nowMs) : Optional.empty();
     }
 
     private Optional<IsrChange> proposing(Optional<IsrChange> change) {
