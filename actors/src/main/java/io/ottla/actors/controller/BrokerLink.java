@@ -38,6 +38,7 @@ public final class BrokerLink {
      * @param sequenceNr the last committed event
      * @param to whom it is meant for; empty from an older version
      * @param timeMs the time of day that most nodes have reached; empty if that is not known
+     * @param stuckVoters the nodes whose voters store no entries of the metadata journal
      */
     public record Heartbeat(
             long controllerEpoch,
@@ -48,8 +49,13 @@ public final class BrokerLink {
             long sequenceNr,
             Optional<Addressee> to,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> timeMs,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> stuckVoters,
             ActorRef<HeartbeatAnswer> replyTo)
-            implements ToNode {}
+            implements ToNode {
+        public Heartbeat {
+            stuckVoters = Objects.requireNonNullElse(stuckVoters, List.of());
+        }
+    }
 
     /**
      * A broker lives.

@@ -33,9 +33,9 @@ final class JournalFile implements AutoCloseable {
     private long end;
     private boolean unusable;
 
-    private JournalFile(Path path) throws IOException {
+    private JournalFile(Path path, FileChannel channel) {
         this.path = path;
-        this.channel = channel(path);
+        this.channel = channel;
     }
 
     /**
@@ -45,7 +45,7 @@ final class JournalFile implements AutoCloseable {
      */
     static JournalFile open(Path path) {
         try {
-            JournalFile file = new JournalFile(path);
+            JournalFile file = new JournalFile(path, channel(path));
             try {
                 file.load();
             } catch (IOException | RuntimeException e) {
@@ -100,6 +100,22 @@ final class JournalFile implements AutoCloseable {
     /** The newest entry that was known to be committed when something was last written. */
     long commitIndex() {
         return commitIndex;
+    }
+
+    /** Whether the file of this name still holds every write, whole. */
+    boolean isIntact() {
+        try (FileChannel named = FileChannel.open(path, StandardOpenOption.READ)) {
+            return new JournalFile(path, named).wholeUpTo(named.size()) == end;
+        } catch (IOException | JournalDamagedException | NewerJournalException unreadable) {
+            return false;
+        }
+    }
+
+    private long wholeUpTo(long size) throws IOException {
+        while (end < size && readAt(end, size).isPresent()) {
+            end += Frame.HEADER_BYTES + (long) read(end, Frame.HEADER_BYTES).getInt();
+        }
+        return end;
     }
 
     /** Whether a failure left the state of the disk unknown until a restart. */

@@ -50,6 +50,7 @@ public final class QuorumJournal implements Extension {
     private final CompletableFuture<Done> opened = new CompletableFuture<>();
     private volatile @Nullable KnownVoters known;
     private volatile long majorityAnsweredMs;
+    private volatile List<Integer> stuckVoters = List.of();
     /** The session to write in. */
     private volatile @Nullable Session current;
 
@@ -74,7 +75,12 @@ public final class QuorumJournal implements Extension {
                         DispatcherSelector.fromConfig("ottla.journal.voter-dispatcher"));
         writer = Adapter.toTyped(system)
                 .systemActorOf(
-                        WriterActor.create(settings, voter, this::onEnded, () -> majorityAnsweredMs = Uptime.ms()),
+                        WriterActor.create(
+                                settings,
+                                voter,
+                                this::onEnded,
+                                () -> majorityAnsweredMs = Uptime.ms(),
+                                stuck -> stuckVoters = stuck),
                         WriterActor.NAME,
                         DispatcherSelector.defaultDispatcher());
         Optional.ofNullable(known).ifPresent(voters -> writer.tell(new WriterActor.Know(voters)));
@@ -161,6 +167,11 @@ public final class QuorumJournal implements Extension {
     public boolean lacksMajority(long epoch) {
         Session last = newest;
         return last != null && last.session().epoch() == epoch && Uptime.ms() - majorityAnsweredMs > MAJORITY_FRESH_MS;
+    }
+
+    /** The nodes whose voters store no entries, as this node's session sees it. Any thread. */
+    public List<Integer> stuckVoters() {
+        return stuckVoters;
     }
 
     /** The newest voters this node knows of; empty before it knows any. May be asked on any thread. */

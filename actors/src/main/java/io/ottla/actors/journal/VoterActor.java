@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
     static final String NAME = "ottla-voter";
     private static final Duration OPEN_AGAIN_AFTER = Duration.ofSeconds(1);
     private static final Duration REMEMBER_AGAIN_AFTER = Duration.ofSeconds(5);
+    private static final Duration CHECK_EVERY = Duration.ofMinutes(10);
     private static final UUID UNKNOWN_FOLDER = new UUID(0, 0);
 
     private final VoterFolder folder;
@@ -49,6 +51,8 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
     private boolean remembered = true;
 
     private long rememberAtMs;
+
+    private long checkAtMs = nextCheckMs();
 
     private String broken = "";
     private long brokenAtMs;
@@ -96,6 +100,7 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
                 .onMessage(BelongTo.class, this::onBelongTo)
                 .onMessage(Parcel.class, this::onParcel)
                 .onSignal(PostStop.class, stopped -> {
+                    checkFiles();
                     close();
                     return this;
                 })
@@ -136,6 +141,9 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
         if (voter == null && mayOpenAgain()) {
             open();
         }
+        if (nowMs() >= checkAtMs) {
+            checkFiles();
+        }
         if (voter == null || store == null) {
             return new VoterReply.Broken(UNKNOWN_FOLDER, broken);
         }
@@ -149,6 +157,29 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
         }
         learn(voter.known());
         return step.reply();
+    }
+
+    /** Only a start reads the files. Damage would stay unseen until then, and a restart of all nodes could meet it on a majority. */
+    private void checkFiles() {
+        checkAtMs = nextCheckMs();
+        if (voter == null || store == null) {
+            return;
+        }
+        try {
+            List<String> damaged = store.repair(voter.stored());
+            if (!damaged.isEmpty()) {
+                getContext()
+                        .getLog()
+                        .error("{} in {} was damaged, and is written anew; check that disk", damaged, folder.folder());
+            }
+        } catch (IOException | UncheckedIOException e) {
+            getContext().getLog().error("the journal in {} is damaged, and cannot be written anew", folder.folder(), e);
+        }
+    }
+
+    /** The voters do not read their files at the same moment. */
+    private static long nextCheckMs() {
+        return nowMs() + ThreadLocalRandom.current().nextLong(CHECK_EVERY.toMillis() / 2, CHECK_EVERY.toMillis());
     }
 
     /** What is in memory is ahead of the disk now, so it is given up. */

@@ -9,9 +9,11 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -80,6 +82,34 @@ final class VoterStore implements AutoCloseable {
             log.append(append.entries(), append.commitIndex());
         } else if (write instanceof DiskWrite.Restart restart) {
             restart(restart);
+        }
+    }
+
+    /** Reads the files, and writes those anew that do not hold this any more. Returns their names. */
+    List<String> repair(StoredJournal held) throws IOException {
+        List<String> damaged = new ArrayList<>();
+        Promise promised = new Promise(held.promised().epoch(), held.promised().id(), held.directoryId());
+        if (!holds(() -> Promise.load(folder.resolve(QuorumFolder.PROMISE)).filter(promised::equals))) {
+            promised.save(folder.resolve(QuorumFolder.PROMISE));
+            damaged.add(QuorumFolder.PROMISE);
+        }
+        Path snapshot = file(folder, base.index(), base.epoch());
+        if (base.index() > 0 && !holds(() -> readSnapshot(snapshot))) {
+            DurableFile.replace(snapshot, new Frame.Whole(base).encode());
+            damaged.add(String.valueOf(snapshot.getFileName()));
+        }
+        if (!log.isIntact()) {
+            restart(new DiskWrite.Restart(held.base(), held.entries(), held.commitIndex()));
+            damaged.add(QuorumFolder.LOG);
+        }
+        return damaged;
+    }
+
+    private static boolean holds(Supplier<Optional<?>> file) {
+        try {
+            return file.get().isPresent();
+        } catch (JournalDamagedException | UncheckedIOException unreadable) {
+            return false;
         }
     }
 

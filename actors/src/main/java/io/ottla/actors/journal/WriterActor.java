@@ -49,6 +49,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
     private final List<Survey> surveys = new ArrayList<>();
     private final Consumer<Ended> ended;
     private final Runnable majorityAnswered;
+    private final Consumer<List<Integer>> stuckVoters;
     private long confirmedRound;
     private Supplier<VoterRules> rules;
     private List<VoterCandidate> candidates = List.of();
@@ -64,9 +65,11 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
             WriterSettings settings,
             ActorRef<VoterActor.Command> voter,
             Consumer<Ended> ended,
-            Runnable majorityAnswered) {
+            Runnable majorityAnswered,
+            Consumer<List<Integer>> stuckVoters) {
         super(context);
         this.majorityAnswered = majorityAnswered;
+        this.stuckVoters = stuckVoters;
         this.timers = timers;
         this.settings = settings;
         this.ended = ended;
@@ -79,9 +82,10 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
             WriterSettings settings,
             ActorRef<VoterActor.Command> voter,
             Consumer<Ended> ended,
-            Runnable majorityAnswered) {
+            Runnable majorityAnswered,
+            Consumer<List<Integer>> stuckVoters) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new WriterActor(context, timers, settings, voter, ended, majorityAnswered)));
+                timers -> new WriterActor(context, timers, settings, voter, ended, majorityAnswered, stuckVoters)));
     }
 
     /** What it can be told; {@link Parcel}s come from voters of other nodes. */
@@ -238,6 +242,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
             candidacy.tick(nowMs());
             advance();
         } else if (open != null) {
+            stuckVoters.accept(open.replication().stuckVoters(nowMs()));
             open.tick(nowMs()).ifPresent(this::close);
             careForVoters();
         }
@@ -364,6 +369,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
         }
         OpenSession closing = open;
         open = null;
+        stuckVoters.accept(List.of());
         if (closing != null) {
             ended.accept(new Ended(closing.session(), cause));
             closing.close(cause);

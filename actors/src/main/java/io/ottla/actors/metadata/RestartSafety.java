@@ -38,10 +38,10 @@ public final class RestartSafety {
                         && partition.isr().size() <= partition.minInSync(minInSync.applyAsInt(topic)));
     }
 
-    /** Whether the journal loses its majority without a broker, because another voter is down or shutting down. */
-    public static boolean quorumDependsOn(MetadataImage image, int broker, List<Integer> voters) {
+    /** Whether the journal loses its majority without a broker, because another voter is down, stuck or shutting down. */
+    public static boolean quorumDependsOn(MetadataImage image, int broker, List<Integer> voters, List<Integer> stuck) {
         long others = voters.stream()
-                .filter(voter -> voter != broker)
+                .filter(voter -> voter != broker && !stuck.contains(voter))
                 .flatMap(voter -> image.liveBroker(voter).stream())
                 .filter(voter -> !voter.inControlledShutdown())
                 .count();

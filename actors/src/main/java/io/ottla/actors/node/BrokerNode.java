@@ -60,6 +60,7 @@ public final class BrokerNode<C extends Coordination> {
     private final LogKeepers keepers;
     private final CompletionStage<@Nullable Void> serving;
     private final StallDetector stallDetector;
+    private final ControllerContact contact;
     private final Vitals vitals;
     private final ActorSystem<?> system;
 
@@ -70,6 +71,7 @@ public final class BrokerNode<C extends Coordination> {
             LogKeepers keepers,
             CompletionStage<@Nullable Void> serving,
             StallDetector stallDetector,
+            ControllerContact contact,
             Vitals vitals,
             ActorSystem<?> system) {
         this.services = services;
@@ -78,6 +80,7 @@ public final class BrokerNode<C extends Coordination> {
         this.keepers = keepers;
         this.serving = serving;
         this.stallDetector = stallDetector;
+        this.contact = contact;
         this.vitals = vitals;
         this.system = system;
     }
@@ -180,7 +183,8 @@ public final class BrokerNode<C extends Coordination> {
         StallDetector stallDetector =
                 StallDetector.start(system, settings::silenceMs, stood -> actor.tell(new NodeActor.StoodStill(stood)));
         watch(vitals);
-        return new BrokerNode<>(services, coordinators, actor, keepers, serving, stallDetector, vitals, system);
+        return new BrokerNode<>(
+                services, coordinators, actor, keepers, serving, stallDetector, contact, vitals, system);
     }
 
     /** Tells the membership where the brokers are, and whom to tell when one looks gone. */
@@ -305,6 +309,11 @@ public final class BrokerNode<C extends Coordination> {
                 .flatMap(known -> known.voters().stream())
                 .map(VoterAt::nodeId)
                 .toList();
+    }
+
+    /** Those of them that store no entries, as the controller has last said. */
+    public List<Integer> stuckVoters() {
+        return contact.stuckVoters();
     }
 
     /** Whether no other broker stays, as far as this node knows: all are fenced, or leave too. */

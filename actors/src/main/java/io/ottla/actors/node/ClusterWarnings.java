@@ -53,7 +53,11 @@ final class ClusterWarnings implements WarningSource {
                     "none was heard for " + silentMs / 1_000 + " s; it needs a majority of the voters " + voters(),
                     silentMs));
         }
-        new VoterCount(image, voters(), BrokerNode.voterRules(settings).most())
+        new VoterCount(
+                        image,
+                        voters(),
+                        contact.stuckVoters(),
+                        BrokerNode.voterRules(settings).most())
                 .findings()
                 .forEach(found);
         if (image.sequenceNr() != examinedSequenceNr) {

@@ -32,6 +32,7 @@ final class ControllerContact {
     private volatile boolean ready;
     private volatile List<DamagedLog> damaged = List.of();
     private volatile Optional<StallReport> stalls = Optional.empty();
+    private volatile List<Integer> stuckVoters = List.of();
     private volatile long heardAtMs = Uptime.ms();
 
     /** {@code lacksMajority} tells whether a controller of this epoch runs on this node, and has not heard its voters lately. */
@@ -100,6 +101,15 @@ final class ControllerContact {
 
     void ready(boolean isReady) {
         ready = isReady;
+    }
+
+    /** The nodes whose voters store no entries, as of the last heartbeat. */
+    List<Integer> stuckVoters() {
+        return stuckVoters;
+    }
+
+    void stuckVoters(List<Integer> nodes) {
+        stuckVoters = nodes;
     }
 
     /** What the node cannot do; nothing while all is well. */

@@ -93,6 +93,7 @@ final class NodeDoor {
                             contact.stalls(),
                             Optional.of(contact.clock().own().millis())));
             heartbeat.timeMs().ifPresent(contact.clock()::heard);
+            contact.stuckVoters(heartbeat.stuckVoters());
         }
         // An older controller that knows another process here may be this cluster's; registering again does no harm.
         boolean concernsThisBroker = heartbeat

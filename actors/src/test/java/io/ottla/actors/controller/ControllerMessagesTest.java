@@ -209,6 +209,7 @@ class ControllerMessagesTest {
                         9,
                         Optional.of(new BrokerLink.Addressee("cluster", 2, INCARNATION)),
                         Optional.of(1_800_000_000_000L),
+                        List.of(2),
                         ref()),
                 new BrokerLink.Look(new NodeAddress("host", 9092), NODE, ref()),
                 new BrokerLink.AskLogs(INCARNATION, ref()),

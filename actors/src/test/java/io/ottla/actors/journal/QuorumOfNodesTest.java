@@ -13,10 +13,13 @@ import io.ottla.actors.journal.state.QuorumDescription;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.journal.state.VoterCandidate;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +38,27 @@ class QuorumOfNodesTest {
 
     @TempDir
     Path root;
+
+    @Test
+    void aStopOfAllNodesRepairsTheirDamagedJournals() throws IOException {
+        try (ThreeNodes nodes = new ThreeNodes(root, 3, 3)) {
+            get(nodes.journal(1).takeOver());
+            write(nodes.journal(1), 1, "a");
+            write(nodes.journal(1), 2, "b");
+            for (int id = 1; id <= 3; id++) {
+                try (FileChannel file =
+                        FileChannel.open(nodes.folder(id).resolve("journal.log"), StandardOpenOption.WRITE)) {
+                    file.write(ByteBuffer.wrap(new byte[] {-1}), Frame.HEADER_BYTES);
+                }
+                nodes.stop(id);
+            }
+
+            List.of(1, 2, 3).forEach(nodes::start);
+            get(nodes.journal(2).takeOver());
+
+            assertThat(events(nodes.journal(2))).containsExactly("a", "b");
+        }
+    }
 
     @Test
     void anotherNodeTakesOverWithEverythingThatWasCommitted() throws IOException {

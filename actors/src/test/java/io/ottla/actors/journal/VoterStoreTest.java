@@ -243,6 +243,36 @@ class VoterStoreTest {
     }
 
     @Test
+    void aRunningVoterWritesAnyDamagedFileAnew() throws IOException {
+        writeTwo();
+        Snapshot snapshot = new Snapshot(
+                1, 1, new KnownVoters(1, 1, List.of(OTHER)), List.of(new Payload.StreamPosition(ACTOR, 1, 1)));
+        try (VoterStore store = alone().open()) {
+            store.write(new DiskWrite.Restart(snapshot, List.of(events(2, 1, 2, "second")), 2));
+        }
+        try (VoterStore store = alone().open()) {
+            StoredJournal held = store.stored();
+            assertThat(store.repair(held)).isEmpty();
+            for (String name : List.of("promise", "snapshot-1-1", "journal.log")) {
+                Path file = folder().resolve(name);
+                byte[] whole = Files.readAllBytes(file);
+                for (int at = 0; at < whole.length; at += 7) {
+                    byte[] damaged = whole.clone();
+                    damaged[at] ^= 1;
+                    Files.write(file, damaged);
+                    assertThat(store.repair(held)).as("byte %d", at).containsExactly(name);
+                    assertThat(file).hasBinaryContent(whole);
+                }
+                Files.delete(file);
+                assertThat(store.repair(held)).containsExactly(name);
+            }
+            store.write(new DiskWrite.AppendEntries(List.of(events(3, 1, 3, "third")), 2));
+        }
+
+        assertThat(texts(reopened())).containsExactly("second", "third");
+    }
+
+    @Test
     void opensAFolderOfTheFirstVersion() throws IOException {
         Files.createDirectories(folder());
         UUID directory = new UUID(5, 6);

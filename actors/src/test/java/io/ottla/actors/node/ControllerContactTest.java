@@ -8,6 +8,7 @@ import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,6 @@ class ControllerContactTest {
     }
 
     private static Heartbeat heartbeat(long epoch) {
-        return new Heartbeat(epoch, 2, PROCESS, 1, false, 0, Optional.empty(), Optional.empty(), null);
+        return new Heartbeat(epoch, 2, PROCESS, 1, false, 0, Optional.empty(), Optional.empty(), List.of(), null);
     }
 }

@@ -190,6 +190,7 @@ class MetadataReceiverTest {
                         0,
                         Optional.empty(),
                         Optional.empty(),
+                        List.of(),
                         answers.getRef())))
                 .isTrue();
 

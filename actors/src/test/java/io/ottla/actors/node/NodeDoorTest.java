@@ -117,6 +117,6 @@ class NodeDoorTest {
 
     private Heartbeat heartbeat(long epoch, Optional<String> cluster, int broker, UUID incarnation) {
         Optional<Addressee> to = cluster.map(id -> new Addressee(id, broker, incarnation));
-        return new Heartbeat(epoch, 2, incarnation, 1, false, 0, to, Optional.empty(), answers.getRef());
+        return new Heartbeat(epoch, 2, incarnation, 1, false, 0, to, Optional.empty(), List.of(), answers.getRef());
     }
 }

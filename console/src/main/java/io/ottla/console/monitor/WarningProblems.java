@@ -78,7 +78,7 @@ public final class WarningProblems {
                 new Wording(
                         Diagnosis.WARNING,
                         "The metadata journal lacks voters",
-                        "Start the nodes that are down before you stop another.");
+                        "Start or mend that node before you stop another.");
             case "stalled_directory" ->
                 new Wording(
                         Diagnosis.CRITICAL,

@@ -55,6 +55,7 @@ enum Act {
     FAIL_WRITES(lasting(DiskActs::failWrites), Need.DISKS),
     FAIL_READS(lasting(DiskActs::failReads), Need.DISKS),
     FAIL_SEGMENT(scripted(DiskActs::failSegment), Need.DISKS),
+    FAIL_JOURNAL(scripted(DiskActs::failJournal), Need.DISKS),
     FILL_DISK(lasting(DiskActs::fill), Need.DISKS),
     SLOW_DISK(lasting(DiskActs::slowDown), Need.DISKS),
     POWER_OFF(lasting(PowerActs::one), Need.DISKS),

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
@@ -64,6 +65,26 @@ final class DiskActs {
 
     static Fault failReads(Scene scene, int victim) {
         return new DiskActs(scene, victim).failLogDir(FaultyDisk.Fault.READS_FAIL);
+    }
+
+    /** A voter cannot write its journal, while its broker works. No other voter of three may stop. */
+    static void failJournal(Scene scene, int victim) {
+        List<Integer> voters = scene.cluster().voters().stream().sorted().toList();
+        int failing = voters.contains(victim) ? victim : scene.anyOf(voters);
+        DiskActs act = new DiskActs(scene, failing);
+        act.fail(act.node.data().resolve("quorum").resolve("journal.log"), FaultyDisk.Fault.WRITES_FAIL);
+        scene.deleteTopic(scene.createTopic("entry", voters.subList(0, 1), Map.of()));
+        scene.awaitWarning(scene.nodes(), "too_few_voters");
+        for (int other : voters) {
+            int expected = other == failing || voters.size() > 3 ? 200 : 503;
+            scene.watch()
+                    .await(
+                            "node " + other + " says whether it may stop",
+                            () -> assertThat(scene.node(other).health("stoppable"))
+                                    .isEqualTo(expected));
+        }
+        scene.watch().awaitProgress();
+        act.disk.repair();
     }
 
     /** The disk with all of {@code DATA} is full. The node serves reads and still deletes. */

@@ -51,7 +51,7 @@ public final class StopCheck implements HealthCheck {
             return Health.notReady("partitions that would have too few in-sync replicas: " + partitions);
         }
         int mostVoters = broker.settings().get().getInt("ottla.metadata.voters");
-        return new VoterCount(image, node.voters(), mostVoters).majorityDependsOn(broker.nodeId())
+        return new VoterCount(image, node.voters(), node.stuckVoters(), mostVoters).majorityDependsOn(broker.nodeId())
                 ? Health.notReady("the metadata journal would lose its majority")
                 : Health.ready();
     }

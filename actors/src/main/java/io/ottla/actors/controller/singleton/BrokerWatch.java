@@ -52,6 +52,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     private final ActorRef<HeartbeatAnswer> answers;
     private final Courier courier;
     private final LivenessBook book;
+    private final QuorumJournal journal;
     private final VoterDuty voters;
     private final ClockBook clocks = new ClockBook();
     private final LogQuestions questions = new LogQuestions();
@@ -88,8 +89,8 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         this.feed = feed;
         this.balancer = balancer;
         this.gone = new GoneBrokers(context, host.nodeId(), host.probe());
-        this.voters =
-                new VoterDuty(candidates, QuorumJournal.get(context.getSystem().classicSystem())::decommission);
+        this.journal = QuorumJournal.get(context.getSystem().classicSystem());
+        this.voters = new VoterDuty(candidates, journal::decommission);
         this.answers = context.messageAdapter(HeartbeatAnswer.class, Answered::new);
         startTicks();
     }
@@ -243,6 +244,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
                             image.sequenceNr(),
                             BrokerLink.addressee(host.cluster(), broker),
                             clocks.timeMs(image.nodes().size(), nowMs()),
+                            journal.stuckVoters(),
                             answers));
         }
     }

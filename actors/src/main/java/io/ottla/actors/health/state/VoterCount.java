@@ -12,12 +12,13 @@ import java.util.Set;
  * Compares the voters of the metadata journal with what the registered brokers call for (safety rule Q6).
  *
  * @param voters the node ids of the voters; empty while they are unknown
+ * @param stuck those of them that store no entries
  * @param mostVoters {@code ottla.metadata.voters}
  */
-public record VoterCount(MetadataImage image, List<Integer> voters, int mostVoters) {
+public record VoterCount(MetadataImage image, List<Integer> voters, List<Integer> stuck, int mostVoters) {
     private static final int FEW = 3;
 
-    /** Missing voters, and voters that are down. */
+    /** Missing voters, and voters that are down or stuck. */
     public List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         if (!voters.isEmpty() && voters.size() < wanted()) {
@@ -31,16 +32,23 @@ public record VoterCount(MetadataImage image, List<Integer> voters, int mostVote
                 .filter(voter -> image.liveBroker(voter).isEmpty())
                 .forEach(voter ->
                         findings.add(Finding.of(WarningKind.TOO_FEW_VOTERS, "node " + voter, "this voter is down", 0)));
+        stuck.stream()
+                .filter(voter -> image.liveBroker(voter).isPresent())
+                .forEach(voter -> findings.add(Finding.of(
+                        WarningKind.TOO_FEW_VOTERS,
+                        "node " + voter,
+                        "this voter runs, but does not store the journal's entries; its log says why",
+                        0)));
         return findings;
     }
 
     /**
-     * Whether the journal loses its majority without this broker, and waiting can change that: another voter is down, or more are
+     * Whether the journal loses its majority without this broker, and waiting can change that: another voter is down or stuck, or more are
      * due. The only voter of a cluster that is meant to have one does not count.
      */
     public boolean majorityDependsOn(int broker) {
         boolean noneToSpare = voters.contains(broker) && voters.size() < FEW && voters.size() < wanted();
-        return noneToSpare || RestartSafety.quorumDependsOn(image, broker, voters);
+        return noneToSpare || RestartSafety.quorumDependsOn(image, broker, voters, stuck);
     }
 
     private int wanted() {

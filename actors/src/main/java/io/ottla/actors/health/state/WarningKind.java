@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum WarningKind {
     /** The node has not heard from a controller for some seconds. */
     NO_CONTROLLER,
-    /** The metadata journal has fewer voters than the brokers call for, or a voter is down. */
+    /** The metadata journal has fewer voters than the brokers call for, or a voter is down or stores nothing. */
     TOO_FEW_VOTERS,
     /** A log directory has failed, or was absent at the start. */
     LOG_DIRECTORY,

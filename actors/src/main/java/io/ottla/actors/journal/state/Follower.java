@@ -10,6 +10,8 @@ final class Follower {
     private long sentAtMs;
     private long travelMs;
     private boolean waiting;
+    private long matchedAtLook = -1;
+    private long movedAtMs;
 
     Follower(VoterAt at, long nextIndex) {
         this.at = at;
@@ -81,6 +83,15 @@ final class Follower {
         if (newest) {
             nextIndex = Math.max(matched + 1, Math.min(nextIndex - 1, reply.tryAfter() + 1));
         }
+    }
+
+    /** For how long it has lacked a committed entry and stored none. The writer asks at intervals. */
+    long stuckMs(long commitIndex, long nowMs) {
+        if (matched >= commitIndex || matched != matchedAtLook) {
+            matchedAtLook = matched;
+            movedAtMs = nowMs;
+        }
+        return nowMs - movedAtMs;
     }
 
     private void answered(long round) {

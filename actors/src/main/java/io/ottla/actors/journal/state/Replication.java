@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
@@ -21,6 +22,8 @@ public final class Replication {
 
     /** A voter that was started again must not wait longer for what it missed. */
     private static final long LONGEST_TRAVEL_MS = 10_000;
+
+    private static final long STUCK_AFTER_MS = 5_000;
 
     private final WriterId writer;
     private final WriterLimits pace;
@@ -147,6 +150,16 @@ public final class Replication {
                 sendIdle(follower, nowMs);
             }
         }
+    }
+
+    /** The nodes whose voters have lacked a committed entry for some seconds, and stored none. To be asked at intervals. */
+    public List<Integer> stuckVoters(long nowMs) {
+        return log.voters().voters().stream()
+                .filter(voter -> Objects.requireNonNull(followers.get(voter.directoryId()))
+                                .stuckMs(commitIndex, nowMs)
+                        >= STUCK_AFTER_MS)
+                .map(VoterAt::nodeId)
+                .toList();
     }
 
     /** The requests to send now; each is handed out once. */

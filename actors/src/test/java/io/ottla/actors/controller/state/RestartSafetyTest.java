@@ -46,6 +46,6 @@ class RestartSafetyTest {
     }
 
     private static boolean mustWait(MetadataImage image, List<Integer> voters) {
-        return RestartSafety.quorumDependsOn(image, 1, voters);
+        return RestartSafety.quorumDependsOn(image, 1, voters, List.of());
     }
 }

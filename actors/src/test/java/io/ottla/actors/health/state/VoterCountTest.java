@@ -34,7 +34,7 @@ class VoterCountTest {
     void comparesTheVotersWithWhatTheBrokersCallFor(
             int brokers, int voters, int most, boolean warns, boolean mustWait) {
         VoterCount count = new VoterCount(
-                brokers(brokers), IntStream.rangeClosed(1, voters).boxed().toList(), most);
+                brokers(brokers), IntStream.rangeClosed(1, voters).boxed().toList(), List.of(), most);
 
         assertThat(count.findings()).hasSize(warns ? 1 : 0);
         assertThat(count.majorityDependsOn(1)).isEqualTo(mustWait);
@@ -42,7 +42,7 @@ class VoterCountTest {
 
     @Test
     void aBrokerThatDoesNotVoteMayStopWhileVotersAreMissing() {
-        assertThat(new VoterCount(brokers(3), List.of(1), 3).majorityDependsOn(2))
+        assertThat(new VoterCount(brokers(3), List.of(1), List.of(), 3).majorityDependsOn(2))
                 .isFalse();
     }
 
@@ -52,7 +52,7 @@ class VoterCountTest {
                 brokers(3),
                 new MetadataEvent.ConfigChanged(
                         new ConfigResource(ConfigResource.Type.BROKER, ""), DrainedBrokers.SETTING, Optional.of("3")));
-        VoterCount count = new VoterCount(image, List.of(1), 3);
+        VoterCount count = new VoterCount(image, List.of(1), List.of(), 3);
 
         assertThat(count.findings()).isEmpty();
         assertThat(count.majorityDependsOn(1)).isFalse();
@@ -62,9 +62,18 @@ class VoterCountTest {
     void namesVotersThatAreFencedOrUnregistered() {
         MetadataImage image = MetadataReplay.replay(brokers(2), registered(3));
 
-        assertThat(new VoterCount(image, List.of(1, 3, 4), 3).findings())
+        assertThat(new VoterCount(image, List.of(1, 3, 4), List.of(3), 3).findings())
                 .extracting(Finding::subject)
                 .containsExactly("node 3", "node 4");
+    }
+
+    @Test
+    void aVoterThatStoresNothingIsNamedAndIsTheOnlyOneThatMayStop() {
+        VoterCount count = new VoterCount(brokers(3), List.of(1, 2, 3), List.of(3), 3);
+
+        assertThat(count.findings()).extracting(Finding::subject).containsExactly("node 3");
+        assertThat(count.majorityDependsOn(1)).isTrue();
+        assertThat(count.majorityDependsOn(3)).isFalse();
     }
 
     private static MetadataImage brokers(int count) {

@@ -70,6 +70,24 @@ class ReplicationTest {
         assertThat(replication.confirmedRound()).isGreaterThanOrEqualTo(round);
     }
 
+    @Test
+    void aVoterIsStuckWhileItLacksACommittedEntryAndStoresNone() {
+        VoterAt second = new VoterAt(3, new UUID(0, 3), new NodeAddress("10.0.0.3", 2551));
+        VoterAt third = new VoterAt(4, new UUID(0, 4), new NodeAddress("10.0.0.4", 2551));
+        Snapshot base = Snapshot.beginning(new KnownVoters(0, 0, List.of(VOTER, second, third)));
+        Replication three =
+                new Replication(WRITER, new VoterReply.LogRead(VOTER.directoryId(), WRITER, base, List.of()), PACE, 0);
+        three.onReply(new VoterReply.Appended(VOTER.directoryId(), WRITER, 1, 1), 0);
+        three.onReply(new VoterReply.Appended(second.directoryId(), WRITER, 2, 1), 0);
+
+        assertThat(three.stuckVoters(0)).isEmpty();
+        assertThat(three.stuckVoters(4_999)).isEmpty();
+        assertThat(three.stuckVoters(5_000)).containsExactly(4);
+
+        three.onReply(new VoterReply.Appended(third.directoryId(), WRITER, 3, 1), 5_100);
+        assertThat(three.stuckVoters(60_000)).isEmpty();
+    }
+
     private void answerAll() {
         for (List<Outbound> sent = replication.drain(); !sent.isEmpty(); sent = replication.drain()) {
             answer(sent);
