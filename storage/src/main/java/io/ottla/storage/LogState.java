@@ -46,7 +46,7 @@ final class LogState {
     private long replacements;
     private volatile LogView view;
 
-    LogState(
+    private LogState(
             LogContext context,
             LogOpening opening,
             LogConfig config,
@@ -75,6 +75,28 @@ final class LogState {
                 segments.get(segments.floorIndex(flushed)).baseOffset(),
                 nowMs);
         this.view = newView(segments.sealedViews(), segments.active().view());
+    }
+
+    /** Loads a log, and brings its checkpoints in line with what was found. */
+    static LogState open(LogContext context, LogOpening opening, LogConfig config, long nowMs) throws IOException {
+        LogLoader loader = new LogLoader(context, opening, config, nowMs);
+        LoadedLog loaded = loader.load(opening.recoveryPoint(), opening.startOffset(), opening.clean());
+        LogState log = new LogState(context, opening, config, loaded, loader.sealed(), nowMs);
+        if (!opening.clean() || loaded.forcedTo() < loaded.endOffset()) {
+            // What was written before the crash may never have been forced.
+            log.flush.namesChanged();
+            log.flush.epochsChanged();
+            log.flush.cut().recover();
+        }
+        if (!loader.isCheckpointed(loaded)) {
+            log.epochsNotWritten();
+        }
+        log.tryWriteEpochs();
+        context.checkpoints().lowerCleaned(log.partition, log.endOffset);
+        context.checkpoints().lowerRecoveryPoint(log.partition, log.flush.flushedOffset());
+        // Many logs are opened at once and most of them wait: each opens its files again when it is used.
+        log.segments.evict();
+        return log;
     }
 
     LogView view() {

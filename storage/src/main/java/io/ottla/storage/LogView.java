@@ -304,22 +304,7 @@ public final class LogView {
      * @throws DamagedLogException if a transaction of the range may have ended in a hole
      */
     public Optional<List<AbortedTransaction>> abortedTransactions(long from, long to) {
-        for (Hole hole : holes) {
-            if (hole.undecidedFrom() < hole.from() && from < hole.from() && to > hole.undecidedFrom()) {
-                throw new DamagedLogException(hole);
-            }
-        }
-        try {
-            List<AbortedTransaction> found = findAborted(from, to);
-            return isOutdated() ? Optional.empty() : Optional.of(found);
-        } catch (SegmentGoneException gone) {
-            return Optional.empty();
-        } catch (IOException failure) {
-            if (isOutdated()) {
-                return Optional.empty();
-            }
-            throw failed("reading aborted transactions from " + from + " to " + to, failure);
-        }
+        return new AbortedLookup(this).between(from, to);
     }
 
     /**
@@ -330,57 +315,7 @@ public final class LogView {
      * @param maxOffsetExclusive where reading ended at the latest
      */
     public Optional<List<AbortedTransaction>> abortedTransactions(long from, LogSlice slice, long maxOffsetExclusive) {
-        List<AbortedTransaction> loaded = slice.abortedInTier();
-        if (loaded != null) {
-            long end = loaded.isEmpty() ? from : Math.min(maxOffsetExclusive, boundAbove(slice, Long.MAX_VALUE));
-            return Optional.of(loaded.stream()
-                    .filter(transaction -> transaction.lastOffset() >= from && transaction.firstOffset() < end)
-                    .toList());
-        }
-        // Finding the slice's end reads the index, which most logs can do without.
-        long to = !holes.isEmpty() || hasAbortedTransactionsFrom(from)
-                ? Math.min(maxOffsetExclusive, endOf(slice))
-                : maxOffsetExclusive;
-        return abortedTransactions(from, to);
-    }
-
-    private boolean hasAbortedTransactionsFrom(long offset) {
-        for (int index = floorIndex(offset); index <= sealed.length; index++) {
-            if (segment(index).hasAbortedTransactions()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private long endOf(LogSlice slice) {
-        return boundAbove(slice, nextOffset(floorIndex(slice.segmentBaseOffset())));
-    }
-
-    private long boundAbove(LogSlice slice, long next) {
-        try {
-            return Math.min(next, slice.boundAbove());
-        } catch (IOException failure) {
-            if (isOutdated()) {
-                return next;
-            }
-            throw failed("looking for the end of a slice", failure);
-        }
-    }
-
-    private List<AbortedTransaction> findAborted(long from, long to) throws IOException {
-        List<AbortedTransaction> found = new ArrayList<>();
-        for (int index = floorIndex(from); index <= sealed.length; index++) {
-            for (AbortedTransaction transaction : segment(index).abortedTransactions()) {
-                if (transaction.lastOffset() >= from && transaction.firstOffset() < to) {
-                    found.add(transaction);
-                }
-                if (transaction.lastStableOffset() >= to) {
-                    return found;
-                }
-            }
-        }
-        return found;
+        return new AbortedLookup(this).ofSlice(from, slice, maxOffsetExclusive);
     }
 
     /** The sealed segments as planning sees them. Reads the disk where the settings ask for the age of records. */

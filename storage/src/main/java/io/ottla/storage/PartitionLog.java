@@ -53,24 +53,7 @@ public final class PartitionLog implements AutoCloseable {
 
     public static PartitionLog open(LogContext context, LogOpening opening, LogConfig config, long nowMs) {
         try {
-            LogLoader loader = new LogLoader(context, opening, config, nowMs);
-            LoadedLog loaded = loader.load(opening.recoveryPoint(), opening.startOffset(), opening.clean());
-            LogState log = new LogState(context, opening, config, loaded, loader.sealed(), nowMs);
-            if (!opening.clean() || loaded.forcedTo() < loaded.endOffset()) {
-                // What was written before the crash may never have been forced.
-                log.flush.namesChanged();
-                log.flush.epochsChanged();
-                log.flush.cut().recover();
-            }
-            if (!loader.isCheckpointed(loaded)) {
-                log.epochsNotWritten();
-            }
-            log.tryWriteEpochs();
-            context.checkpoints().lowerCleaned(log.partition, log.endOffset);
-            context.checkpoints().lowerRecoveryPoint(log.partition, log.flush.flushedOffset());
-            // Many logs are opened at once and most of them wait: each opens its files again when it is used.
-            log.segments.evict();
-            return new PartitionLog(opening.topicId(), log);
+            return new PartitionLog(opening.topicId(), LogState.open(context, opening, config, nowMs));
         } catch (IOException failure) {
             throw new StorageException(opening.directory() + ": the log cannot be opened", failure);
         }
