@@ -52,6 +52,19 @@ class StreamsGroupTest {
     }
 
     @Test
+    void aTopologyWithTooManyTasksGetsNoneAndNoInternalTopics() {
+        app.topics = TestTopics.EMPTY.with("lines", 50_001);
+
+        Accepted answer = app.beat("a", 0).accepted();
+
+        assertThat(answer.statuses())
+                .containsExactly(new StreamsStatus(
+                        Kind.INCORRECTLY_PARTITIONED_TOPICS,
+                        "The partitions of the topics give the topology 100002 tasks, but a group may have 100000."));
+        assertThat(answer.missing()).isEmpty();
+    }
+
+    @Test
     void aNewGroupWaitsForMoreMembers() {
         app.delayMs = 3_000;
         assertThat(kinds(app.beat("a", 0).accepted())).containsExactly(Kind.ASSIGNMENT_DELAYED);

@@ -32,6 +32,9 @@ record Layout(
         List<InternalTopic> missing,
         Optional<StreamsStatus> obstacle) {
 
+    /** A topology of some KB can describe millions of tasks, and an assignment holds each as objects (safety rule X1). */
+    private static final int MAX_TASKS = 100_000;
+
     static Layout of(Topology topology, TopicsView topics) {
         Layout empty = new Layout(
                 topology, MetadataWatch.hash(topology.topics(), topics), Map.of(), List.of(), Optional.empty());
@@ -54,6 +57,15 @@ record Layout(
     }
 
     private Layout sized(PartitionCounts counts, TopicsView topics) {
+        long allTasks =
+                topology.subtopologies().stream().mapToLong(counts::tasks).sum();
+        if (allTasks > MAX_TASKS) {
+            return blocked(
+                    Kind.INCORRECTLY_PARTITIONED_TOPICS,
+                    "The partitions of the topics give the topology " + allTasks + " tasks, but a group may have "
+                            + MAX_TASKS + ".",
+                    List.of());
+        }
         List<Subtopology> parts = topology.subtopologies().stream()
                 .map(part -> sized(part, counts))
                 .toList();
