@@ -120,7 +120,14 @@ final class ConfigChanges {
             if (result instanceof AlterationResult.Accepted valid && touchesSecurity(asked, valid)) {
                 result = SecurityChanges.prepare(broker, running, valid.changes(), validateOnly);
             }
-            conclude(asked, result);
+            Optional<ConfigRefusal> forbidden = result instanceof AlterationResult.Accepted valid
+                    ? DeadLetterAccess.fault(cluster, asked.resource(), valid.changes())
+                    : Optional.empty();
+            if (forbidden.isPresent()) {
+                outcomes.add(ConfigOutcome.refused(asked, forbidden.get()));
+            } else {
+                conclude(asked, result);
+            }
         }
 
         private void conclude(ConfigAsked asked, AlterationResult result) {

@@ -170,6 +170,29 @@ class IncrementalAlterConfigsHandlerTest {
                 .containsExactly(error);
     }
 
+    @Test
+    void deadLettersGoOnlyWhereTheCallerMayWriteAndHoldOnlyWhatTheCallerMayRead() {
+        String topic = "errors.deadletterqueue.topic.name";
+        String copy = "errors.deadletterqueue.copy.record.enable";
+        node.denying(Operation.WRITE, Resource.topic("dlq.other")).denying(Operation.READ, Resource.group("jobs"));
+
+        assertThat(setOfGroup(topic, "dlq.other")).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+        assertThat(setOfGroup(copy, "true")).isEqualTo(Errors.NONE);
+        assertThat(setOfGroup(topic, "dlq.own")).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
+        assertThat(setOfGroup(copy, "false")).isEqualTo(Errors.NONE);
+        assertThat(setOfGroup(topic, "dlq.own")).isEqualTo(Errors.NONE);
+        assertThat(setOfGroup(copy, " TRUE")).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
+
+        node.denying(Operation.WRITE, Resource.topic("dlq.own"));
+        assertThat(setOfGroup(topic, "dlq.own")).isEqualTo(Errors.NONE);
+        assertThat(setOfGroup(topic, "")).isEqualTo(Errors.NONE);
+    }
+
+    private Errors setOfGroup(String name, String value) {
+        return errors(ask(1, request(resource(ConfigResource.Type.GROUP, "jobs", change(name, OpType.SET, value)))))
+                .get(0);
+    }
+
     private Map<String, String> settings(String topic) {
         return node.image().config(io.ottla.actors.metadata.ConfigResource.topic(topic));
     }
