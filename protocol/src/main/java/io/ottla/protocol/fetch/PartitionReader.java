@@ -65,6 +65,12 @@ public final class PartitionReader {
             if (position.offset() >= limit && replica.handle().sendsClientsAway()) {
                 break;
             }
+            // Its disk may hang, or it may not get further records. A client asks for the leader only after an error.
+            if (!replica.view().leads()
+                    && !isInSync(topic, partition)
+                    && (position.offset() >= limit || log.isCold(position.offset()))) {
+                break;
+            }
             Optional<PartitionRead> read = logs.read(
                     replica.handle(),
                     log,
@@ -78,5 +84,11 @@ public final class PartitionReader {
             }
         }
         return LogReader.failed(position.key(), topic.name(), Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    private boolean isInSync(TopicImage topic, int partition) {
+        return topic.partition(partition)
+                .filter(known -> known.isr().contains(broker.nodeId()))
+                .isPresent();
     }
 }

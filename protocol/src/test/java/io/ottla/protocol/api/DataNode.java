@@ -87,7 +87,7 @@ public final class DataNode implements AutoCloseable {
         cluster.denying(operation, resource);
     }
 
-    void publish(MetadataEvent... events) {
+    public void publish(MetadataEvent... events) {
         cluster.publish(events);
     }
 

@@ -3,6 +3,7 @@ package io.ottla.protocol.api.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.protocol.api.DataNode;
 import io.ottla.protocol.api.WireClient;
@@ -105,6 +106,18 @@ class SickLeaderTest {
         assertThat(response.responses().get(0).partitions())
                 .extracting(partition -> partition.records().sizeInBytes() > 0)
                 .containsExactly(true, true);
+    }
+
+    @Test
+    void aReaderWhoseReadHangsIsSentAwayOnceTheReplicaHasLeftTheIsr() {
+        FetchRequestData hanging = fetch(0, 1).setMaxWaitMs(0);
+        assertThat(only(client.ask(VERSION, hanging)).errorCode()).isZero();
+
+        leader().supersede(1);
+        node.publish(new MetadataEvent.PartitionsChanged(
+                List.of(new MetadataEvent.PartitionChange(DataNode.TOPIC_ID, 0, 2, true, List.of(2)))));
+
+        assertThat(only(client.ask(VERSION, hanging)).errorCode()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
     }
 
     @Test
