@@ -34,8 +34,8 @@ record Promise(long epoch, UUID writerId, UUID directoryId) {
             return Optional.of(new Promise(
                     Long.parseLong(lines.get(0)), UUID.fromString(lines.get(1)), UUID.fromString(lines.get(2))));
         } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException e) {
-            throw new JournalDamagedException("the promise in " + file + " is unreadable (" + e.getMessage()
-                    + "). It protects the cluster's metadata: restore the data folder from a backup.");
+            throw new JournalDamagedException(
+                    "the promise in " + file + " is unreadable (" + e.getMessage() + "). " + QuorumFolder.REMEDY);
         }
     }
 

@@ -1,6 +1,8 @@
 package io.ottla.actors.journal;
 
 import io.ottla.actors.journal.state.KnownVoters;
+import io.ottla.actors.journal.state.StoredJournal;
+import io.ottla.actors.journal.state.VoterState;
 import io.ottla.actors.remote.NodeAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node's folder of the quorum journal, as far as it matters before the node runs.
@@ -19,6 +22,11 @@ import java.util.UUID;
  * @param voters the newest voters it knows of; an empty set if it was formatted for a node that joins
  */
 public record QuorumFolder(UUID directoryId, KnownVoters voters) {
+    /** What to do about a damaged file in it. */
+    public static final String REMEDY =
+            "If the other voters run, move the folder with that file aside, and the node copies"
+                    + " the journal from them. Restore the only voter's data folder from a backup.";
+
     static final String PROMISE = "promise";
     static final String LOG = "journal.log";
     static final String VOTERS = "voters";
@@ -72,7 +80,9 @@ public record QuorumFolder(UUID directoryId, KnownVoters voters) {
     public static QuorumFolder prepare(Path folder, int nodeId, NodeAddress address) {
         try (VoterStore store = new VoterFolder(folder, nodeId, address, false).open()) {
             PrivateFiles.restrictFiles(folder);
-            return new QuorumFolder(store.stored().directoryId(), newestVoters(folder));
+            StoredJournal stored = store.stored();
+            KnownVoters inJournal = new VoterState(nodeId, address, stored, Long.MAX_VALUE).known();
+            return new QuorumFolder(stored.directoryId(), newestVoters(folder).orNewer(inJournal));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot list the files of the journal in " + folder, e);
         }
@@ -96,7 +106,17 @@ public record QuorumFolder(UUID directoryId, KnownVoters voters) {
 
     /** The newest voters that the folder was formatted with or heard of. */
     static KnownVoters newestVoters(Path folder) {
-        return voters(folder.resolve(VOTERS)).orNewer(voters(folder.resolve(KNOWN_VOTERS)));
+        return voters(folder.resolve(VOTERS)).orNewer(heardOf(folder.resolve(KNOWN_VOTERS)));
+    }
+
+    /** The list only says whom to ask. The journal and the other nodes name the voters too. */
+    private static KnownVoters heardOf(Path file) {
+        try {
+            return voters(file);
+        } catch (JournalDamagedException damaged) {
+            LoggerFactory.getLogger(QuorumFolder.class).warn("ignoring the damaged file {}", file);
+            return new KnownVoters(0, 0, List.of());
+        }
     }
 
     private static KnownVoters voters(Path file) {

@@ -78,7 +78,8 @@ record VoterFolder(Path folder, int nodeId, NodeAddress address, boolean alone) 
                     + ". It is the only copy of the cluster's metadata: restore " + folder + " from a backup.");
         }
         log.error(
-                "{}. The other voters have the cluster's metadata; this node sets its copy aside and asks for a new one",
+                "{}. This node sets its copy aside, and asks the other voters for a new one."
+                        + " If most voters have lost theirs, use `ottla cluster recover`",
                 damage.getMessage());
         try {
             VoterStore.setAside(folder);

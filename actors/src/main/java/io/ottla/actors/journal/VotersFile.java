@@ -32,7 +32,7 @@ final class VotersFile {
             return Optional.of(new KnownVoters(Long.parseLong(first[0]), Long.parseLong(first[1]), voters));
         } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new JournalDamagedException("the list of voters in " + file + " is unreadable (" + e.getMessage()
-                    + "). Restore the data folder from a backup, or start with an empty one.");
+                    + "). " + QuorumFolder.REMEDY);
         }
     }
 

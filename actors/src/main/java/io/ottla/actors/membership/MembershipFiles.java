@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.ottla.actors.journal.DurableFile;
+import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.membership.state.Grants;
 import io.ottla.actors.membership.state.Proposal;
 import io.ottla.actors.remote.NodeAddress;
@@ -16,6 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The membership's JSON files in the quorum folder: {@code bootstrap.json} (the folder's id, its proposal and whether
@@ -23,6 +26,8 @@ import java.util.UUID;
  * it allowed to begin). Each write replaces the file atomically and blocks until it is durable.
  */
 final class MembershipFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(MembershipFiles.class);
+
     private final ObjectMapper json = JsonMapper.builder()
             .addModule(new Jdk8Module())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -79,8 +84,14 @@ final class MembershipFiles {
         write("bootstrap.json", bootstrapped);
     }
 
+    /** The addresses only help to find the cluster, and are written anew once it is found. */
     private List<NodeAddress> members() {
-        return load("members.json", Members.class).map(Members::addresses).orElse(List.of());
+        try {
+            return load("members.json", Members.class).map(Members::addresses).orElse(List.of());
+        } catch (UncheckedIOException damaged) {
+            LOG.warn("ignoring the damaged file {}", folder.resolve("members.json"));
+            return List.of();
+        }
     }
 
     void saveMembers(List<NodeAddress> addresses) {
@@ -106,7 +117,7 @@ final class MembershipFiles {
         try {
             return Optional.of(json.readValue(file.toFile(), type));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file + ": restore it from a backup", e);
+            throw new UncheckedIOException("cannot read " + file + ". " + QuorumFolder.REMEDY, e);
         }
     }
 

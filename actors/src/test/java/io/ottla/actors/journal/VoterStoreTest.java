@@ -273,6 +273,17 @@ class VoterStoreTest {
     }
 
     @Test
+    void theJournalNamesTheVotersIfTheirListIsDamaged() throws IOException {
+        try (VoterStore store = alone().open()) {
+            store.write(new DiskWrite.AppendEntries(
+                    List.of(new Entry(1, 1, new Payload.VotersChanged(List.of(OTHER)))), 0));
+        }
+        Files.write(folder().resolve("known-voters"), new byte[100]);
+
+        assertThat(QuorumFolder.prepare(folder(), 1, HERE).voters().voters()).containsExactly(OTHER);
+    }
+
+    @Test
     void opensAFolderOfTheFirstVersion() throws IOException {
         Files.createDirectories(folder());
         UUID directory = new UUID(5, 6);

@@ -73,7 +73,7 @@ public final class WarningProblems {
                 new Wording(
                         Diagnosis.CRITICAL,
                         "No controller is heard",
-                        "Start the voters that are down, or repair the network to them.");
+                        "Start the voters that are down, or repair the network to them. If most of them have lost their journals, use ottla cluster recover.");
             case VOTERS ->
                 new Wording(
                         Diagnosis.WARNING,
