@@ -80,6 +80,7 @@ final class LogLoader {
                 ? believe(segments, cleanEnd.get())
                 : check(segments, Math.min(firstToCheck, segments.size() - 1), clean, recoveryPoint);
         sealed.check(segments, replay, checkpointedStart, cut);
+        inventory.deleteLostIndexes(sealed.holesFrom(checkpointedStart));
         return atOrAfter(checkpointedStart, log);
     }
 

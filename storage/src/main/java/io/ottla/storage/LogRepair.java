@@ -179,10 +179,13 @@ public final class LogRepair {
         }
         SegmentView segment = view.segment(view.floorIndex(damage.segment()));
         HoleCopy copy = new HoleCopy(view, hole.from(), hole.to(), false, sources, pace);
+        // The repair of the missing rest cuts the stump off.
+        boolean mayLeaveStump =
+                damage.end() == segment.size() && hole.to() < view.nextOffset(view.floorIndex(damage.segment()));
         int position = damage.start();
         for (ByteBuffer batches = copy.read(); batches.hasRemaining(); batches = copy.read()) {
             int left = damage.end() - position - batches.remaining();
-            if (left < 0 || (left > 0 && copy.nextOffset() == hole.to() && damage.end() < segment.size())) {
+            if (left < 0 || (left > 0 && copy.nextOffset() == hole.to() && !mayLeaveStump)) {
                 return Outcome.NEEDS_COPY;
             }
             if (copy.hasTransactions() && log.replayedOverHole) {

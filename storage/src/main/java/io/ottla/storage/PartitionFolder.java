@@ -27,7 +27,8 @@ public final class PartitionFolder {
     /** The steps by which an operator reads the records of a kept folder. */
     public static final String HOW_TO_READ_STRAY = "To read its records: create a topic with one replica"
             + " on this node and retention.ms=-1, stop the node, delete all files but partition.metadata in"
-            + " the new partition folder, move the kept *.log files there, and start the node";
+            + " the new partition folder, move the kept *.log files there, run ottla log salvage on that folder,"
+            + " and start the node";
 
     private static final String DELETED = "-delete";
     private static final String STRAY = "-stray";

@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.SealedSegmentsFile.Aborts;
 import io.ottla.storage.SealedSegmentsFile.Content;
+import io.ottla.storage.SealedSegmentsFile.Covered;
 import io.ottla.storage.SealedSegmentsFile.Whole;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskErrors;
@@ -34,6 +35,9 @@ final class SealedSegments {
     private final SealedSegmentsFile file;
     private final Set<Long> gaps = new HashSet<>();
     private List<Hole> holes = List.of();
+
+    /** What was noted of the segments at the holes, for a {@link LogSalvage}. */
+    private List<Covered> lost = List.of();
 
     /** The sealed segments that the file lists; null without a file. */
     private SegmentView @Nullable [] noted;
@@ -80,6 +84,7 @@ final class SealedSegments {
                 .filter(hole -> isStillThere(hole, whole, segments))
                 .forEach(found::add));
         setHoles(found, segments);
+        lost = atHoles(known.map(Content::covered).orElse(List.of()));
         sealed = segments.sealedViews();
         holes.forEach(hole -> LOG.error("{}: {}", directory, hole.describe()));
         if (known.isPresent() && known.get().equals(content(segments, 0))) {
@@ -87,6 +92,15 @@ final class SealedSegments {
         } else if (known.isPresent() || sealed.length > 0) {
             write(segments, 0);
         }
+    }
+
+    private List<Covered> atHoles(List<Covered> ranges) {
+        return ranges.stream()
+                .filter(range -> holes.stream()
+                        .anyMatch(hole -> hole.damage() == null
+                                && range.baseOffset() < hole.to()
+                                && hole.from() <= range.nextOffset()))
+                .toList();
     }
 
     /** Damage is remembered for a file that has its old size. In any other, the next check finds it again. */
@@ -152,7 +166,8 @@ final class SealedSegments {
         Content content = content(segments, 0);
         Set<Whole> whole = new HashSet<>(content.whole());
         whole.add(ending(segments.active(), nextOffset));
-        file.write(new Content(content.start(), whole, content.gaps(), content.damaged(), content.aborts()));
+        file.write(new Content(
+                content.start(), whole, content.gaps(), content.damaged(), content.aborts(), content.lost()));
         noted = segments.sealedViews();
     }
 
@@ -193,16 +208,16 @@ final class SealedSegments {
 
     /** The offsets of the segments whose transaction index is missing or has changed. For a log that is being loaded. */
     Set<Long> withWrongAborts(SegmentList segments) throws IOException {
-        Set<Long> lost = new HashSet<>();
+        Set<Long> wrong = new HashSet<>();
         for (Aborts had : file.read().map(Content::aborts).orElse(List.of())) {
             Segment segment = segments.get(segments.floorIndex(had.baseOffset()));
             if (segment.baseOffset() == had.baseOffset()
                     && segment.size() == had.bytes()
                     && segment.aborted().checksum() != had.checksum()) {
-                lost.add(had.baseOffset());
+                wrong.add(had.baseOffset());
             }
         }
-        return lost;
+        return wrong;
     }
 
     /** So many of the oldest segments are about to be deleted on purpose. */
@@ -248,7 +263,8 @@ final class SealedSegments {
                 whole,
                 Set.copyOf(gaps),
                 holes.stream().filter(hole -> hole.damage() != null).toList(),
-                aborts(segments, first));
+                aborts(segments, first),
+                atHoles(lost));
     }
 
     private static List<Aborts> aborts(SegmentList segments, int first) throws IOException {

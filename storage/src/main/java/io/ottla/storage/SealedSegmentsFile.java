@@ -9,11 +9,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The file in which a log notes what its segments must hold (safety rule R11).
@@ -22,6 +25,7 @@ import java.util.Set;
  * start 0                  the first segment's offset
  * whole 0 1048201 977      a segment's offset and bytes, and the offset of the next one
  * aborts 0 1048201 3041877 a segment's offset and bytes, and the checksum of its transaction index
+ * lost 977 1954 3041877    the offsets of a segment that is missing or short, and the checksum of its transaction index
  * gap 5000000000           the segment before this offset may end earlier
  * damage 0 4096 8192 5 9   a segment's offset, its damaged bytes, and the offsets that they held
  * end
@@ -43,8 +47,32 @@ final class SealedSegmentsFile {
     /** A segment of this size has a transaction index with this checksum. */
     record Aborts(long baseOffset, int bytes, long checksum) {}
 
+    /** The transaction index of the segment with these offsets had this checksum; 0 if there was none. */
+    record Covered(long baseOffset, long nextOffset, long checksum) {}
+
     /** What the file says. */
-    record Content(long start, Set<Whole> whole, Set<Long> gaps, List<Hole> damaged, List<Aborts> aborts) {}
+    record Content(
+            long start, Set<Whole> whole, Set<Long> gaps, List<Hole> damaged, List<Aborts> aborts, List<Covered> lost) {
+        /** The transaction indexes of all sealed segments, also of the lost ones, in order. */
+        List<Covered> covered() {
+            Map<Long, Long> checksums = new HashMap<>();
+            aborts.forEach(one -> checksums.put(one.baseOffset(), one.checksum()));
+            Stream<Covered> present = whole.stream()
+                    .map(one -> new Covered(
+                            one.baseOffset(), one.nextOffset(), checksums.getOrDefault(one.baseOffset(), 0L)));
+            return Stream.concat(lost.stream(), present)
+                    .distinct()
+                    .sorted(Comparator.comparingLong(Covered::baseOffset))
+                    .toList();
+        }
+
+        /** For segments whose files are about to be replaced. */
+        Content withoutSizesOf(Set<Long> baseOffsets) {
+            Set<Whole> others = new HashSet<>(whole);
+            others.removeIf(one -> baseOffsets.contains(one.baseOffset()));
+            return new Content(start, others, gaps, damaged, aborts, covered());
+        }
+    }
 
     SealedSegmentsFile(Disk disk, Path directory) {
         this.disk = disk;
@@ -69,11 +97,14 @@ final class SealedSegmentsFile {
         Set<Long> gaps = new HashSet<>();
         List<Hole> damaged = new ArrayList<>();
         List<Aborts> aborts = new ArrayList<>();
+        List<Covered> lost = new ArrayList<>();
         for (String[] words : lines.subList(1, lines.size() - 1)) {
             if (words[0].equals("gap")) {
                 gaps.add(Long.parseLong(words[1]));
             } else if (words[0].equals("aborts")) {
                 aborts.add(new Aborts(Long.parseLong(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3])));
+            } else if (words[0].equals("lost")) {
+                lost.add(new Covered(Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3])));
             } else if (words[0].equals("damage")) {
                 Hole.Damage bytes = new Hole.Damage(
                         Long.parseLong(words[1]), Integer.parseInt(words[2]), Integer.parseInt(words[3]));
@@ -82,10 +113,10 @@ final class SealedSegmentsFile {
                 whole.add(new Whole(Long.parseLong(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3])));
             }
         }
-        return new Content(Long.parseLong(lines.get(0)[1]), whole, gaps, damaged, aborts);
+        return new Content(Long.parseLong(lines.get(0)[1]), whole, gaps, damaged, aborts, lost);
     }
 
-    /** An older content does no harm unless it lacks a gap or damage, so only a file with those is forced. */
+    /** An older content does no harm unless it lacks a gap, damage or a lost segment, so only a file with those is forced. */
     void write(Content content) throws IOException {
         StringBuilder text = new StringBuilder("start " + content.start() + "\n");
         content.whole().stream()
@@ -95,6 +126,9 @@ final class SealedSegmentsFile {
         content.aborts()
                 .forEach(one ->
                         text.append("aborts " + one.baseOffset() + " " + one.bytes() + " " + one.checksum() + "\n"));
+        content.lost()
+                .forEach(one ->
+                        text.append("lost " + one.baseOffset() + " " + one.nextOffset() + " " + one.checksum() + "\n"));
         content.gaps().stream().sorted().forEach(next -> text.append("gap " + next + "\n"));
         for (Hole hole : content.damaged()) {
             Hole.Damage bytes = Objects.requireNonNull(hole.damage());
@@ -105,7 +139,9 @@ final class SealedSegmentsFile {
                 disk,
                 file,
                 StandardCharsets.UTF_8.encode(text + END),
-                !content.gaps().isEmpty() || !content.damaged().isEmpty());
+                !content.gaps().isEmpty()
+                        || !content.damaged().isEmpty()
+                        || !content.lost().isEmpty());
     }
 
     void delete() throws IOException {

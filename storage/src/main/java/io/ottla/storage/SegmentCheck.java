@@ -17,7 +17,7 @@ import java.util.Optional;
  * neighbours, bytes that are no batch, and bytes that cannot be read. It changes nothing. One thread.
  */
 final class SegmentCheck {
-    /** So far before an intact batch it looks for the exact end of the damage. */
+    /** So far before an intact batch it looks for an earlier one. */
     private static final int SEARCH_BYTES = 2 << 20;
 
     private final SegmentView segment;
@@ -140,7 +140,11 @@ final class SegmentCheck {
             Optional<Place> earlier = goodAt(indexed, bad);
             good = earlier.isPresent() ? earlier : good;
         }
-        return searchBefore(good.orElse(new Place(segment.size(), endOffset)), bad);
+        Place known = good.orElse(new Place(segment.size(), endOffset));
+        for (Place earlier = searchBefore(known, bad); !earlier.equals(known); earlier = searchBefore(known, bad)) {
+            known = earlier;
+        }
+        return known;
     }
 
     private int indexedAfter(int position) throws IOException {
@@ -179,7 +183,7 @@ final class SegmentCheck {
         }
         for (int at = 0; at + BatchHeader.BYTES <= bytes.limit(); at++) {
             long offset = BatchHeader.baseOffset(bytes, at);
-            if (offset > bad.offset() && offset < good.offset()) {
+            if (offset > bad.offset() && offset < good.offset() && BatchHeader.magic(bytes, at) == BatchHeader.MAGIC) {
                 Place candidate = new Place(first + at, offset);
                 Place reached = walk(candidate, good.position(), 0);
                 if (reached.position() == good.position() && reached.offset() <= good.offset()) {

@@ -17,6 +17,8 @@ public final class SegmentFiles {
     public static final String SNAPSHOT = ".snapshot";
     /** Appended to a file that has left the log. */
     static final String DELETED = ".deleted";
+    /** Appended to the transaction index of a missing segment. It is the only proof of the aborts in that hole. */
+    static final String LOST = ".lost";
     /** Everything that belongs to one segment, the log first: without it the rest is nothing. */
     static final List<String> ALL_KINDS = List.of(LOG, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX, SNAPSHOT);
 

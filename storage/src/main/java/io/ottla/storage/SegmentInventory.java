@@ -13,17 +13,21 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a partition's folder, sorted into segments; what earlier deletions left over is deleted. */
 final class SegmentInventory {
     private static final Set<String> KEPT = Set.of(SealedSegmentsFile.NAME, UnforcedCut.NAME);
+    private static final String LOST_INDEX = SegmentFiles.TRANSACTION_INDEX + SegmentFiles.LOST;
 
     private final LogContext context;
     private final Path directory;
     private final TreeMap<Long, Map<String, Long>> bytesByKind = new TreeMap<>();
     private final SortedSet<Long> snapshots = new TreeSet<>();
     private final Map<Long, Long> modifiedMs = new HashMap<>();
+    private final TreeSet<Long> lostIndexes = new TreeSet<>();
+    private boolean hasSwap;
 
     private SegmentInventory(LogContext context, Path directory) {
         this.context = context;
@@ -45,11 +49,49 @@ final class SegmentInventory {
         return inventory;
     }
 
+    /** As {@link #read}, and changes nothing. */
+    static SegmentInventory list(LogContext context, Path directory) throws IOException {
+        SegmentInventory inventory = new SegmentInventory(context, directory);
+        context.disk().list(directory).forEach(inventory::add);
+        return inventory;
+    }
+
+    /** Whether a new segment waits to take its place. */
+    boolean hasSwap() {
+        return hasSwap;
+    }
+
+    /** The transaction indexes of the segments that begin at {@code [from, to)}, also of missing ones. They need not exist. */
+    List<Path> transactionIndexes(long from, long to) {
+        return Stream.concat(
+                        bytesByKind.subMap(from, to).keySet().stream()
+                                .map(base -> SegmentFiles.path(directory, base, SegmentFiles.TRANSACTION_INDEX)),
+                        lostIndexes.subSet(from, to).stream().map(this::lostIndex))
+                .toList();
+    }
+
+    private Path lostIndex(long baseOffset) {
+        return SegmentFiles.path(directory, baseOffset, LOST_INDEX);
+    }
+
+    /** Deletes the transaction indexes of missing segments, unless the log has a hole. */
+    void deleteLostIndexes(List<Hole> holes) throws IOException {
+        if (holes.isEmpty()) {
+            for (long base : lostIndexes) {
+                context.disk().delete(lostIndex(base));
+            }
+        }
+    }
+
     /** One object for each log file, in the order of their offsets. */
     List<Segment> segments() {
         List<Segment> segments = new ArrayList<>();
-        bytesByKind.forEach((offset, bytes) -> segments.add(
-                new Segment(context.handles(), directory, offset, "", bytes, modifiedMs.getOrDefault(offset, 0L))));
+        bytesByKind.forEach((offset, bytes) -> {
+            if (bytes.containsKey(SegmentFiles.LOG)) {
+                segments.add(new Segment(
+                        context.handles(), directory, offset, "", bytes, modifiedMs.getOrDefault(offset, 0L)));
+            }
+        });
         return segments;
     }
 
@@ -69,6 +111,8 @@ final class SegmentInventory {
     }
 
     private void add(DirectoryEntry entry) {
+        hasSwap |= entry.name().endsWith(SegmentFiles.SWAP);
+        SegmentFiles.offset(entry.name(), LOST_INDEX).ifPresent(lostIndexes::add);
         for (String kind : SegmentFiles.ALL_KINDS) {
             OptionalLong offset = SegmentFiles.offset(entry.name(), kind);
             if (offset.isPresent() && kind.equals(SegmentFiles.SNAPSHOT)) {
@@ -88,7 +132,14 @@ final class SegmentInventory {
         for (Map.Entry<Long, Map<String, Long>> segment : List.copyOf(bytesByKind.entrySet())) {
             if (!segment.getValue().containsKey(SegmentFiles.LOG)) {
                 for (String kind : segment.getValue().keySet()) {
-                    context.disk().delete(SegmentFiles.path(directory, segment.getKey(), kind));
+                    Path file = SegmentFiles.path(directory, segment.getKey(), kind);
+                    if (kind.equals(SegmentFiles.TRANSACTION_INDEX)) {
+                        // Under its own name, a later segment with this base offset would believe it.
+                        context.disk().rename(file, lostIndex(segment.getKey()));
+                        lostIndexes.add(segment.getKey());
+                    } else {
+                        context.disk().delete(file);
+                    }
                 }
                 bytesByKind.remove(segment.getKey());
             }

@@ -78,12 +78,17 @@ public final class TransactionIndex {
     long checksum() throws IOException {
         if (checksum == null) {
             checksum = Io.tryReadStart(disk, file.path(), count * ENTRY_BYTES)
-                    .map(bytes -> IntStream.range(0, count)
-                            .mapToLong(entry -> checksumOf(bytes, entry))
-                            .sum())
+                    .map(TransactionIndex::checksumOf)
                     .orElse(-1L);
         }
         return checksum;
+    }
+
+    /** Of a whole file. */
+    static long checksumOf(ByteBuffer entries) {
+        return IntStream.range(0, entries.limit() / ENTRY_BYTES)
+                .mapToLong(entry -> checksumOf(entries, entry))
+                .sum();
     }
 
     private static long checksumOf(ByteBuffer entries, int entry) {

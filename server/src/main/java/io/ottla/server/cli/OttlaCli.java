@@ -20,6 +20,7 @@ import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.StandardOutput;
 import io.ottla.server.cli.partition.LogCommand;
 import io.ottla.server.cli.partition.LogDumpCommand;
+import io.ottla.server.cli.partition.LogSalvageCommand;
 import io.ottla.server.cli.partition.PartitionCommand;
 import io.ottla.server.cli.partition.TransactionCommand;
 import io.ottla.server.cli.records.ProduceCommand;
@@ -171,6 +172,7 @@ public final class OttlaCli {
         root.addSubcommand(ClusterCommand.tree(console));
         root.addSubcommand(new LogCommand());
         Present.in(root.getSubcommands(), "log").addSubcommand(new LogDumpCommand(console));
+        Present.in(root.getSubcommands(), "log").addSubcommand(new LogSalvageCommand(console));
         root.addSubcommand(new CompletionCommand(console));
     }
 }

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogDirectory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
-    private static final String LOCK_FILE = ".lock";
+    static final String LOCK_FILE = ".lock";
     private static final String CHECK_FILE = ".disk-check";
 
     private final LogContext context;
@@ -416,7 +416,7 @@ public final class LogDirectory implements AutoCloseable {
         context.disk().delete(folder);
     }
 
-    private static Optional<Exception> unlock(@Nullable AutoCloseable lock) {
+    static Optional<Exception> unlock(@Nullable AutoCloseable lock) {
         try {
             if (lock != null) {
                 lock.close();

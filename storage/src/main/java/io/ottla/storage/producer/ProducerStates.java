@@ -160,6 +160,15 @@ public final class ProducerStates {
         return producers.values().stream().map(ProducerEntry::summary).toList();
     }
 
+    /** The first offset of each open transaction, by producer. */
+    public Map<Long, Long> openTransactions() {
+        Map<Long, Long> open = new HashMap<>();
+        producers.values().stream()
+                .filter(ProducerEntry::inTransaction)
+                .forEach(entry -> open.put(entry.producerId, entry.transactionStart));
+        return open;
+    }
+
     /** Where each producer's last epoch and sequence number stand in the log. */
     public Map<Long, LastOfProducer> last() {
         Map<Long, LastOfProducer> last = new HashMap<>();

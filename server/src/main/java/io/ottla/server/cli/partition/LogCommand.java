@@ -4,5 +4,5 @@ import io.ottla.server.cli.command.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** The parent of the {@code log} commands. */
-@Command(name = "log", description = "Inspect log files without a running broker.")
+@Command(name = "log", description = "Inspect and salvage log files without a running broker.")
 public final class LogCommand extends CommandGroup {}

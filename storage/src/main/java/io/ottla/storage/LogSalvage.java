@@ -1,0 +1,173 @@
+package io.ottla.storage;
+
+import io.ottla.storage.LogSurvey.Part;
+import io.ottla.storage.LostMarker.Outcome;
+import io.ottla.storage.SealedSegmentsFile.Content;
+import io.ottla.storage.SealedSegmentsFile.Covered;
+import io.ottla.storage.producer.ProducerStates;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Gives up the holes of a log that is not open (safety rule R11). Every intact batch stays, and every transaction keeps its outcome.
+ * What cannot be done is refused with an {@link IllegalArgumentException}, before anything is changed. One thread.
+ */
+public final class LogSalvage {
+    private final LogContext context;
+    private final TopicPartition partition;
+    private final Path directory;
+    private final Map<Long, Outcome> stated;
+    private final SegmentInventory files;
+    private final Optional<Content> noted;
+    private final LeaderEpochs epochs;
+    private final List<Part> parts = new ArrayList<>();
+    private final Map<Hole, HoleFilling> fillings = new LinkedHashMap<>();
+    private final Map<Long, ByteBuffer> correctedSnapshots = new LinkedHashMap<>();
+    private long lastTimestampMs = -1;
+    private int lastEpoch;
+
+    /** The offsets {@code [from, to)} are lost, and these transactions had their markers there. */
+    public record Loss(long from, long to, List<LostMarker> markers) {}
+
+    private LogSalvage(LogContext context, TopicPartition partition, Map<Long, Outcome> stated) throws IOException {
+        this.context = context;
+        this.partition = partition;
+        this.directory = context.root().resolve(PartitionFolder.name(partition));
+        this.stated = stated;
+        this.files = SegmentInventory.list(context, directory);
+        this.noted = new SealedSegmentsFile(context.disk(), directory).read();
+        this.epochs = new LeaderEpochFile(context.disk(), directory).read().orElse(LeaderEpochs.EMPTY);
+    }
+
+    /**
+     * Reads the whole log, and changes nothing.
+     *
+     * @param clean whether the node was shut down cleanly
+     * @param stated the outcomes of the transactions that no file tells of, by their first offsets
+     */
+    public static LogSalvage plan(
+            LogContext context, TopicPartition partition, boolean clean, Map<Long, Outcome> stated) throws IOException {
+        LogSalvage salvage = new LogSalvage(context, partition, stated);
+        salvage.survey(clean);
+        salvage.decide();
+        return salvage;
+    }
+
+    private void survey(boolean clean) throws IOException {
+        List<Segment> segments = files.segments();
+        if (segments.isEmpty()) {
+            throw new IllegalArgumentException(directory + " has no segment");
+        }
+        long first = segments.get(0).baseOffset();
+        long start = Math.max(
+                noted.map(Content::start).orElse(first), context.checkpoints().logStart(partition));
+        if (start < first) {
+            Segment lost = new Segment(context.handles(), directory, start, "", Map.of(), 0);
+            parts.add(new Part(lost, first, List.of(new Hole(start, first, new Hole.Damage(start, 0, 0)))));
+            // Retention by time would wait for a segment without a timestamp.
+            lastTimestampMs = 0;
+        }
+        parts.addAll(LogSurvey.of(segments, noted));
+        long flushedTo = clean ? Long.MAX_VALUE : context.checkpoints().recoveryPoint(partition);
+        if (files.hasSwap()
+                || parts.stream().flatMap(part -> part.holes().stream()).anyMatch(hole -> hole.to() > flushedTo)) {
+            throw new IllegalArgumentException(
+                    directory + " has not been recovered since a crash; start the node, and stop it again");
+        }
+    }
+
+    private void decide() throws IOException {
+        ProducerStates state = new ProducerStates(context.options().maxProducersPerLog());
+        List<Covered> covered = noted.map(Content::covered).orElse(List.of());
+        for (Part part : parts) {
+            long base = part.segment().baseOffset();
+            ProducerStates stored =
+                    HoleEvidence.snapshot(context.disk(), directory, base).orElse(state);
+            if (fillings.isEmpty()) {
+                // As the next start does. A snapshot also knows the transactions whose records were compacted or
+                // deleted.
+                state = stored;
+            } else if (!stored.openTransactions().equals(state.openTransactions())) {
+                correctedSnapshots.put(base, state.snapshot());
+            }
+            ProducerStates producers = state;
+            part.walk(
+                    0,
+                    batch -> {
+                        ProducerReplay.apply(batch, producers);
+                        // Forgets the transactions that have ended.
+                        producers.firstUnstableOffset(Long.MAX_VALUE);
+                        lastTimestampMs = batch.maxTimestamp();
+                        lastEpoch = batch.leaderEpoch();
+                    },
+                    hole -> fill(part, hole, producers, covered));
+            part.segment().evict();
+        }
+        for (long first : stated.keySet()) {
+            if (markers().stream().noneMatch(marker -> marker.stated() && marker.firstOffset() == first)) {
+                throw new IllegalArgumentException("no transaction with an unknown outcome begins at offset " + first);
+            }
+        }
+    }
+
+    private void fill(Part part, Hole hole, ProducerStates producers, List<Covered> covered) throws IOException {
+        int before = lastEpoch;
+        HoleFilling filling = new HoleFilling(
+                hole, lastTimestampMs, offset -> epochs.epochOf(offset).orElse(before));
+        long nextHole = part.holes().stream()
+                .mapToLong(Hole::from)
+                .filter(from -> from >= hole.to())
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+        filling.decide(
+                producers,
+                new HoleEvidence(context.disk(), directory, part, hole).read(covered, files),
+                stated,
+                nextHole);
+        fillings.put(hole, filling);
+    }
+
+    /** The holes, in order. */
+    public List<Loss> losses() {
+        return fillings.entrySet().stream()
+                .map(one -> new Loss(
+                        one.getKey().from(), one.getKey().to(), one.getValue().transactions()))
+                .toList();
+    }
+
+    private List<LostMarker> markers() {
+        return losses().stream().flatMap(loss -> loss.markers().stream()).toList();
+    }
+
+    /** The first offsets of the transactions whose outcome the operator has to state. */
+    public List<Long> undecided() {
+        return markers().stream()
+                .filter(marker -> marker.outcome() == Outcome.UNKNOWN)
+                .map(LostMarker::firstOffset)
+                .distinct()
+                .toList();
+    }
+
+    /** Replaces the damaged segments. The next start rebuilds the indexes. Returns the stray folder, if there were damaged bytes to keep. */
+    public Optional<Path> execute(long nowMs) throws IOException {
+        if (!undecided().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the outcome is unknown of the transactions that begin at " + undecided());
+        }
+        List<Part> damaged =
+                parts.stream().filter(part -> !part.holes().isEmpty()).toList();
+        SalvagedSegments salvaged = new SalvagedSegments(context.disk(), directory, damaged, fillings);
+        Optional<Path> stray = salvaged.keepDamage(
+                context.root().resolve(PartitionFolder.strayName(partition, Instant.ofEpochMilli(nowMs))));
+        salvaged.replace(noted, correctedSnapshots);
+        return stray;
+    }
+}

@@ -1,0 +1,121 @@
+package io.ottla.storage;
+
+import io.ottla.storage.LogSurvey.Part;
+import io.ottla.storage.SealedSegmentsFile.Content;
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.ReadFailedException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Writes the files of a {@link LogSalvage}. After a crash at any point, each segment is the old one or the new one. */
+record SalvagedSegments(Disk disk, Path directory, List<Part> damaged, Map<Hole, HoleFilling> fillings) {
+    private static final int SECTOR_BYTES = 4096;
+
+    /** Copies the damaged bytes into this new folder, if there are any. Zeros stand for those that cannot be read. */
+    Optional<Path> keepDamage(Path folder) throws IOException {
+        for (Part part : damaged) {
+            for (Hole hole : part.holes()) {
+                Hole.Damage damage = Objects.requireNonNull(hole.damage());
+                if (damage.start() < damage.end()) {
+                    disk.createDirectories(folder);
+                    keep(part.segment(), damage, SegmentFiles.path(folder, hole.from(), SegmentFiles.LOG));
+                    disk.syncDirectory(folder);
+                    disk.syncDirectory(Objects.requireNonNull(folder.getParent()));
+                }
+            }
+        }
+        return Optional.of(folder).filter(disk::exists);
+    }
+
+    private void keep(Segment segment, Hole.Damage damage, Path file) throws IOException {
+        try (FileChannel target = disk.open(file, Disk.Mode.CREATE)) {
+            for (long at = damage.start(); at < damage.end(); at += SECTOR_BYTES) {
+                int end = (int) Math.min(damage.end(), at + SECTOR_BYTES);
+                try {
+                    copy(segment, (int) at, end, target);
+                } catch (ReadFailedException unreadable) {
+                    Io.writeFully(target, ByteBuffer.allocate(end - (int) at), target.size());
+                }
+            }
+            Io.force(target, file);
+        }
+    }
+
+    /** Puts the new segments in place as a compaction does, without indexes, and writes these snapshots. */
+    void replace(Optional<Content> noted, Map<Long, ByteBuffer> snapshots) throws IOException {
+        for (Part part : damaged) {
+            write(part);
+            if (!disk.exists(file(part, ""))) {
+                // The swap would take the indexes of a missing file for those of the new one.
+                disk.delete(SegmentFiles.path(directory, part.segment().baseOffset(), SegmentFiles.OFFSET_INDEX));
+            }
+        }
+        if (noted.isPresent()) {
+            Set<Long> changed =
+                    damaged.stream().map(part -> part.segment().baseOffset()).collect(Collectors.toSet());
+            new SealedSegmentsFile(disk, directory).write(noted.get().withoutSizesOf(changed));
+            disk.syncDirectory(directory);
+        }
+        for (Part part : damaged) {
+            part.segment().markGone();
+            disk.rename(file(part, SegmentFiles.CLEANED), file(part, SegmentFiles.SWAP));
+        }
+        disk.syncDirectory(directory);
+        for (Map.Entry<Long, ByteBuffer> snapshot : snapshots.entrySet()) {
+            AtomicFile.replace(
+                    disk,
+                    SegmentFiles.path(directory, snapshot.getKey(), SegmentFiles.SNAPSHOT),
+                    snapshot.getValue(),
+                    true);
+        }
+        new SwapRecovery(disk, directory).run();
+        disk.syncDirectory(directory);
+    }
+
+    private Path file(Part part, String suffix) {
+        return SegmentFiles.path(directory, part.segment().baseOffset(), SegmentFiles.LOG + suffix);
+    }
+
+    private void write(Part part) throws IOException {
+        Path file = file(part, SegmentFiles.CLEANED);
+        try (FileChannel target = disk.open(file, Disk.Mode.CREATE)) {
+            int at = 0;
+            for (Hole hole : part.holes()) {
+                Hole.Damage damage = Objects.requireNonNull(hole.damage());
+                copy(part.segment(), at, damage.start(), target);
+                for (ByteBuffer batch :
+                        Objects.requireNonNull(fillings.get(hole)).batches()) {
+                    Io.writeFully(target, batch, target.size());
+                }
+                at = damage.end();
+            }
+            copy(part.segment(), at, part.segment().size(), target);
+            Io.force(target, file);
+        }
+    }
+
+    /** Appends these bytes of the segment to the target. */
+    private static void copy(Segment segment, int start, int end, FileChannel target) throws IOException {
+        for (long at = start; at < end; at += BatchCursor.SCAN_WINDOW) {
+            ByteBuffer window = ByteBuffer.allocate((int) Math.min(BatchCursor.SCAN_WINDOW, end - at));
+            OpenFile source = segment.log().acquire();
+            try {
+                Io.readFully(source.channel(), window, at);
+            } finally {
+                source.release();
+            }
+            Io.writeFully(target, window.flip(), target.size());
+        }
+    }
+}
