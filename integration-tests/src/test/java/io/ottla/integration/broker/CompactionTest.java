@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 
@@ -85,9 +86,12 @@ class CompactionTest {
     void aTombstoneStaysForDeleteRetentionMs(OttlaCluster cluster) throws Exception {
         TableOfRecords log = TableOfRecords.create(cluster, "tombstones", COMPACTED);
         write(log);
-        writeOthers(log);
 
-        awaitCompaction(log);
+        // The first compaction may end before the tombstone's segment.
+        await().atMost(PATIENCE).until(() -> {
+            writeOthers(log);
+            return valuesOf("key-0", log).stream().allMatch(Objects::isNull);
+        });
 
         assertThat(valuesOf("key-0", log)).containsExactly((String) null);
     }
