@@ -27,6 +27,11 @@ final class EpochRuns implements SegmentCheck.Visitor {
         }
     }
 
+    /** Whether a batch has an older epoch than one before it. */
+    boolean fall() {
+        return fall;
+    }
+
     /** Whether the batches are to blame. So is a last one that alone has a newer epoch than the log knows. */
     boolean areDamaged(LeaderEpochs known) {
         Run last = runs.isEmpty() ? null : runs.get(runs.size() - 1);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
  * Compares the indexes and leader epochs of one intact segment with its batches, and rebuilds what is wrong (safety rule R11). It needs no
@@ -22,6 +23,8 @@ final class IndexRepair implements SegmentCheck.Visitor {
     private final TransactionIndexCheck aborts;
     private final SparseIndexCheck sparse;
     private long otherEpochAt = -1;
+    private int otherEpochPosition;
+    private long otherEpochsInLog;
 
     IndexRepair(LogState log, LogView view, int index, LogRepair.Owner owner, CompactionThrottle pace)
             throws IOException {
@@ -40,11 +43,17 @@ final class IndexRepair implements SegmentCheck.Visitor {
     public void visit(BatchCursor batch) throws IOException {
         aborts.visit(batch);
         sparse.visit(batch);
+        if (otherEpochAt < 0 && !hasKnownEpoch(batch)) {
+            otherEpochAt = batch.baseOffset();
+            otherEpochPosition = batch.position();
+        }
+    }
+
+    private boolean hasKnownEpoch(BatchCursor batch) throws IOException {
         int epoch = batch.leaderEpoch();
-        boolean isKnown = epoch < 0
+        return epoch < 0
                 || batch.baseOffset() < view.localStartOffset()
                 || view.epochOf(batch.baseOffset()).orElse(-1) == epoch;
-        otherEpochAt = isKnown || otherEpochAt >= 0 ? otherEpochAt : batch.baseOffset();
     }
 
     /** After the last batch: seals an active segment whose indexes are wrong. Returns whether it must be checked again for that. */
@@ -131,7 +140,17 @@ final class IndexRepair implements SegmentCheck.Visitor {
         EpochRuns runs = new EpochRuns();
         boolean whole = true;
         for (int each = 0; each < view.segmentCount() && whole; each++) {
-            whole = read(each, runs);
+            whole = read(each, batch -> {
+                runs.visit(batch);
+                otherEpochsInLog += hasKnownEpoch(batch) ? 0 : 1;
+            });
+        }
+        OptionalInt known = view.epochOf(otherEpochAt);
+        // The batch contradicts its neighbours, and all others agree with the checkpoint.
+        if (whole && runs.fall() && otherEpochsInLog == 1 && known.isPresent()) {
+            return fault(
+                    "the leader epoch of the batch at offset " + otherEpochAt,
+                    owner.mend(new LogMend.BatchEpoch(view, segment, otherEpochPosition, known.getAsInt())));
         }
         if (runs.areDamaged(view.epochs())) {
             return new IndexFault(

@@ -55,7 +55,7 @@ final class KeptRecords {
         copy(segment, position, SegmentFiles.path(folder, firstOffset, SegmentFiles.LOG));
     }
 
-    /** Warns, and moves a segment's file here, because its end cannot be read. The segment gets a copy of the bytes below its size. */
+    /** Warns, and moves a segment's file here, because its end cannot be read or believed. The segment gets a copy of the bytes below its size. */
     void exchange(Segment segment) throws IOException {
         Path file = segment.log().path();
         Path start = file.resolveSibling(file.getFileName() + AtomicFile.TEMPORARY);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -66,6 +67,9 @@ final class LogLoader {
     /** Reads the log; {@code clean} says that everything written was forced to disk and then left alone. */
     LoadedLog load(long recoveryPoint, long checkpointedStart, boolean clean) throws IOException {
         SegmentInventory inventory = SegmentInventory.read(context, directory);
+        if (clean && setAsideReplaced(inventory.segments())) {
+            inventory = SegmentInventory.read(context, directory);
+        }
         List<Segment> found = inventory.segments();
         if (found.isEmpty()) {
             return startAt(checkpointedStart);
@@ -82,6 +86,21 @@ final class LogLoader {
         sealed.check(segments, replay, checkpointedStart, cut);
         inventory.deleteLostIndexes(sealed.holesFrom(checkpointedStart));
         return atOrAfter(checkpointedStart, log);
+    }
+
+    /**
+     * Leaves a hole in the place of each sealed file that has grown, and returns whether there was one. After a crash that proves
+     * nothing, because a compaction may have written the file since its size was noted.
+     */
+    private boolean setAsideReplaced(List<Segment> segments) throws IOException {
+        List<Segment> grown = sealed.grown(segments);
+        for (Segment segment : grown) {
+            String why = "the segment " + segment.baseOffset() + " is larger than the log has left it, as a file from"
+                    + " before a compaction is; its records may have been deleted since, and leave the log";
+            new KeptRecords(context, partition, directory, why, nowMs)
+                    .exchange(new Segment(context.handles(), directory, segment.baseOffset(), "", Map.of(), nowMs));
+        }
+        return !grown.isEmpty();
     }
 
     /** Whether the checkpoint found holds the epochs of the log from its start on, so that it need not be written. */

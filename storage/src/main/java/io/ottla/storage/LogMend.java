@@ -61,6 +61,20 @@ public abstract sealed class LogMend {
         }
     }
 
+    /** The batch at this position must get this leader epoch back. */
+    static final class BatchEpoch extends LogMend {
+        final SegmentView segment;
+        final int position;
+        final int epoch;
+
+        BatchEpoch(LogView view, SegmentView segment, int position, int epoch) {
+            super(view);
+            this.segment = segment;
+            this.position = position;
+            this.epoch = epoch;
+        }
+    }
+
     /** The file of the leader epochs may differ from those in force. Void if it does not. */
     static final class EpochFile extends LogMend {
         EpochFile(LogView view) {

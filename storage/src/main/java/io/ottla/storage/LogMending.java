@@ -1,9 +1,11 @@
 package io.ottla.storage;
 
+import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +37,8 @@ final class LogMending {
             log.writeEpochs(epochs.ofBatches.correct(log.epochs()));
             log.publish();
             return true;
+        } else if (mend instanceof LogMend.BatchEpoch batch) {
+            return restoreEpoch(batch);
         } else if (mend instanceof LogMend.EpochFile) {
             return log.restoreEpochFile();
         }
@@ -97,14 +101,30 @@ final class LogMending {
             disk.open(segment.log().path(), Disk.Mode.CREATE).close();
             log.flush.namesChanged();
         }
+        overwrite(segment, patch.batches.duplicate(), patch.position);
+        return true;
+    }
+
+    private boolean restoreEpoch(LogMend.BatchEpoch batch) throws IOException {
+        Segment segment = log.segments.get(log.segments.floorIndex(batch.segment.baseOffset()));
+        if (segment != batch.segment.segment()) {
+            return false;
+        }
+        overwrite(
+                segment,
+                ByteBuffer.allocate(Integer.BYTES).putInt(0, batch.epoch),
+                batch.position + BatchHeader.LENGTH_OVERHEAD);
+        return true;
+    }
+
+    private static void overwrite(Segment segment, ByteBuffer bytes, int position) throws IOException {
         OpenFile file = segment.log().acquire();
         try {
-            Io.writeFully(file.channel(), patch.batches.duplicate(), patch.position);
+            Io.writeFully(file.channel(), bytes, position);
         } finally {
             file.written();
             file.release();
         }
-        return true;
     }
 
     private boolean refill(LogMend.Refill refill) throws IOException {

@@ -86,14 +86,16 @@ public final class LogRepair {
         }
     }
 
-    /** The base offsets of the segments whose transaction index cannot be read. That also fails reads of earlier segments. */
+    /** The base offsets of the segments whose transaction index cannot be read or has changed. That also fails reads of earlier segments. */
     public List<Long> findUnreadableIndexes() {
         LogView view = log.view();
         List<Long> found = new ArrayList<>();
         try {
             for (int index = 0; index < view.segmentCount(); index++) {
-                if (view.segment(index).storedAborts().isEmpty()) {
-                    found.add(view.segment(index).baseOffset());
+                SegmentView segment = view.segment(index);
+                if (segment.storedAborts().isEmpty()
+                        || !segment.segment().aborted().isUnchanged()) {
+                    found.add(segment.baseOffset());
                 }
             }
         } catch (IOException failure) {

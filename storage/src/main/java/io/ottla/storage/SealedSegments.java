@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -204,6 +206,15 @@ final class SealedSegments {
         } else {
             note(segments);
         }
+    }
+
+    /** The sealed segments that are larger than noted. For a log that is being loaded. */
+    List<Segment> grown(List<Segment> segments) throws IOException {
+        Map<Long, Integer> sizes = new HashMap<>();
+        file.read().ifPresent(known -> known.whole().forEach(one -> sizes.put(one.baseOffset(), one.bytes())));
+        return segments.stream()
+                .filter(segment -> segment.size() > sizes.getOrDefault(segment.baseOffset(), Integer.MAX_VALUE))
+                .toList();
     }
 
     /** The offsets of the segments whose transaction index is missing or has changed. For a log that is being loaded. */

@@ -11,8 +11,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -33,15 +33,20 @@ public final class TransactionIndex {
     private int count;
     private boolean fileExists;
 
-    /** The sum of the entries' checksums; null until the file is read for it. */
-    private @Nullable Long checksum;
+    /** Null until the file is read for it. Readers compare the file with it. */
+    private volatile @Nullable Known known;
+
+    /** The sum of the checksums of the first so many entries. */
+    private record Known(int entries, long checksum) {
+        static final Known EMPTY = new Known(0, 0);
+    }
 
     TransactionIndex(FileHandles handles, Path path, long fileBytes) {
         this.disk = handles.disk();
         this.file = new FileHandle(handles, path);
         this.fileExists = fileBytes >= 0;
         this.count = fileExists ? Math.toIntExact(fileBytes / ENTRY_BYTES) : 0;
-        this.checksum = count == 0 ? 0L : null;
+        this.known = count == 0 ? Known.EMPTY : null;
     }
 
     Path path() {
@@ -71,30 +76,33 @@ public final class TransactionIndex {
             open.release();
         }
         count++;
-        checksum = checksum == null ? null : checksum + checksumOf(bytes, 0);
+        Known before = known;
+        known = before == null ? null : new Known(count, before.checksum + checksumOf(bytes));
     }
 
     /** Of the entries as they were written, or as they were first read. Negative if they cannot be read. */
     long checksum() throws IOException {
-        if (checksum == null) {
-            checksum = Io.tryReadStart(disk, file.path(), count * ENTRY_BYTES)
+        Known now = known;
+        if (now == null) {
+            long checksum = Io.tryReadStart(disk, file.path(), count * ENTRY_BYTES)
                     .map(TransactionIndex::checksumOf)
                     .orElse(-1L);
+            now = new Known(count, checksum);
+            known = now;
         }
-        return checksum;
+        return now.checksum;
     }
 
     /** Of a whole file. */
     static long checksumOf(ByteBuffer entries) {
-        return IntStream.range(0, entries.limit() / ENTRY_BYTES)
-                .mapToLong(entry -> checksumOf(entries, entry))
-                .sum();
-    }
-
-    private static long checksumOf(ByteBuffer entries, int entry) {
         CRC32C crc = new CRC32C();
-        crc.update(entries.slice(entry * ENTRY_BYTES, ENTRY_BYTES));
-        return crc.getValue();
+        long sum = 0;
+        for (int at = 0; at + ENTRY_BYTES <= entries.limit(); at += ENTRY_BYTES) {
+            crc.reset();
+            crc.update(entries.array(), entries.arrayOffset() + at, ENTRY_BYTES);
+            sum += crc.getValue();
+        }
+        return sum;
     }
 
     void truncateTo(int entries) throws IOException {
@@ -108,7 +116,7 @@ public final class TransactionIndex {
             open.release();
         }
         count = entries;
-        checksum = count == 0 ? 0L : null;
+        known = count == 0 ? Known.EMPTY : null;
     }
 
     /** Leaves only the transactions whose marker lies below this offset. */
@@ -119,7 +127,7 @@ public final class TransactionIndex {
         truncateTo((int) kept);
     }
 
-    /** The first so many entries; empty where the file is gone. */
+    /** The first so many entries; empty where the file is gone. Throws if the file has lost its checksum. */
     Optional<List<AbortedTransaction>> read(int entries) throws IOException {
         if (entries == 0) {
             return Optional.of(List.of());
@@ -128,13 +136,25 @@ public final class TransactionIndex {
         if (open.isEmpty()) {
             return Optional.empty();
         }
-        ByteBuffer bytes = ByteBuffer.allocate(entries * ENTRY_BYTES);
+        Known expected = Objects.requireNonNullElse(known, Known.EMPTY);
+        ByteBuffer bytes = ByteBuffer.allocate(Math.max(entries, expected.entries) * ENTRY_BYTES);
         try {
             Io.readFully(open.get().channel(), bytes, 0);
         } finally {
             open.get().release();
         }
-        return Optional.of(parse(bytes.flip()));
+        if (checksumOf(bytes.slice(0, expected.entries * ENTRY_BYTES)) != expected.checksum) {
+            throw new IOException(file.path() + " has changed since it was written");
+        }
+        return Optional.of(parse(bytes.slice(0, entries * ENTRY_BYTES)));
+    }
+
+    /** Whether the file can be read, and has the checksum that it had. Any thread. */
+    boolean isUnchanged() throws IOException {
+        Known expected = Objects.requireNonNullElse(known, Known.EMPTY);
+        return Io.tryReadStart(disk, file.path(), expected.entries * ENTRY_BYTES)
+                .filter(bytes -> checksumOf(bytes) == expected.checksum)
+                .isPresent();
     }
 
     /** The first so many entries, read by the file's name; empty if it is missing, short or unreadable. */

@@ -26,6 +26,7 @@ final class TransactionIndexCheck implements SegmentCheck.Visitor {
     private final Map<Long, Long> lastMarkerByProducer = new HashMap<>();
     private final List<AbortedTransaction> wanted = new ArrayList<>();
     private @Nullable ProducerStates producers;
+    private final boolean unchanged;
     private boolean inconclusive;
 
     /** Without a snapshot, nothing tells where a transaction began whose first batches were compacted or deleted. */
@@ -38,6 +39,7 @@ final class TransactionIndexCheck implements SegmentCheck.Visitor {
         this.baseOffset = segment.baseOffset();
         this.cleanedTo = cleanedTo;
         this.stored = segment.storedAborts();
+        this.unchanged = segment.segment().aborted().isUnchanged();
         stored.orElse(List.of()).forEach(entry -> storedByMarker.put(entry.lastOffset(), entry));
     }
 
@@ -107,7 +109,7 @@ final class TransactionIndexCheck implements SegmentCheck.Visitor {
 
     /** After the last batch: whether the index is wrong, short, missing or unreadable. */
     boolean isWrong() {
-        return !inconclusive && !stored.equals(Optional.of(wanted));
+        return !inconclusive && !(unchanged && stored.equals(Optional.of(wanted)));
     }
 
     /** After the last batch: what the index should hold. */

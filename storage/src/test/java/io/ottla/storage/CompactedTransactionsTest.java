@@ -12,8 +12,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.simulated.InMemoryDisk;
-import java.nio.file.Path;
+import java.io.IOException;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -64,21 +65,24 @@ class CompactedTransactionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aWrongIndexStopsTheCompactionUntilACheckHasRebuiltIt(boolean markerInALaterSegment) {
+    void aWrongIndexStopsTheCompactionUntilACheckHasRebuiltIt(boolean markerInALaterSegment) throws IOException {
         transaction("committed", ControlRecordType.COMMIT);
         write("aborted");
         if (markerInALaterSegment) {
             seal(log);
         }
         Fixture.appendMarker(log, marker(PRODUCER, 0, ControlRecordType.ABORT, 0));
-        Path index = LogFixture.file(log.view().segmentBytes().lastKey(), SegmentFiles.TRANSACTION_INDEX);
+        TransactionIndex index =
+                log.view().segment(log.view().segmentCount() - 1).segment().aborted();
         log.updateHighWatermark(log.view().logEndOffset());
         if (!markerInALaterSegment) {
             seal(log);
         }
-        byte[] entries = disk.content(index);
-        entries[entries.length - TransactionIndex.ENTRY_BYTES + 9] ^= 4;
-        disk.setContent(index, entries);
+        // The checksum fits, as if the file had been damaged before that was first noted.
+        AbortedTransaction last = index.read(index.count()).orElseThrow().get(index.count() - 1);
+        index.truncateTo(index.count() - 1);
+        index.append(
+                new AbortedTransaction(PRODUCER + 1, last.firstOffset(), last.lastOffset(), last.lastStableOffset()));
 
         assertThatThrownBy(() -> compact(log, NOW)).hasMessageContaining(".txnindex");
 

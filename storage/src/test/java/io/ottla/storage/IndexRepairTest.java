@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.simulated.FileAccess;
@@ -30,6 +31,21 @@ class IndexRepairTest extends DamagedLogFixture {
     void aWrongTransactionIndexIsRebuilt(int at, int mask) {
         flipIn(file(10, SegmentFiles.TRANSACTION_INDEX), at, mask);
 
+        assertRebuilt("10.txnindex");
+    }
+
+    /** The first byte is the version, which no reader looks at. */
+    @ParameterizedTest
+    @CsvSource({"9, true", "9, false", "0, false"})
+    void aTransactionIndexThatChangesWhileTheLogIsOpenFailsReadsUntilItIsRebuilt(int at, boolean restarted) {
+        if (restarted) {
+            restart();
+        }
+        flipIn(file(10, SegmentFiles.TRANSACTION_INDEX), at, 4);
+
+        assertThatThrownBy(() -> log.view().abortedTransactions(0, END))
+                .hasStackTraceContaining("10.txnindex has changed");
+        assertThat(repair().findUnreadableIndexes()).containsExactly(10L);
         assertRebuilt("10.txnindex");
     }
 
@@ -132,13 +148,26 @@ class IndexRepairTest extends DamagedLogFixture {
         assertThat(log.view().epochStarts()).isEqualTo(epochs);
     }
 
+    @Test
+    void theDamagedEpochOfOneBatchIsRestoredIfItsNeighboursAndTheCheckpointAgree() {
+        writeInTwoMoreEpochs();
+        byte[] intact = disk.content(file(10, SegmentFiles.LOG));
+        flipIn(file(10, SegmentFiles.LOG), position(13) + 14, 1);
+
+        assertThat(faults()).singleElement().matches(IndexFault::rebuilt);
+
+        assertThat(disk.content(file(10, SegmentFiles.LOG))).isEqualTo(intact);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {13, 43})
-    void theDamagedEpochOfOneBatchIsReportedAndNotBelieved(long offset) {
+    @ValueSource(booleans = {true, false})
+    void theDamagedEpochsOfTheLastBatchOrOfSeveralAreReportedAndNotBelieved(boolean last) {
         List<EpochStart> epochs = writeInTwoMoreEpochs();
-        Path segment = file(Math.min(30, offset / 10 * 10), SegmentFiles.LOG);
-        int position = offset < END ? position(offset) : disk.content(segment).length - batches.get(0L).length;
-        flipIn(segment, position + 14, 1);
+        Path segment = file(last ? 30 : 10, SegmentFiles.LOG);
+        List<Integer> positions = last
+                ? List.of(disk.content(segment).length - batches.get(0L).length)
+                : List.of(position(13), position(15));
+        positions.forEach(position -> flipIn(segment, position + 14, 1));
 
         assertThat(faults()).singleElement().matches(fault -> !fault.rebuilt());
 

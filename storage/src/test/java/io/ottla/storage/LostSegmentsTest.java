@@ -116,6 +116,28 @@ class LostSegmentsTest extends LogFixture {
     }
 
     @Test
+    void aSegmentFromBeforeACompactionIsSetAsideAndLeavesAHoleUntilItIsPutBackAgain() throws IOException {
+        configure(config -> config.cleanupPolicy(Set.of(CleanupPolicy.COMPACT)));
+        fill();
+        byte[] backup = disk.content(file(0, SegmentFiles.LOG));
+        CompactionRig.compact(log, NOW);
+        long next = log.view().nextOffset(0);
+        directory.close();
+
+        disk.setContent(file(0, SegmentFiles.LOG), backup);
+        reopen();
+        restart();
+
+        assertThat(log.view().holes()).containsExactly(new Hole(0, next, 0));
+        assertThat(kept()).containsExactlyElementsOf(offsets(0, 10));
+
+        directory.close();
+        writeFile(file(0, SegmentFiles.LOG), ByteBuffer.wrap(backup));
+        reopen();
+        assertThat(log.view().holes()).isEmpty();
+    }
+
+    @Test
     void whatRetentionHasDeletedIsNotMissedAfterAKill() {
         fill();
         configure(config -> config.retentionBytes(15L * BATCH_BYTES));
