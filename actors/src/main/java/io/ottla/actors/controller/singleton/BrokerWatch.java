@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Sends heartbeats to brokers during one writer's session. It asks the guardian to fence silent brokers and unfence
@@ -197,7 +198,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         questions.due(image, now).forEach(id -> image.node(id).ifPresent(this::askForLogs));
         if (now >= tendAtMs) {
             tendAtMs = now + TEND_EVERY_MS;
-            guardian.tell(new KnownStalls(now, timing.stallMs(), stalls));
+            guardian.tell(new KnownStalls(now, timing.stallMs(), stalls, older()));
             guardian.tell(new KnownDamage(damage));
             guardian.tell(new Controller.Tend(now, reads, book.answering(now)));
             if (!image.security().tokens().isEmpty()) {
@@ -205,6 +206,12 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             }
         }
         return this;
+    }
+
+    private Set<UUID> older() {
+        return reads.keySet().stream()
+                .filter(process -> reads.getOrDefault(process, 0) < ReportedLogs.LEVEL)
+                .collect(Collectors.toSet());
     }
 
     private void askForLogs(BrokerImage broker) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Takes stalled replicas out of their ISRs, and so moves their leaderships (safety rule M11). */
@@ -31,7 +32,8 @@ final class StallDecisions {
                 .forEach((process, report) ->
                         brokers.idOf(process).filter(active::contains).ifPresent(id -> reports.put(id, report)));
         StallBook book = defaults.stalls();
-        book.observe(active, reports, leader -> followersOf(image, leader), known.stallMs(), known.nowMs());
+        book.observe(
+                active, reports, leader -> followersOf(image, leader, known.older()), known.stallMs(), known.nowMs());
         return active.stream().allMatch(book::isWell)
                 ? List.of()
                 : new PartitionSweep(image, defaults)
@@ -40,12 +42,16 @@ final class StallDecisions {
                                 PartitionDraft::withoutStalled);
     }
 
-    private static Set<Integer> followersOf(MetadataImage image, int leader) {
+    private static Set<Integer> followersOf(MetadataImage image, int leader, Set<UUID> older) {
         return image.topics().all().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .filter(partition -> partition.leader() == leader)
                 .flatMap(partition -> partition.isr().stream())
+                .distinct()
                 .filter(replica -> replica != leader)
+                .filter(replica -> image.node(replica)
+                        .filter(node -> !older.contains(node.incarnation()))
+                        .isPresent())
                 .collect(Collectors.toSet());
     }
 }

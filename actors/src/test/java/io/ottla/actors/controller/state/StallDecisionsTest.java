@@ -16,6 +16,7 @@ import io.ottla.actors.metadata.PartitionImage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +27,7 @@ class StallDecisionsTest {
 
     private final PartitionRules rules = new PartitionRules(2, false, new ReportedLogs(), new StallBook());
     private MetadataImage image = cluster(3);
+    private Set<UUID> older = Set.of();
     private long nowMs;
 
     @Test
@@ -93,7 +95,27 @@ class StallDecisionsTest {
         keepReporting(Map.of(2, misses(1)));
 
         assertThat(List.of(partition(0), partition(1), partition(2)))
-                .allSatisfy(partition -> assertThat(partition.isr()).containsExactlyInAnyOrder(1, 3));
+                .extracting(partition -> partition.leader() + " "
+                        + partition.isr().stream().sorted().toList())
+                .containsExactly("1 [1, 3]", "3 [1, 2, 3]", "3 [1, 2, 3]");
+    }
+
+    @Test
+    void theEndThatHasGivenWayDoesSoAlsoWhenANewPartitionMakesItALeader() {
+        image = Clusters.with(Clusters.of(3), "orders", 3, List.of(List.of(2, 1, 3)));
+        keepReporting(Map.of(1, misses(2)));
+
+        image = Clusters.with(image, "new", 3, List.of(List.of(1, 3, 2)));
+        report(Map.of(1, misses(2)));
+
+        assertThat(rules.stalls().reasons()).containsOnlyKeys(1);
+    }
+
+    @Test
+    void theSilenceOfAnOlderBrokerProvesNoLink() {
+        older = Set.of(image.node(3).orElseThrow().incarnation());
+
+        assertNothingMoves(Map.of(2, misses(1)));
     }
 
     @Test
@@ -189,7 +211,7 @@ class StallDecisionsTest {
         reports.forEach(
                 (id, report) -> byProcess.put(image.node(id).orElseThrow().incarnation(), report));
         image = MetadataReplay.replay(
-                image, new StallDecisions(rules).decide(image, new KnownStalls(nowMs, STALL_MS, byProcess)));
+                image, new StallDecisions(rules).decide(image, new KnownStalls(nowMs, STALL_MS, byProcess, older)));
     }
 
     /** The leader of partition 0 proposes all replicas. */

@@ -18,6 +18,8 @@ final class BrokenLinks {
     /** The other ends of each broker's broken links. */
     private final Map<Integer, Set<Integer>> broken = new HashMap<>();
 
+    private Set<Integer> givingWay = Set.of();
+
     private record Link(int low, int high) {}
 
     /** Takes the newest reports in. A link is broken if either end cannot reach the other. */
@@ -48,24 +50,29 @@ final class BrokenLinks {
 
     /**
      * One end of each other link that has been broken since this time. The link does not show which end is sick, but transactions wait
-     * while both ends lead. An end stays only if a third broker still copies from it. If both may stay, the lower id does.
+     * while both ends lead. An end stays only if a third broker still copies from it. If both may stay, the one that has stayed
+     * so far does, or else the lower id.
      *
      * @param sick the brokers that give way already
-     * @param followers the brokers that are in sync with a partition that this one leads
+     * @param followers the brokers that are in sync with a partition that this one leads, and would report a broken link
      */
     Set<Integer> oneEndOfEach(long sinceAtMostMs, Set<Integer> sick, IntFunction<Set<Integer>> followers) {
+        Set<Integer> before = givingWay;
         Set<Integer> leaving = new HashSet<>(sick);
         sinceMs.forEach((link, since) -> {
             if (since > sinceAtMostMs || leaving.contains(link.low()) || leaving.contains(link.high())) {
                 return;
             }
-            if (isReached(link.low(), leaving, followers)) {
-                leaving.add(link.high());
-            } else if (isReached(link.high(), leaving, followers)) {
-                leaving.add(link.low());
+            int first = before.contains(link.low()) ? link.low() : link.high();
+            int second = first == link.low() ? link.high() : link.low();
+            if (isReached(second, leaving, followers)) {
+                leaving.add(first);
+            } else if (isReached(first, leaving, followers)) {
+                leaving.add(second);
             }
         });
         leaving.removeAll(sick);
+        givingWay = leaving;
         return leaving;
     }
 
@@ -75,7 +82,8 @@ final class BrokenLinks {
                         !leaving.contains(follower) && !othersOf(broker).contains(follower));
     }
 
-    private Set<Integer> othersOf(int broker) {
+    /** The other ends of this broker's broken links. */
+    Set<Integer> othersOf(int broker) {
         return broken.getOrDefault(broker, Set.of());
     }
 }

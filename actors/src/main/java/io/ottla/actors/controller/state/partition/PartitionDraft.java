@@ -228,6 +228,12 @@ public final class PartitionDraft {
             return this;
         }
         isr = isr.stream().filter(id -> !stalls.isStalled(id, place())).toList();
+        if (stalls.givesWayOverLink(leader)) {
+            List<Integer> reached =
+                    well.stream().filter(id -> !stalls.givesWayTo(leader, id)).toList();
+            return ledByOneOf(reached.isEmpty() ? well : reached);
+        }
+        isr = isr.stream().filter(id -> !stalls.givesWayTo(id, leader)).toList();
         return isr.contains(leader) ? this : ledByOneOf(well);
     }
 

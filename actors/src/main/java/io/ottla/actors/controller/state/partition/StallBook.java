@@ -63,7 +63,7 @@ public final class StallBook {
         links.cutOff().forEach(broker -> found.put(broker, new Stall(PORT, true, new HashSet<>())));
         // A second broker that misses the same port says so within this time, and that shows the sick end.
         links.oneEndOfEach(now - stallMs / 3, found.keySet(), followers)
-                .forEach(broker -> found.put(broker, new Stall(LINK, true, new HashSet<>())));
+                .forEach(broker -> found.put(broker, new Stall(LINK, false, new HashSet<>())));
         if (2 * found.size() > active.size()) {
             found.clear();
         }
@@ -99,6 +99,17 @@ public final class StallBook {
     /** Whether nothing of this broker is stalled. */
     public boolean isWell(int broker) {
         return !stalled.containsKey(broker);
+    }
+
+    /** Whether this broker has a broken link to that one, and gives its leaderships away for it. */
+    boolean givesWayTo(int broker, int other) {
+        return givesWayOverLink(broker) && links.othersOf(broker).contains(other);
+    }
+
+    /** Whether this broker gives its leaderships away for a single broken link. It still follows the brokers that it reaches. */
+    boolean givesWayOverLink(int broker) {
+        Stall stall = stalled.get(broker);
+        return stall != null && stall.why().equals(LINK);
     }
 
     /** Whether this broker's replica of the partition cannot serve. */
