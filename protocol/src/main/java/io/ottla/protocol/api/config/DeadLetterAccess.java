@@ -30,15 +30,15 @@ final class DeadLetterAccess {
         String topic = after.apply(TOPIC);
         boolean copies = Boolean.parseBoolean(after.apply(COPY));
         boolean beginsToCopy = copies && !Boolean.parseBoolean(before.apply(COPY));
-        if (topic.isEmpty() || (topic.equals(before.apply(TOPIC)) && !beginsToCopy)) {
-            return Optional.empty();
-        }
-        if (!cluster.allows(Operation.WRITE, Resource.topic(topic))) {
+        boolean namesTopic = !topic.isEmpty() && !topic.equals(before.apply(TOPIC));
+        if ((namesTopic || (beginsToCopy && !topic.isEmpty()))
+                && !cluster.allows(Operation.WRITE, Resource.topic(topic))) {
             return Optional.of(new ConfigRefusal(
                     Errors.TOPIC_AUTHORIZATION_FAILED,
                     "Sending dead letters to " + topic + " needs Write on that topic."));
         }
-        return copies && !cluster.allows(Operation.READ, Resource.group(resource.name()))
+        return (beginsToCopy || (namesTopic && copies))
+                        && !cluster.allows(Operation.READ, Resource.group(resource.name()))
                 ? Optional.of(new ConfigRefusal(
                         Errors.GROUP_AUTHORIZATION_FAILED,
                         "Copying records into dead letters needs Read on the group."))

@@ -174,12 +174,13 @@ class IncrementalAlterConfigsHandlerTest {
     void deadLettersGoOnlyWhereTheCallerMayWriteAndHoldOnlyWhatTheCallerMayRead() {
         String topic = "errors.deadletterqueue.topic.name";
         String copy = "errors.deadletterqueue.copy.record.enable";
+        assertThat(setOfGroup(copy, "true")).isEqualTo(Errors.NONE);
         node.denying(Operation.WRITE, Resource.topic("dlq.other")).denying(Operation.READ, Resource.group("jobs"));
 
         assertThat(setOfGroup(topic, "dlq.other")).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
-        assertThat(setOfGroup(copy, "true")).isEqualTo(Errors.NONE);
         assertThat(setOfGroup(topic, "dlq.own")).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
         assertThat(setOfGroup(copy, "false")).isEqualTo(Errors.NONE);
+        assertThat(setOfGroup(copy, "true")).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
         assertThat(setOfGroup(topic, "dlq.own")).isEqualTo(Errors.NONE);
         assertThat(setOfGroup(copy, " TRUE")).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
 
