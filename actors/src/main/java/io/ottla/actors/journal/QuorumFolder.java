@@ -2,7 +2,6 @@ package io.ottla.actors.journal;
 
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.StoredJournal;
-import io.ottla.actors.journal.state.VoterState;
 import io.ottla.actors.remote.NodeAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,9 +79,7 @@ public record QuorumFolder(UUID directoryId, KnownVoters voters) {
     public static QuorumFolder prepare(Path folder, int nodeId, NodeAddress address) {
         try (VoterStore store = new VoterFolder(folder, nodeId, address, false).open()) {
             PrivateFiles.restrictFiles(folder);
-            StoredJournal stored = store.stored();
-            KnownVoters inJournal = new VoterState(nodeId, address, stored, Long.MAX_VALUE).known();
-            return new QuorumFolder(stored.directoryId(), newestVoters(folder).orNewer(inJournal));
+            return new QuorumFolder(store.stored().directoryId(), newestVoters(folder, store.stored()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot list the files of the journal in " + folder, e);
         }
@@ -107,6 +104,11 @@ public record QuorumFolder(UUID directoryId, KnownVoters voters) {
     /** The newest voters that the folder was formatted with or heard of. */
     static KnownVoters newestVoters(Path folder) {
         return voters(folder.resolve(VOTERS)).orNewer(heardOf(folder.resolve(KNOWN_VOTERS)));
+    }
+
+    /** The same with those of its journal. */
+    static KnownVoters newestVoters(Path folder, StoredJournal stored) {
+        return newestVoters(folder).orNewer(stored.voters());
     }
 
     /** The list only says whom to ask. The journal and the other nodes name the voters too. */

@@ -39,7 +39,7 @@ public final class QuorumRecovery {
     public static Found run(Path folder, boolean execute) throws IOException {
         try (VoterStore store = VoterStore.open(folder)) {
             StoredJournal stored = store.stored();
-            KnownVoters known = QuorumFolder.newestVoters(folder);
+            KnownVoters known = QuorumFolder.newestVoters(folder, stored);
             VoterAt own = known.voters().stream()
                     .filter(voter -> voter.directoryId().equals(stored.directoryId()))
                     .findFirst()

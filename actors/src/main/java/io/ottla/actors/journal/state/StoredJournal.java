@@ -21,4 +21,9 @@ public record StoredJournal(UUID directoryId, WriterId promised, Snapshot base, 
     public static StoredJournal formatted(UUID directoryId, KnownVoters first) {
         return new StoredJournal(directoryId, WriterId.NONE, Snapshot.beginning(first), List.of(), 0);
     }
+
+    /** The newest voters that it names. */
+    public KnownVoters voters() {
+        return new EntryLog(base, entries).voters();
+    }
 }
