@@ -68,7 +68,8 @@ public final class PartitionReader {
             // Its disk may hang, or it may not get further records. A client asks for the leader only after an error.
             if (!replica.view().leads()
                     && !isInSync(topic, partition)
-                    && (position.offset() >= limit || log.isCold(position.offset()))) {
+                    && (position.offset() >= limit
+                            || replica.handle().readAheads().hangs())) {
                 break;
             }
             Optional<PartitionRead> read = logs.read(

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +27,15 @@ public final class ReadAheads {
     /** After this time a failed read is tried again, and those who wait for a hanging one look again. */
     static final long RETRY_MS = 1_000;
 
+    private static final int MAX_LOOK_UPS = 1_000;
+    private static final CompletableFuture<?> NO_LOOK_UP = CompletableFuture.completedFuture(true);
+
     private final LongSupplier nowMs;
     private final Map<Range, Read> reads = new LinkedHashMap<>();
+
+    private CompletableFuture<?> lastLookUp = NO_LOOK_UP;
+    private int lookUps;
+    private long firstJobSinceMs;
 
     /** The first one runs. */
     private final Queue<Job> jobs = new ArrayDeque<>(0);
@@ -81,6 +89,7 @@ public final class ReadAheads {
                 return before.ended();
             }
             first = jobs.isEmpty();
+            firstJobSinceMs = first ? nowMs.getAsLong() : firstJobSinceMs;
             if (!loading) {
                 jobs.add(job);
             }
@@ -92,6 +101,27 @@ public final class ReadAheads {
             start(job);
         }
         return read.ended();
+    }
+
+    /** Whether a read has not returned for {@link #RETRY_MS}. */
+    public synchronized boolean hangs() {
+        return !jobs.isEmpty() && nowMs.getAsLong() - firstJobSinceMs >= RETRY_MS;
+    }
+
+    /** Runs a look-up on a thread of {@code disk}, after the earlier ones. Fails with {@link RejectedExecutionException} if too many wait. */
+    public synchronized <T> CompletableFuture<T> lookUp(Supplier<T> work, Executor disk) {
+        if (lookUps >= MAX_LOOK_UPS) {
+            return CompletableFuture.failedFuture(
+                    new RejectedExecutionException("too many look-ups wait for the disk"));
+        }
+        lookUps++;
+        CompletableFuture<T> result = lastLookUp.handleAsync((earlier, failure) -> work.get(), disk);
+        lastLookUp = result.handle((found, failure) -> lookUpEnded());
+        return result;
+    }
+
+    private synchronized int lookUpEnded() {
+        return --lookUps;
     }
 
     private Read note(Range range, State state, long forMs) {
@@ -129,6 +159,7 @@ public final class ReadAheads {
             note(job.range(), succeeded ? State.CACHED : State.FAILED, succeeded ? FRESH_MS : RETRY_MS);
             jobs.remove();
             next = jobs.peek();
+            firstJobSinceMs = nowMs.getAsLong();
         }
         if (next != null) {
             start(next);

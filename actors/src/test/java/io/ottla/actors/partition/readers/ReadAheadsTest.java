@@ -35,6 +35,19 @@ class ReadAheadsTest {
     }
 
     @Test
+    void lookUpsRunOneAtATimeAlsoAfterAFailure() {
+        CompletableFuture<Integer> failing = reads.lookUp(() -> Integer.valueOf("x"), disk::add);
+        CompletableFuture<Integer> second = reads.lookUp(() -> 2, disk::add);
+        assertThat(disk).hasSize(1);
+
+        disk.remove().run();
+        disk.remove().run();
+
+        assertThat(failing).isCompletedExceptionally();
+        assertThat(second).isCompletedWithValue(2);
+    }
+
+    @Test
     void aReadThatHangsTakesOneThreadAndKeepsNoWaiterForLong() {
         CompletableFuture<Boolean> early = load(0);
         for (int offset = 1; offset < 10 * ReadAheads.MAX; offset++) {

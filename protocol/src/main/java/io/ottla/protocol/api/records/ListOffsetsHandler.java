@@ -15,7 +15,6 @@ import io.ottla.protocol.api.WrongLeader;
 import io.ottla.protocol.api.config.LinkRequests;
 import io.ottla.protocol.partition.Lookup;
 import io.ottla.protocol.partition.Replicas;
-import io.ottla.storage.disk.StorageException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -162,10 +161,12 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
             return found(partition, query.find(partition.timestamp()), context.version());
         }
         ListOffsetsPartitionResponse answer = failed(partition, Errors.NONE);
-        searches.add(CompletableFuture.completedFuture(query)
-                .thenComposeAsync(
-                        asked -> search(leader, asked, partition.timestamp(), storeTimeoutMs(request)),
+        searches.add(leader.handle()
+                .readAheads()
+                .lookUp(
+                        () -> search(leader, query, partition.timestamp(), storeTimeoutMs(request)),
                         broker.logDirs().reads(leader.handle().directory()))
+                .thenCompose(Function.identity())
                 .handle((whole, failure) -> overwrite(
                         answer,
                         failure == null
@@ -180,11 +181,11 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         OffsetQuery.Found local;
         try {
             local = query.find(timestamp);
-        } catch (StorageException failure) {
-            LOG.warn(
-                    "looking up an offset failed partition={}: {}",
+        } catch (RuntimeException failure) {
+            LOG.error(
+                    "looking up an offset failed partition={}",
                     leader.handle().id().topicPartition(),
-                    failure.getMessage());
+                    failure);
             throw failure;
         }
         PartitionView newest = Objects.requireNonNullElse(leader.handle().view(), leader.view());

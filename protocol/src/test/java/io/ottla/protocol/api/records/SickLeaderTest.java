@@ -117,7 +117,12 @@ class SickLeaderTest {
         node.publish(new MetadataEvent.PartitionsChanged(
                 List.of(new MetadataEvent.PartitionChange(DataNode.TOPIC_ID, 0, 2, true, List.of(2)))));
 
-        assertThat(only(client.ask(VERSION, hanging)).errorCode()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
+        await().until(() -> only(client.ask(VERSION, hanging)).errorCode() == Errors.NOT_LEADER_OR_FOLLOWER.code());
+
+        // A repair reads from such a replica too.
+        diskThread.remove().run();
+        FetchRequestData other = fetch(0, 0).setMaxWaitMs(0);
+        assertThat(only(client.ask(VERSION, other)).errorCode()).isZero();
     }
 
     @Test
