@@ -37,7 +37,12 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
                 jobs::run);
         Warnings.of(node.system()).add(groups.unready());
         TransactionMarkers markers = new TransactionMarkers(
-                node.nodeId(), node.metadata(), context.partitions(), groups, remote, context.clock());
+                node.nodeId(),
+                node.metadata(),
+                context.partitions(),
+                groups,
+                remote,
+                context.clock().own());
         return new NodeCoordinators(
                 groups,
                 TransactionCoordinators.create(

@@ -80,7 +80,7 @@ final class CleaningRound implements Supplier<Boolean> {
 
     private void compact(PartitionHandle replica, WorkWatch watch) {
         ReplicaOwner owner = new ReplicaOwner(replica);
-        LogCompaction compaction = owner.start().orElse(null);
+        LogCompaction compaction = owner.start(clock.millis()).orElse(null);
         if (compaction == null) {
             claims.wasVoid(replica, settings.backoff());
             return;

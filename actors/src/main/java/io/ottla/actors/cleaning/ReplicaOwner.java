@@ -24,8 +24,8 @@ final class ReplicaOwner implements CompactionOwner {
         this.replica = replica;
     }
 
-    Optional<LogCompaction> start() {
-        return ask(Partition.StartCompaction::new, Optional.empty());
+    Optional<LogCompaction> start(long nowMs) {
+        return ask(reply -> new Partition.StartCompaction(nowMs, reply), Optional.empty());
     }
 
     @Override

@@ -179,7 +179,7 @@ public final class BrokerNode<C extends Coordination> {
         LogKeepers keepers = LogKeepers.start(
                 system,
                 new LogChecker.Node(
-                        identity.nodeId(), partitions, metadata, settings, streams.others(), checks, clock));
+                        identity.nodeId(), partitions, metadata, settings, streams.others(), checks, clusterClock));
         StallDetector stallDetector =
                 StallDetector.start(system, settings::silenceMs, stood -> actor.tell(new NodeActor.StoodStill(stood)));
         watch(vitals);

@@ -284,7 +284,7 @@ public final class Partition {
             permits StartCompaction, ReplaceSegments, FinishCompaction, CompactionFailed {}
 
     /** Asks for a compaction to run; empty when the replica is in no state for one. */
-    public record StartCompaction(Reply<Optional<LogCompaction>> reply) implements Compaction {}
+    public record StartCompaction(long nowMs, Reply<Optional<LogCompaction>> reply) implements Compaction {}
 
     /** Puts a compacted segment into the log; false when the compaction is void. */
     public record ReplaceSegments(CompactedSegment compacted, Reply<Boolean> reply) implements Compaction {}

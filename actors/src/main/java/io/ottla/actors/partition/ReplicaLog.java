@@ -284,7 +284,7 @@ final class ReplicaLog implements MirrorLog {
         boolean valid = compacting && !relocation.isUnderWay();
         if (step instanceof Partition.StartCompaction start) {
             compacting = !relocation.isUnderWay();
-            start.reply().complete(compacting ? Optional.of(log.startCompaction(replica.nowMs())) : Optional.empty());
+            start.reply().complete(compacting ? Optional.of(log.startCompaction(start.nowMs())) : Optional.empty());
         } else if (step instanceof Partition.ReplaceSegments replace) {
             Optional<Deletion> deletion = valid ? log.replaceSegments(replace.compacted()) : Optional.empty();
             deletion.ifPresent(files -> discard(List.of(files)));

@@ -149,7 +149,7 @@ class MovingPartitionTest {
     }
 
     private Optional<LogCompaction> startCompaction() throws Exception {
-        return ask(Partition.StartCompaction::new);
+        return ask(reply -> new Partition.StartCompaction(System.currentTimeMillis(), reply));
     }
 
     private <T> T ask(Function<Reply<T>, Partition.Command> command) throws Exception {

@@ -42,7 +42,7 @@ public final class ShareDelivery implements WarningSource {
                 new DeadLetterQueues(node, remote),
                 new ShareCounters(),
                 new NamedCounters(),
-                node.clock());
+                node.clock().own());
         this.partitions = new SharePartitions(context);
     }
 

@@ -8,13 +8,13 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.ClusterClock;
 import io.ottla.coordinators.group.state.GroupCommand;
 import io.ottla.coordinators.group.state.GroupListing;
 import io.ottla.coordinators.group.state.SeparateContexts;
 import io.ottla.coordinators.group.state.share.StateJob;
 import io.ottla.coordinators.runtime.Coordinators;
 import io.ottla.coordinators.runtime.EntityList;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class GroupCoordinators {
             Supplier<BrokerSettings> settings,
             MetadataCache metadata,
             Function<PartitionHandle, Executor> diskReads,
-            Clock clock,
+            ClusterClock clock,
             BiConsumer<StateJob, Consumer<GroupCommand>> stateJobs) {
         ConsumerSurroundings surroundings = new ConsumerSurroundings(settings, metadata);
         SeparateContexts others = new SeparateSurroundings(surroundings, job -> stateJobs.accept(job, this::tell));

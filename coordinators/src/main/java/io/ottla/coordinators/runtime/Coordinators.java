@@ -10,8 +10,8 @@ import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.ClusterClock;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -62,7 +62,7 @@ public final class Coordinators {
             IntFunction<CoordinatorKind> kind,
             MetadataCache metadata,
             Function<PartitionHandle, Executor> diskReads,
-            Clock clock) {
+            ClusterClock clock) {
         ConcurrentMap<Integer, ActorRef<CoordinatorShard.Command>> shards = new ConcurrentHashMap<>();
         ActorRef<CoordinatorHost.Command> host = system.systemActorOf(
                 CoordinatorHost.create(kind, new Moments(clock, System::nanoTime), diskReads, shards),

@@ -7,12 +7,12 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.ClusterClock;
 import io.ottla.coordinators.runtime.Coordinators;
 import io.ottla.coordinators.transaction.state.MarkersDue;
 import io.ottla.coordinators.transaction.state.PartitionsAnswer;
 import io.ottla.coordinators.transaction.state.TransactionCommand;
 import io.ottla.coordinators.transaction.state.TransactionListing;
-import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -54,7 +54,7 @@ public final class TransactionCoordinators {
             TransactionMarkers markers,
             RemoteTransactions remote,
             Function<PartitionHandle, Executor> diskReads,
-            Clock clock) {
+            ClusterClock clock) {
         Way way = new Way();
         TopicBatchLimit batchLimit = new TopicBatchLimit(Topic.TRANSACTION_STATE_TOPIC_NAME, settings, metadata);
         IntFunction<Reply<MarkersDue>> ofEpoch =

@@ -18,6 +18,8 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.Replication;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.ClusterClock;
+import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.group.GroupCoordinators;
 import io.ottla.coordinators.group.GroupList;
 import io.ottla.coordinators.group.state.FetchedOffsets;
@@ -70,7 +72,7 @@ final class CoordinatorRig implements AutoCloseable {
                 () -> settings,
                 metadata,
                 handle -> ForkJoinPool.commonPool(),
-                Clock.systemUTC(),
+                new ClusterClock(Clock.systemUTC(), Uptime::ms),
                 (job, group) -> {});
         directory = LogDirectory.open(Disk.real(), folder, LogDirectoryOptions.DEFAULT);
         partition = new PartitionHandle(new TopicIdPartition(id, new TopicPartition(TOPIC, 0)));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import io.ottla.actors.time.ClusterClock;
+import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.group.state.CommittedOffset;
 import io.ottla.coordinators.group.state.FetchedOffsets;
 import io.ottla.coordinators.group.state.Group;
@@ -205,7 +207,7 @@ class EntityActorTest {
                 shard.getRef(),
                 entity,
                 () -> {},
-                new Moments(Clock.systemUTC(), System::nanoTime),
+                new Moments(new ClusterClock(Clock.systemUTC(), Uptime::ms), System::nanoTime),
                 Duration.ofSeconds(5)));
     }
 

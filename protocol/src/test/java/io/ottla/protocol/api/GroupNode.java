@@ -8,6 +8,8 @@ import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.time.ClusterClock;
+import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.group.GroupCoordinators;
 import io.ottla.coordinators.transaction.RemoteTransactions;
 import io.ottla.coordinators.transaction.TransactionCoordinators;
@@ -66,7 +68,7 @@ public final class GroupNode implements AutoCloseable {
                 without.settings(),
                 without.metadata(),
                 handle -> ForkJoinPool.commonPool(),
-                without.clock(),
+                new ClusterClock(without.clock(), Uptime::ms),
                 (job, group) -> {});
         TransactionCoordinators transactions = TransactionCoordinators.create(
                 system,
@@ -79,10 +81,10 @@ public final class GroupNode implements AutoCloseable {
                         without.partitions(),
                         groups,
                         RemoteTransactions.NONE,
-                        without.clock()),
+                        new ClusterClock(without.clock(), Uptime::ms)),
                 RemoteTransactions.NONE,
                 handle -> ForkJoinPool.commonPool(),
-                without.clock());
+                new ClusterClock(without.clock(), Uptime::ms));
         groups.onElected(replica(OFFSETS_ID, OFFSETS_TOPIC), 0);
         transactions.onElected(replica(TRANSACTIONS_ID, TRANSACTIONS_TOPIC), 0);
         replica(ORDERS_ID, "orders");

@@ -3,7 +3,7 @@ package io.ottla.actors.node.extension;
 import io.ottla.actors.controller.client.ControllerClient;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
-import java.time.Clock;
+import io.ottla.actors.time.ClusterClock;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -18,4 +18,4 @@ public record CoordinationContext(
         PartitionRegistry partitions,
         ControllerClient controller,
         Function<PartitionHandle, Executor> diskReads,
-        Clock clock) {}
+        ClusterClock clock) {}

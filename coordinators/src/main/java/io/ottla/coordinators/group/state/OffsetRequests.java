@@ -121,7 +121,7 @@ final class OffsetRequests {
         Set<TopicPartition> unstable = offsets.unstable(Optional.empty());
         List<TopicPartition> expired = offsets.which((partition, offset) -> (hasUnknownTopicId(offset, present)
                         && now.wallMs() - offset.commitTimestampMs() >= METADATA_LAG_MS)
-                || (!unstable.contains(partition) && retention.isOver(partition.topic(), offset, now.wallMs())));
+                || (!unstable.contains(partition) && retention.isOver(partition.topic(), offset, now.expiryMs())));
         Outcome.Builder out = new Outcome.Builder();
         expired.forEach(partition -> forget(partition, out));
         if (empty && expired.size() == offsets.partitions().size()) {

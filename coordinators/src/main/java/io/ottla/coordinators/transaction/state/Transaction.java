@@ -175,7 +175,7 @@ public final class Transaction implements Entity {
         StoredTransaction current = stored;
         boolean expired = current != null
                 && current.phase().isIdle()
-                && now.wallMs() - current.lastUpdateMs() >= limits.expirationMs();
+                && now.expiryMs() - current.lastUpdateMs() >= limits.expirationMs();
         if (!expired) {
             return Outcome.NOTHING;
         }
