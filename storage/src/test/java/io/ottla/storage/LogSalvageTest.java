@@ -173,6 +173,45 @@ class LogSalvageTest extends LogFixture {
     }
 
     @Test
+    void aCommitThatFindsNoRoomInOneHoleGetsItsMarkerInTheNext() throws IOException {
+        write(7);
+        write(8);
+        end(7, false);
+        plain();
+        end(8, true);
+        roll();
+        stop();
+        flip(2);
+        flip(4);
+
+        assertThat(salvage(Map.of()))
+                .containsExactly(
+                        new Loss(2, 3, List.of(new LostMarker(7, 0, Outcome.ABORT, false))),
+                        new Loss(4, 5, List.of(new LostMarker(8, 1, Outcome.COMMIT, false))));
+        assertWhole("");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2})
+    void anUnconfirmedAbortWhoseMarkerIsNotInTheHoleProvesNothing(long markerOffset) throws IOException {
+        twoTransactions(false);
+        flip(1);
+        damage(file(0, SegmentFiles.TRANSACTION_INDEX), bytes -> bytes.putLong(18, markerOffset));
+
+        assertThatThrownBy(() -> salvage(Map.of())).hasMessageContaining("unknown");
+    }
+
+    @Test
+    void aDamagedEndAndAGapThatTheLogKnowsAreNoHoles() throws IOException {
+        plain();
+        follow(at(1L << 32, 1, Fixture.batch("v")));
+        stop();
+        damage(file(1L << 32, SegmentFiles.LOG), bytes -> bytes.put(bytes.limit() - 2, (byte) 0));
+
+        assertThat(salvage(Map.of())).isEmpty();
+    }
+
+    @Test
     void aTransactionWhoseRecordsWereDeletedGetsItsMarkerToo() throws IOException {
         write(7);
         roll();
@@ -290,6 +329,9 @@ class LogSalvageTest extends LogFixture {
         for (Path other : List.of(ROOT, ROOT.getRoot(), ROOT.resolve("other"), ROOT.resolve("absent-0"))) {
             assertThatThrownBy(() -> new StoppedLog(disk, other)).hasMessageContaining("not a partition's folder");
         }
+        writeFile(file(0, SegmentFiles.LOG), ByteBuffer.allocate(0));
+        writeFile(file(0, SegmentFiles.LOG + SegmentFiles.SWAP), ByteBuffer.allocate(0));
+        assertThatThrownBy(() -> salvage(Map.of())).hasMessageContaining("since a crash");
         disk.delete(file(0, SegmentFiles.LOG));
         assertThatThrownBy(() -> salvage(Map.of())).hasMessageContaining("has no segment");
     }
