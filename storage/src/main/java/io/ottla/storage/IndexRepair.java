@@ -35,7 +35,7 @@ final class IndexRepair implements SegmentCheck.Visitor {
         this.owner = owner;
         this.pace = pace;
         this.aborts = new TransactionIndexCheck(
-                log.replay, view, segment, log.context.checkpoints().cleanedTo(log.partition));
+                log.replay, view, segment, log.context.checkpoints().cleanedTo(log.partition), pace);
         this.sparse = new SparseIndexCheck(segment);
     }
 
@@ -122,7 +122,7 @@ final class IndexRepair implements SegmentCheck.Visitor {
                             batch.lastOffset(), batch.maxTimestamp(), batch.sizeInBytes(), intervalBytes))) {
                 return false;
             }
-            for (AbortedTransaction aborted : aborts.wanted()) {
+            for (AbortedTransaction aborted : aborts.rebuilt()) {
                 beside.aborted().append(aborted);
             }
             beside.flushIndexes();

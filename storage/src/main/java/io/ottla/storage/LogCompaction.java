@@ -168,7 +168,7 @@ public final class LogCompaction {
             checkTransactionIndexes(from, end, pace);
         }
         forceWhatWasRead();
-        TransactionTracker transactions = new TransactionTracker(aborted);
+        TransactionTracker transactions = new TransactionTracker(aborted, from);
         CompactionFilter filter =
                 new CompactionFilter(nowMs, config.deleteRetentionMs(), !keepsDeletions, map, transactions, producers);
         SegmentRewrite rewrite = new SegmentRewrite(
@@ -186,7 +186,7 @@ public final class LogCompaction {
             if (isDirty
                     || awaitsMarker
                     || segment.abortedTransactions().stream().anyMatch(one -> one.firstOffset() < end)) {
-                TransactionIndexCheck check = new TransactionIndexCheck(replay, view, segment, from);
+                TransactionIndexCheck check = new TransactionIndexCheck(replay, view, segment, from, pace);
                 if (!SegmentCheck.visitAll(view, index, pace, check) || check.isInconclusive() || check.isWrong()) {
                     throw view.isOutdated() || segment.segment().log().isGone()
                             ? new SegmentGoneException(segment.baseOffset())

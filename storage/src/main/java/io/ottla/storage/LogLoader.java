@@ -47,6 +47,9 @@ final class LogLoader {
     private final Set<Long> cut = new HashSet<>();
     private long untoldBytes;
 
+    /** The log was committed up to here, and has given up bytes that it cannot read. */
+    private long unreadableTo;
+
     LogLoader(LogContext context, LogOpening opening, LogConfig config, long nowMs) {
         this.context = context;
         this.partition = opening.partition();
@@ -71,10 +74,13 @@ final class LogLoader {
             inventory = SegmentInventory.read(context, directory);
         }
         List<Segment> found = inventory.segments();
-        if (found.isEmpty()) {
+        if (found.isEmpty() && sealed.lastCut() <= checkpointedStart) {
             return startAt(checkpointedStart);
         }
-        SegmentList segments = new SegmentList(found);
+        SegmentList segments = new SegmentList(
+                found.isEmpty()
+                        ? List.of(Segment.create(context.handles(), directory, sealed.lastCut(), nowMs))
+                        : found);
         int firstToCheck = firstToCheck(segments, inventory, recoveryPoint, clean);
         Optional<Long> cleanEnd = firstToCheck < segments.size()
                 ? Optional.empty()
@@ -132,7 +138,7 @@ final class LogLoader {
         long flushedTo = clean
                 ? Long.MAX_VALUE
                 : Math.max(recoveryPoint, context.checkpoints().cleanedTo(partition));
-        // Behind a hole, only the snapshot of a flushed segment tells which transactions are open.
+        // Only the snapshots of flushed segments are believed.
         replay.deleteSnapshots(offset -> offset > from
                 && (offset > flushedTo
                         || segments.get(segments.floorIndex(offset)).baseOffset() != offset));
@@ -140,12 +146,18 @@ final class LogLoader {
                 new SegmentRecovery(config, epochsBefore(segments, first), replay.load(segments, from));
         long endOffset = from;
         boolean intact = true;
+        boolean knowsProducers = true;
         int index = first;
         for (; index < segments.size() && intact && follows(segments, index, endOffset, flushedTo); index++) {
             long base = segments.get(index).baseOffset();
-            if (base > endOffset) {
-                replay.restore(base).ifPresent(recovery::goOnWith);
-            } else if (index > first && config.tier().enabled()) {
+            // A snapshot knows the end of a transaction whose marker is in a hole, or was compacted away.
+            Optional<ProducerStates> stored = index > first ? replay.restore(base) : Optional.empty();
+            stored.ifPresent(recovery::goOnWith);
+            knowsProducers = stored.isPresent() || (knowsProducers && base == endOffset);
+            if (index > first
+                    && stored.isEmpty()
+                    && base == endOffset
+                    && (knowsProducers || config.tier().enabled())) {
                 keepProducers(recovery.producers(), base);
             }
             long next = segments.nextOffset(index, Long.MAX_VALUE);
@@ -161,6 +173,14 @@ final class LogLoader {
         replay.deleteSnapshotsAfter(Math.max(from, segments.get(index - 1).baseOffset()));
         setAsideFrom(segments, index, endOffset);
         deleteFrom(segments, index);
+        long holeEnd = Math.max(unreadableTo, sealed.lastCut());
+        if (holeEnd > endOffset) {
+            // A shorter log would pass for whole (safety rule R11).
+            cut.add(segments.active().baseOffset());
+            sealed.cutAt(holeEnd);
+            segments.add(Segment.create(context.handles(), directory, holeEnd, nowMs));
+            endOffset = holeEnd;
+        }
         segments.refreshViews();
         return new LoadedLog(
                 segments,
@@ -194,6 +214,8 @@ final class LogLoader {
                 throw failure;
             }
             keep(readable.baseOffset(), "cannot be read", offset).exchange(readable);
+            // Unlike the recovery point, it lies between two batches.
+            unreadableTo = context.checkpoints().highWatermark(partition);
         }
 
         private KeptRecords keep(long segment, String fault, long offset) throws IOException {
@@ -203,7 +225,7 @@ final class LogLoader {
         }
     }
 
-    /** Any segment of a tiered log may soon be its first, and then only its snapshot tells of the earlier producers. */
+    /** A check of a segment begins with its snapshot. So does a tiered log whose earlier segments have left the disk. */
     private void keepProducers(ProducerStates producers, long offset) throws IOException {
         try {
             replay.writeSnapshot(producers, offset);
@@ -226,13 +248,15 @@ final class LogLoader {
     /**
      * Whether the segment continues the log. Rolls, truncations and compactions leave no gap between segments, so a gap means that a power failure
      * took the tail of the previous one. That cannot happen to flushed data: there a gap comes from an older version or from Kafka, and is accepted.
-     * So is a gap that was too wide for a follower's segment, which {@link SealedSegments} has noted.
+     * So is a gap that was too wide for a follower's segment, and a hole that a truncation has left. {@link SealedSegments} has noted those.
      */
     private boolean follows(SegmentList segments, int index, long endOffset, long flushedTo) throws IOException {
         long base = segments.get(index).baseOffset();
         return base == endOffset
                 || (base > endOffset
-                        && (base <= flushedTo || sealed.isGapBetween(segments.get(index - 1), segments.get(index))));
+                        && (base <= flushedTo
+                                || sealed.isCutAt(base)
+                                || sealed.isGapBetween(segments.get(index - 1), segments.get(index))));
     }
 
     /** The first segment that cannot be believed: by the recovery point, or because its indexes are missing. */

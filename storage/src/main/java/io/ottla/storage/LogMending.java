@@ -148,6 +148,10 @@ final class LogMending {
         log.segments.replace(replacesStump ? before : before + 1, replacesStump ? 1 : 0, filled);
         log.sealed.replace(List.of(refill.hole), refill.rest, log.segments);
         log.flush.namesChanged();
+        if (refill.rest.isEmpty() && !log.replay.hasSnapshot(refill.hole.to())) {
+            // They were rebuilt without the hole's batches.
+            log.producers = log.replay.load(log.segments, log.endOffset);
+        }
         log.publish();
         if (!refill.rest.isEmpty()) {
             // Without it, the repair of the rest would read all new segments again.

@@ -91,9 +91,12 @@ public final class LogSalvage {
             long base = part.segment().baseOffset();
             ProducerStates stored =
                     HoleEvidence.snapshot(context.disk(), directory, base).orElse(state);
-            if (fillings.isEmpty()) {
-                // As the next start does. A snapshot also knows the transactions whose records were compacted or
-                // deleted.
+            boolean fits = state.openTransactions()
+                            .entrySet()
+                            .containsAll(stored.openTransactions().entrySet())
+                    && !stated.containsValue(Outcome.OPEN);
+            if (fillings.isEmpty() || fits) {
+                // As the next start does. A snapshot knows of batches that were compacted or deleted.
                 state = stored;
             } else if (!stored.openTransactions().equals(state.openTransactions())) {
                 correctedSnapshots.put(base, state.snapshot());

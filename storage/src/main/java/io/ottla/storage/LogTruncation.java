@@ -104,7 +104,11 @@ final class LogTruncation {
             kept.move(segments);
         }
         deleteNewestFirst(segments);
-        log.sealed.forget();
+        if (left.isEmpty()) {
+            log.sealed.forget();
+        } else {
+            log.sealed.forgetSegments();
+        }
         // They tell of producers and transactions of which nothing is left here.
         log.replay.deleteSnapshotsAfter(-1);
         if (log.config.tier().enabled()) {
@@ -199,6 +203,7 @@ final class LogTruncation {
     private void begin(long intactEnd, List<Hole> left, long cutSegment, SegmentView[] sealed, SegmentView active)
             throws IOException {
         long newEnd = left.isEmpty() ? intactEnd : left.get(0).to();
+        log.sealed.cutting(intactEnd, left, log.segments);
         log.truncations.begin();
         log.flush.cut().begin();
         log.endOffset = newEnd;

@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
@@ -42,7 +43,7 @@ final class ProducerReplay {
         for (int index = segments.floorIndex(from); index < segments.size(); index++) {
             if (Math.min(endOffset, segments.nextOffset(index, endOffset)) > from
                     && segments.get(index).baseOffset() < endOffset) {
-                replay(segments.get(index).view(), from, endOffset, producers);
+                replay(segments.get(index).view(), from, endOffset, producers, bytes -> {});
             }
         }
         return producers;
@@ -60,11 +61,11 @@ final class ProducerReplay {
 
     /** The content of a snapshot at this offset; from any thread. Empty if the log has changed meanwhile. */
     Optional<ByteBuffer> snapshotAt(LogView view, long offset) throws IOException {
-        return stateAt(view, offset).map(ProducerStates::snapshot);
+        return stateAt(view, offset, bytes -> {}).map(ProducerStates::snapshot);
     }
 
     /** As {@link #snapshotAt}, the state itself. */
-    Optional<ProducerStates> stateAt(LogView view, long offset) throws IOException {
+    Optional<ProducerStates> stateAt(LogView view, long offset, CompactionThrottle pace) throws IOException {
         try {
             ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
             long from = view.segment(0).baseOffset();
@@ -76,7 +77,7 @@ final class ProducerReplay {
                 }
             }
             for (int index = view.floorIndex(from); from < offset && index <= view.floorIndex(offset - 1); index++) {
-                replay(view.segment(index), from, offset, producers);
+                replay(view.segment(index), from, offset, producers, pace);
             }
             return view.isOutdated() ? Optional.empty() : Optional.of(producers);
         } catch (NoSuchFileException | SegmentGoneException meanwhile) {
@@ -175,7 +176,8 @@ final class ProducerReplay {
                 .toList();
     }
 
-    private static void replay(SegmentView segment, long from, long endOffset, ProducerStates producers)
+    private static void replay(
+            SegmentView segment, long from, long endOffset, ProducerStates producers, CompactionThrottle pace)
             throws IOException {
         OpenFile file = segment.acquire();
         try {
@@ -184,6 +186,7 @@ final class ProducerReplay {
                     .skipping(segment.holes());
             while (cursor.next() && cursor.baseOffset() < endOffset) {
                 apply(cursor, producers);
+                pace.moved(cursor.sizeInBytes());
                 if (cursor.lastOffset() + 1 == endOffset) {
                     // What follows may be the stump of a shortened file.
                     return;

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +34,14 @@ import org.slf4j.LoggerFactory;
 final class SealedSegments {
     private static final Logger LOG = LoggerFactory.getLogger(SealedSegments.class);
 
+    private final Disk disk;
     private final Path directory;
     private final SealedSegmentsFile file;
     private final Set<Long> gaps = new HashSet<>();
+
+    /** The ends of the holes that truncations have left. The recovery point is below them. */
+    private final Set<Long> cuts = new HashSet<>();
+
     private List<Hole> holes = List.of();
 
     /** What was noted of the segments at the holes, for a {@link LogSalvage}. */
@@ -45,6 +51,7 @@ final class SealedSegments {
     private SegmentView @Nullable [] noted;
 
     SealedSegments(Disk disk, Path directory) {
+        this.disk = disk;
         this.directory = directory;
         this.file = new SealedSegmentsFile(disk, directory);
     }
@@ -62,6 +69,7 @@ final class SealedSegments {
                 .filter(start -> start < segments.firstOffset())
                 .ifPresent(start -> found.add(new Hole(start, segments.firstOffset(), start)));
         known.ifPresent(content -> gaps.addAll(content.gaps()));
+        known.ifPresent(content -> cuts.addAll(content.cuts()));
         Set<Whole> whole = known.map(Content::whole).orElse(Set.of());
         SegmentView[] sealed = segments.sealedViews();
         for (int index = 0; index < sealed.length; index++) {
@@ -131,6 +139,7 @@ final class SealedSegments {
                 .filter(hole -> before.stream().noneMatch(old -> old.from() <= hole.from() && hole.to() <= old.to()))
                 .forEach(hole -> LOG.error("{}: {}", directory, hole.describe()));
         setHoles(all, segments);
+        cuts.removeIf(end -> holes.stream().noneMatch(hole -> hole.to() == end));
         write(segments, 0);
     }
 
@@ -148,6 +157,32 @@ final class SealedSegments {
         return holes;
     }
 
+    /** Comes before a truncation that leaves these holes, or none, behind the intact records. A crash within it then leaves them too. */
+    void cutting(long intactEnd, List<Hole> left, SegmentList segments) throws IOException {
+        boolean changed = cuts.removeIf(end -> end > intactEnd);
+        left.forEach(hole -> cuts.add(hole.to()));
+        if (changed || !left.isEmpty()) {
+            Optional<Content> known = file.read();
+            file.write((known.isPresent() ? known.get() : content(segments, 0)).withCuts(Set.copyOf(cuts)));
+            disk.syncDirectory(directory);
+        }
+    }
+
+    /** A recovery has ended the log here, behind a hole. Comes before {@link #check}. */
+    void cutAt(long offset) {
+        cuts.add(offset);
+    }
+
+    /** Whether a truncation has left a hole that ends at this offset. For recovery. */
+    boolean isCutAt(long offset) throws IOException {
+        return file.read().filter(known -> known.cuts().contains(offset)).isPresent();
+    }
+
+    /** Where the last hole ends that a truncation has left; 0 without one. For recovery. */
+    long lastCut() throws IOException {
+        return file.read().stream().flatMap(known -> known.cuts().stream()).reduce(0L, Math::max);
+    }
+
     /** The intact records end here now, and only the holes {@code behind} follow them. */
     void truncated(long endOffset, List<Hole> behind) {
         holes = Stream.concat(holes.stream().filter(hole -> hole.to() <= endOffset), behind.stream())
@@ -157,6 +192,12 @@ final class SealedSegments {
     /** The log is about to lose all segments. */
     void forget() throws IOException {
         file.delete();
+        cuts.clear();
+        forgetSegments();
+    }
+
+    /** As {@link #forget}, but the file stays until it is replaced. */
+    void forgetSegments() {
         noted = null;
         holes = List.of();
         gaps.clear();
@@ -169,7 +210,13 @@ final class SealedSegments {
         Set<Whole> whole = new HashSet<>(content.whole());
         whole.add(ending(segments.active(), nextOffset));
         file.write(new Content(
-                content.start(), whole, content.gaps(), content.damaged(), content.aborts(), content.lost()));
+                content.start(),
+                whole,
+                content.gaps(),
+                content.damaged(),
+                content.aborts(),
+                content.lost(),
+                content.cuts()));
         noted = segments.sealedViews();
     }
 
@@ -275,7 +322,8 @@ final class SealedSegments {
                 Set.copyOf(gaps),
                 holes.stream().filter(hole -> hole.damage() != null).toList(),
                 aborts(segments, first),
-                atHoles(lost));
+                atHoles(lost),
+                cuts.stream().filter(behindHoles::contains).collect(Collectors.toSet()));
     }
 
     private static List<Aborts> aborts(SegmentList segments, int first) throws IOException {

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * whole 0 1048201 977      a segment's offset and bytes, and the offset of the next one
  * aborts 0 1048201 3041877 a segment's offset and bytes, and the checksum of its transaction index
  * lost 977 1954 3041877    the offsets of a segment that is missing or short, and the checksum of its transaction index
+ * cut 1500                 a truncation has ended the log here, within a hole
  * gap 5000000000           the segment before this offset may end earlier
  * damage 0 4096 8192 5 9   a segment's offset, its damaged bytes, and the offsets that they held
  * end
@@ -52,7 +53,13 @@ final class SealedSegmentsFile {
 
     /** What the file says. */
     record Content(
-            long start, Set<Whole> whole, Set<Long> gaps, List<Hole> damaged, List<Aborts> aborts, List<Covered> lost) {
+            long start,
+            Set<Whole> whole,
+            Set<Long> gaps,
+            List<Hole> damaged,
+            List<Aborts> aborts,
+            List<Covered> lost,
+            Set<Long> cuts) {
         /** The transaction indexes of all sealed segments, also of the lost ones, in order. */
         List<Covered> covered() {
             Map<Long, Long> checksums = new HashMap<>();
@@ -70,7 +77,11 @@ final class SealedSegmentsFile {
         Content withoutSizesOf(Set<Long> baseOffsets) {
             Set<Whole> others = new HashSet<>(whole);
             others.removeIf(one -> baseOffsets.contains(one.baseOffset()));
-            return new Content(start, others, gaps, damaged, aborts, covered());
+            return new Content(start, others, gaps, damaged, aborts, covered(), cuts);
+        }
+
+        Content withCuts(Set<Long> all) {
+            return new Content(start, whole, gaps, damaged, aborts, lost, all);
         }
     }
 
@@ -98,11 +109,14 @@ final class SealedSegmentsFile {
         List<Hole> damaged = new ArrayList<>();
         List<Aborts> aborts = new ArrayList<>();
         List<Covered> lost = new ArrayList<>();
+        Set<Long> cuts = new HashSet<>();
         for (String[] words : lines.subList(1, lines.size() - 1)) {
             if (words[0].equals("gap")) {
                 gaps.add(Long.parseLong(words[1]));
             } else if (words[0].equals("aborts")) {
                 aborts.add(new Aborts(Long.parseLong(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3])));
+            } else if (words[0].equals("cut")) {
+                cuts.add(Long.parseLong(words[1]));
             } else if (words[0].equals("lost")) {
                 lost.add(new Covered(Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3])));
             } else if (words[0].equals("damage")) {
@@ -113,10 +127,10 @@ final class SealedSegmentsFile {
                 whole.add(new Whole(Long.parseLong(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3])));
             }
         }
-        return new Content(Long.parseLong(lines.get(0)[1]), whole, gaps, damaged, aborts, lost);
+        return new Content(Long.parseLong(lines.get(0)[1]), whole, gaps, damaged, aborts, lost, cuts);
     }
 
-    /** An older content does no harm unless it lacks a gap, damage or a lost segment, so only a file with those is forced. */
+    /** An older content does no harm unless it lacks a gap or a hole, so only a file with those is forced. */
     void write(Content content) throws IOException {
         StringBuilder text = new StringBuilder("start " + content.start() + "\n");
         content.whole().stream()
@@ -129,6 +143,7 @@ final class SealedSegmentsFile {
         content.lost()
                 .forEach(one ->
                         text.append("lost " + one.baseOffset() + " " + one.nextOffset() + " " + one.checksum() + "\n"));
+        content.cuts().stream().sorted().forEach(end -> text.append("cut " + end + "\n"));
         content.gaps().stream().sorted().forEach(next -> text.append("gap " + next + "\n"));
         for (Hole hole : content.damaged()) {
             Hole.Damage bytes = Objects.requireNonNull(hole.damage());
@@ -141,7 +156,8 @@ final class SealedSegmentsFile {
                 StandardCharsets.UTF_8.encode(text + END),
                 !content.gaps().isEmpty()
                         || !content.damaged().isEmpty()
-                        || !content.lost().isEmpty());
+                        || !content.lost().isEmpty()
+                        || !content.cuts().isEmpty());
     }
 
     void delete() throws IOException {

@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +79,18 @@ public final class TieredView {
         } catch (IOException failure) {
             throw view.failed("reading the timestamps of segments", failure);
         }
+    }
+
+    /** After {@link #segments} has failed: the offset of the segment to blame, or the local start if none fails again. */
+    public long firstUnreadable() {
+        for (int index = 0; index < view.segmentCount(); index++) {
+            try {
+                long unused = view.segment(index).newestMs();
+            } catch (IOException | StorageException | SegmentGoneException failure) {
+                return view.segment(index).baseOffset();
+            }
+        }
+        return view.localStartOffset();
     }
 
     /**

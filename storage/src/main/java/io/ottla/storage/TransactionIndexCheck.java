@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStates;
@@ -25,6 +26,8 @@ final class TransactionIndexCheck implements SegmentCheck.Visitor {
     private final Map<Long, AbortedTransaction> storedByMarker = new HashMap<>();
     private final Map<Long, Long> lastMarkerByProducer = new HashMap<>();
     private final List<AbortedTransaction> wanted = new ArrayList<>();
+    private final List<AbortedTransaction> rebuilt = new ArrayList<>();
+    private final CompactionThrottle pace;
     private @Nullable ProducerStates producers;
     private final boolean unchanged;
     private boolean inconclusive;
@@ -33,7 +36,10 @@ final class TransactionIndexCheck implements SegmentCheck.Visitor {
     private long unknownBelow = Long.MIN_VALUE;
 
     /** Below {@code cleanedTo} compaction has removed the aborted records. */
-    TransactionIndexCheck(ProducerReplay replay, LogView view, SegmentView segment, long cleanedTo) throws IOException {
+    TransactionIndexCheck(
+            ProducerReplay replay, LogView view, SegmentView segment, long cleanedTo, CompactionThrottle pace)
+            throws IOException {
+        this.pace = pace;
         this.replay = replay;
         this.view = view;
         this.baseOffset = segment.baseOffset();
@@ -64,11 +70,12 @@ final class TransactionIndexCheck implements SegmentCheck.Visitor {
             return;
         }
         Optional<AbortedTransaction> needed = derived.filter(one -> marker.offset() >= cleanedTo);
-        Optional.ofNullable(storedByMarker.get(marker.offset()))
+        Optional<AbortedTransaction> valid = Optional.ofNullable(storedByMarker.get(marker.offset()))
                 .filter(entry -> entry.producerId() == marker.producerId() && !hidesMore(entry, before, derived))
-                .filter(entry -> needed.map(one -> covers(entry, one)).orElse(true))
-                .or(() -> needed)
-                .ifPresent(wanted::add);
+                .filter(entry -> needed.map(one -> covers(entry, one)).orElse(true));
+        valid.or(() -> needed).ifPresent(wanted::add);
+        // An emptied batch may be left of the transaction, and only an entry keeps its marker.
+        valid.or(() -> derived).ifPresent(rebuilt::add);
     }
 
     /** Whether the entry begins so early that it may hide committed records. {@code markerBefore} is the producer's, in this segment. */
@@ -90,7 +97,7 @@ final class TransactionIndexCheck implements SegmentCheck.Visitor {
     private @Nullable ProducerStates producers() {
         if (producers == null && !inconclusive) {
             try {
-                producers = replay.stateAt(view, baseOffset).orElse(null);
+                producers = replay.stateAt(view, baseOffset, pace).orElse(null);
                 inconclusive = producers == null;
                 unknownBelow = replay.hasSnapshot(baseOffset)
                         ? unknownBelow
@@ -112,9 +119,9 @@ final class TransactionIndexCheck implements SegmentCheck.Visitor {
         return !inconclusive && !(unchanged && stored.equals(Optional.of(wanted)));
     }
 
-    /** After the last batch: what the index should hold. */
-    List<AbortedTransaction> wanted() {
-        return wanted;
+    /** After the last batch: what a new index should hold. */
+    List<AbortedTransaction> rebuilt() {
+        return rebuilt;
     }
 
     /** After the last batch: whether a transaction that began below this offset is still open. */

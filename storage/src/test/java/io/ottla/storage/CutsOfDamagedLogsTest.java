@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.LogRepair.Outcome;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.simulated.FileAccess;
+import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -47,6 +48,94 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
         restart();
         assertThat(log.view().holes()).isEmpty();
         assertThat(Fixture.read(log.view(), 0)).hasSize((int) cutAt);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 6", "20, 24", "20, 30"})
+    void aTruncationIntoAHoleLeavesAHoleWhereverThePowerFails(long lost, long cutAt) throws IOException {
+        boolean finished = false;
+        for (int operations = 0; !finished; operations++) {
+            CutsOfDamagedLogsTest one = new CutsOfDamagedLogsTest();
+            one.fill();
+            one.disk.delete(file(lost, SegmentFiles.LOG));
+            one.restart();
+            one.disk.syncDirectory(FOLDER);
+            one.disk.syncDirectory(Fixture.ROOT);
+            one.disk.dieAfter(operations);
+            try {
+                one.log.truncateTo(cutAt);
+                finished = true;
+            } catch (InMemoryDisk.Died died) {
+                // The next start shows what is left.
+            }
+            one.disk.powerGone();
+            one.reopen();
+
+            assertThat(one.log.view().holes())
+                    .as("after %d", operations)
+                    .extracting(Hole::from)
+                    .containsExactly(lost);
+        }
+    }
+
+    @Test
+    void aKillKeepsTheRecordsBehindTheHoleOfATruncationAndALaterCutEndsTheHole() throws IOException {
+        disk.delete(file(20, SegmentFiles.LOG));
+        restart();
+        log.truncateTo(24);
+        Fixture.appendMany(log, 2);
+
+        reopen();
+
+        assertThat(log.view().holes()).containsExactly(new Hole(20, 24, 20));
+        assertThat(log.view().logEndOffset()).isEqualTo(26);
+        log.truncateTo(18);
+        reopen();
+        assertThat(log.view().logEndOffset()).isEqualTo(18);
+    }
+
+    @Test
+    void theProducersOfAHoleThatATruncationLeftAreKnownOnceItIsFilled() throws IOException {
+        roll();
+        Fixture.append(log, Fixture.idempotent(9, 0, 0, "v"));
+        Fixture.appendMany(log, 1);
+        roll();
+        noteBatches(40);
+        directory.close();
+        disk.delete(file(40, SegmentFiles.LOG));
+        reopen();
+        Fixture.appendMany(log, 1);
+        log.truncateTo(41);
+
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
+
+        Fixture.append(log, Fixture.idempotent(9, 0, 0, "v"));
+        assertThat(log.view().logEndOffset()).isEqualTo(41);
+    }
+
+    @Test
+    void theCommittedRecordsOfALastSegmentThatCannotBeReadAreAHole() {
+        directory.close();
+        directory = Fixture.directory(disk);
+        disk.beforeNext(FileAccess.READ, "30.log", failure("Input/output error"));
+
+        log = directory.salvageLog(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
+        reopen();
+
+        assertThat(log.view().holes()).containsExactly(new Hole(30, END, 30));
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
+        assertWhole();
+    }
+
+    @Test
+    void aRecoveryWritesTheSnapshotsThatAreMissing() throws IOException {
+        directory.close();
+        disk.delete(file(0, SegmentFiles.OFFSET_INDEX));
+        disk.delete(file(20, SegmentFiles.SNAPSHOT));
+
+        reopen();
+
+        assertThat(disk.exists(file(20, SegmentFiles.SNAPSHOT))).isTrue();
     }
 
     @ParameterizedTest

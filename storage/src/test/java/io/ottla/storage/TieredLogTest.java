@@ -13,6 +13,7 @@ import io.ottla.storage.config.TierConfig;
 import io.ottla.storage.directory.FutureLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -226,6 +227,16 @@ class TieredLogTest extends LogFixture {
         assertThat(follower.view().endOffsetForEpoch(1).endOffset()).isEqualTo(20);
         assertThat(isDuplicate(follower, 29)).isTrue();
         assertThat(isDuplicate(follower, 30)).isFalse();
+    }
+
+    @Test
+    void theSegmentWhoseTimesCannotBeReadIsNamed() {
+        restart();
+        log.tiering().attach(stored(0, 0));
+        disk.beforeNext(FileAccess.READ, "20.timeindex", failure("Input/output error"));
+
+        assertThat(tiered().firstUnreadable()).isEqualTo(20);
+        assertThat(tiered().firstUnreadable()).isZero();
     }
 
     @Test

@@ -101,6 +101,11 @@ final class NodeHost implements WorkerHost {
     }
 
     @Override
+    public void suspect(TopicIdPartition id, long offset) {
+        handle(id).ifPresent(handle -> handle.work().suspect(offset));
+    }
+
+    @Override
     public Optional<DiskRelief.Disk> disk(Path directory) {
         try {
             long total = Disk.real().totalBytes(directory) - Disk.real().reservedBytes(directory);

@@ -20,6 +20,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
  * transaction's records. Pure; keeps only the transactions that are open at the current batch.
  */
 public final class TransactionTracker {
+    private final long firstDirty;
     private final Deque<AbortedTransaction> aborted;
     private final Map<Long, Ongoing> ongoingAborted = new HashMap<>();
     private final Set<Long> ongoingCommitted = new HashSet<>();
@@ -37,6 +38,12 @@ public final class TransactionTracker {
 
     /** Starts before the first batch, knowing the aborted transactions of all that will come. */
     public TransactionTracker(List<AbortedTransaction> aborted) {
+        this(aborted, Long.MAX_VALUE);
+    }
+
+    /** An abort whose marker is at or above {@code firstDirty} stays even without records, because a check expects it there. */
+    public TransactionTracker(List<AbortedTransaction> aborted, long firstDirty) {
+        this.firstDirty = firstDirty;
         List<AbortedTransaction> sorted = new ArrayList<>(aborted);
         sorted.sort(Comparator.comparingLong(AbortedTransaction::firstOffset));
         this.aborted = new ArrayDeque<>(sorted);
@@ -85,7 +92,7 @@ public final class TransactionTracker {
             return false;
         }
         Ongoing ended = ongoingAborted.remove(batch.producerId());
-        if (ended == null || !ended.hasRecords) {
+        if (ended == null || (!ended.hasRecords && batch.lastOffset() < firstDirty)) {
             return true;
         }
         keptAborts.add(ended.transaction);

@@ -60,6 +60,7 @@ public final class TierWorker {
     private final Map<Uuid, Situation.Topic> topics = new HashMap<>();
     private final Map<TopicIdPartition, Wish> wishes = new HashMap<>();
     private final CompletableFuture<@Nullable Void> firstListings = new CompletableFuture<>();
+    private final Set<TopicIdPartition> unreadable = new HashSet<>();
     private Set<Path> fullDisks = Set.of();
     private MetadataImage placement = MetadataImage.EMPTY;
     private Set<Uuid> placedTopics = Set.of();
@@ -166,6 +167,7 @@ public final class TierWorker {
             }
         });
         replicas.keySet().retainAll(assigned);
+        unreadable.retainAll(assigned);
         wishes.keySet().removeIf(id -> host.replica(id).isEmpty());
         assigned.forEach(id -> replicas.computeIfAbsent(id, unused -> new Watched()));
     }
@@ -241,9 +243,9 @@ public final class TierWorker {
                         .isPresent();
     }
 
-    private static Optional<LocalLog> localLog(TopicIdPartition id, LogView view) {
+    private Optional<LocalLog> localLog(TopicIdPartition id, LogView view) {
         try {
-            return view.tiered()
+            Optional<LocalLog> local = view.tiered()
                     .flatMap(tiered -> tiered.segments()
                             .map(segments -> new LocalLog(
                                     segments,
@@ -252,9 +254,16 @@ public final class TierWorker {
                                             ? tiered.range().end()
                                             : 0,
                                     view.lastStableOffset())));
+            unreadable.remove(id);
+            return local;
         } catch (StorageException failure) {
-            // The replica's own retention check meets the same failure, and takes the replica offline.
-            LOG.debug("{}: cannot read the times of the segments", id, failure);
+            if (unreadable.add(id)) {
+                LOG.warn(
+                        "{}: cannot read the times of the segments; nothing is copied or trimmed meanwhile",
+                        id,
+                        failure);
+            }
+            host.suspect(id, view.tiered().map(TieredView::firstUnreadable).orElse(view.localStartOffset()));
             return Optional.empty();
         }
     }

@@ -43,6 +43,9 @@ public interface WorkerHost {
     /** Tells a replica that the store is ahead of its metadata, or that it is not. */
     void storeAhead(TopicIdPartition id, Optional<PartitionHandle.StoreAhead> found);
 
+    /** Has the segment with this offset checked for damage. */
+    void suspect(TopicIdPartition id, long offset);
+
     /** How full the disk of a log directory is; empty if it cannot be measured. */
     Optional<DiskRelief.Disk> disk(Path directory);
 

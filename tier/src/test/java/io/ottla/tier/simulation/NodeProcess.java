@@ -169,6 +169,11 @@ final class NodeProcess implements WorkerHost {
     }
 
     @Override
+    public void suspect(TopicIdPartition id, long offset) {
+        // No checker runs here.
+    }
+
+    @Override
     public void storeAhead(TopicIdPartition id, Optional<PartitionHandle.StoreAhead> found) {
         replica().filter(one -> one.id.equals(id)).ifPresent(one -> {
             one.storeAhead = found;
