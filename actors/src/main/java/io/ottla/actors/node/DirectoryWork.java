@@ -7,6 +7,7 @@ import io.ottla.actors.health.state.WarningKind;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DiskWatch;
+import io.ottla.storage.disk.Slowness;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +35,8 @@ final class DirectoryWork implements WarningSource {
     /** Files whose deletion found no room in the queue stay until the next start, and so does the warning. */
     private boolean forgotDeletions;
 
-    private volatile DiskWatch.@Nullable Waiting stall;
+    private final Slowness slowness = new Slowness();
+    private volatile @Nullable Finding stall;
 
     DirectoryWork(LogDirectory directory) {
         this.directory = directory;
@@ -45,12 +47,13 @@ final class DirectoryWork implements WarningSource {
         disk.failed(cause);
     }
 
-    /** Looks whether a call to the disk has waited for the time of a stall. One thread. */
+    /** Looks whether a call to the disk has waited for the time of a stall, or calls keep being slow. One thread. */
     boolean findStall(long elapsedMs, long stallMs) {
-        stall = directory
-                .watch()
-                .look(elapsedMs)
-                .filter(call -> call.waitedMs() >= stallMs)
+        Optional<DiskWatch.Waiting> longest = directory.watch().look(elapsedMs);
+        Optional<Finding> slow = slowness.look(longest, elapsedMs, stallMs).map(call -> slow(call, stallMs));
+        stall = longest.filter(call -> call.waitedMs() >= stallMs)
+                .map(this::stalled)
+                .or(() -> slow)
                 .orElse(null);
         return isStalled();
     }
@@ -131,7 +134,7 @@ final class DirectoryWork implements WarningSource {
     public void look(long nowMs, Consumer<Finding> found) {
         String path = directory.path().toString();
         disk.finding(WarningKind.LOG_DIRECTORY, path, nowMs).ifPresent(found);
-        Optional.ofNullable(stall).map(call -> stalled(path, call)).ifPresent(found);
+        Optional.ofNullable(stall).ifPresent(found);
         checkpoints.finding(WarningKind.FLUSH, path, nowMs).ifPresent(found);
         deletions.finding(WarningKind.RETENTION, path, nowMs).ifPresent(found);
         unclaimed.finding(WarningKind.RETENTION, path, nowMs).ifPresent(found);
@@ -146,10 +149,18 @@ final class DirectoryWork implements WarningSource {
                 0);
     }
 
-    private static Finding stalled(String path, DiskWatch.Waiting call) {
+    private Finding slow(DiskWatch.Waiting call, long stallMs) {
         return Finding.of(
                 WarningKind.STALLED_DIRECTORY,
-                path,
+                directory.path().toString(),
+                "the disk is slow: calls keep taking seconds, such as " + call.action() + " " + call.file(),
+                stallMs);
+    }
+
+    private Finding stalled(DiskWatch.Waiting call) {
+        return Finding.of(
+                WarningKind.STALLED_DIRECTORY,
+                directory.path().toString(),
                 call.action() + " " + call.file() + " has not returned for " + call.waitedMs() / 1_000 + " s",
                 call.waitedMs());
     }

@@ -21,6 +21,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.directory.LogDirectory;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -47,7 +48,7 @@ final class LocalReplicas {
     private final Map<Uuid, Map<Integer, Replica>> byTopic = new HashMap<>();
     private final Set<PartitionHandle> opening = new HashSet<>();
     private final OpeningProgress progress = new OpeningProgress();
-    private final Map<TopicPartition, CompletableFuture<Boolean>> deleting = new HashMap<>();
+    private final Map<TopicPartition, Leaving> deleting = new HashMap<>();
 
     private final ReplicaMoves moves;
     private final MissingLogs missing;
@@ -65,6 +66,9 @@ final class LocalReplicas {
 
     /** How many replicas this node has had. */
     private long spawned;
+
+    /** A replica whose deletion waits for these log directories. */
+    private record Leaving(CompletableFuture<Boolean> deleted, Set<Path> directories) {}
 
     /** A replica, and what it was last told of its role. */
     private static final class Replica {
@@ -105,7 +109,8 @@ final class LocalReplicas {
 
     /** Completes when the files of the replicas that have left are handed to the threads of their disks. */
     CompletionStage<@Nullable Void> deletionsQueued() {
-        return CompletableFuture.allOf(deleting.values().toArray(CompletableFuture[]::new));
+        return CompletableFuture.allOf(
+                deleting.values().stream().map(Leaving::deleted).toArray(CompletableFuture[]::new));
     }
 
     /** The disk of this directory failed: every replica in it is offline, and none moves there. */
@@ -127,7 +132,7 @@ final class LocalReplicas {
      * @param knowsThisProcess whether this process is registered in it
      */
     void update(MetadataImage image, MetadataUpdate update, boolean knowsThisProcess) {
-        deleting.values().removeIf(CompletableFuture::isDone);
+        deleting.values().removeIf(leaving -> leaving.deleted().isDone());
         if (began && update instanceof MetadataUpdate.EventsCommitted committed) {
             apply(image, committed.events());
         } else if (began) {
@@ -281,6 +286,7 @@ final class LocalReplicas {
 
     /** The log of this replica is open, or has failed. */
     void openingEnded(PartitionHandle handle) {
+        handle.setOpeningNeeds(Set.of());
         if (opening.remove(handle)) {
             progress.opened(opening.size(), Uptime.ms())
                     .ifPresent(line -> context.getLog().info(line));
@@ -355,6 +361,7 @@ final class LocalReplicas {
         Disks.Place place = absent
                 ? parts.disks().anyPlace()
                 : parts.disks().place(id, parts.settings().get());
+        Leaving before = deleting.getOrDefault(id.topicPartition(), new Leaving(imagePublished, Set.of()));
         NodePartitionEvents events = new NodePartitionEvents(context.getSelf(), parts.events());
         Behavior<Partition.Command> replica = absent
                 ? PartitionActor.createOffline(
@@ -369,7 +376,7 @@ final class LocalReplicas {
                         handle,
                         place.home().directory(),
                         settings,
-                        deleting.getOrDefault(id.topicPartition(), imagePublished),
+                        before.deleted(),
                         place.home().threads(),
                         parts.replication(),
                         events,
@@ -387,6 +394,9 @@ final class LocalReplicas {
                 progress.began(Uptime.ms());
             }
             opening.add(handle);
+            Set<Path> needed = new HashSet<>(before.directories());
+            needed.add(place.home().directory().path());
+            handle.setOpeningNeeds(needed);
             moves.resume(handle);
         }
         parts.partitions().add(handle);
@@ -447,7 +457,7 @@ final class LocalReplicas {
         missing.forget(replica.handle.id());
         parts.disks().removed(replica.handle.id());
         CompletableFuture<Boolean> deleted = new CompletableFuture<>();
-        deleting.put(replica.handle.id().topicPartition(), deleted);
+        deleting.put(replica.handle.id().topicPartition(), new Leaving(deleted, replica.handle.neededDirectories()));
         replica.handle.tell(new Partition.Delete(keepsFiles, deleted::complete));
     }
 }

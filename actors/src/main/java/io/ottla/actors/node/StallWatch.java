@@ -6,6 +6,7 @@ import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.PartitionHandle;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +55,8 @@ final class StallWatch {
         List<StallReport.Replica> leaders = new ArrayList<>();
         List<StallReport.Replica> followers = new ArrayList<>();
         for (PartitionHandle replica : parts.partitions().all()) {
-            Path directory = replica.directory();
             PartitionImage partition = replica.in(image).orElse(null);
-            if (partition == null || directory == null || !stalled.contains(directory)) {
+            if (partition == null || Collections.disjoint(stalled, replica.neededDirectories())) {
                 continue;
             }
             if (partition.leader() != nodeId && replica.supersede(partition.leaderEpoch())) {

@@ -18,7 +18,9 @@ import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.config.LogConfig;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -39,6 +41,7 @@ public final class PartitionHandle {
     private volatile @Nullable PartitionView view;
     private volatile @Nullable PartitionLog log;
     private volatile @Nullable Path directory;
+    private volatile Set<Path> openingNeeds = Set.of();
     private volatile @Nullable Future future;
     private volatile ViewListener[] listeners = new ViewListener[0];
     private volatile @Nullable LongAdder replicationBytesIn;
@@ -207,6 +210,18 @@ public final class PartitionHandle {
     /** The log directory that the replica lives in; null before it has an actor. */
     public @Nullable Path directory() {
         return directory;
+    }
+
+    /** The log directories without which the replica stands still. */
+    public Set<Path> neededDirectories() {
+        Set<Path> needed = new HashSet<>(openingNeeds);
+        Optional.ofNullable(directory).ifPresent(needed::add);
+        return needed;
+    }
+
+    /** The log cannot be opened before these directories have answered; none once it is open. */
+    public void setOpeningNeeds(Set<Path> directories) {
+        openingNeeds = Set.copyOf(directories);
     }
 
     /**

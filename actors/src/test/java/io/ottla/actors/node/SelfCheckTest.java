@@ -1,9 +1,11 @@
 package io.ottla.actors.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.StallReport;
@@ -26,6 +28,9 @@ import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.WatchedDisk;
 import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
@@ -35,9 +40,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -61,9 +68,12 @@ class SelfCheckTest {
     private final Map<Integer, Long> silentLeaders = new HashMap<>();
     private final ControllerContact contact = new ControllerContact(
             PROCESS, new ClusterGate(), epoch -> false, new ClusterClock(Clock.systemUTC(), Uptime::ms));
+    private final Queue<Runnable> steps = new ConcurrentLinkedQueue<>();
+    private ActorRef<NodeActor.Command> node;
     private boolean portsAreClosed;
     private ActorTestKit kit;
     private BrokerParts parts;
+    private LocalReplicas replicas;
     private SelfCheck check;
     private long nowMs = Uptime.ms();
 
@@ -98,13 +108,15 @@ class SelfCheckTest {
             publish(new MetadataEvent.BrokerUnfenced(id));
         }
         publish(new MetadataEvent.TopicCreated("orders", TOPIC, 3, List.of(List.of(1, 2, 3), List.of(1))));
-        kit.spawn(Behaviors.<NodeActor.Command>setup(context -> {
-            new LocalReplicas(context, 1, parts)
-                    .update(
-                            parts.metadata().image(),
-                            new MetadataUpdate.ImageLoaded(1, parts.metadata().image()),
-                            true);
-            return Behaviors.ignore();
+        node = kit.spawn(Behaviors.<NodeActor.Command>setup(context -> {
+            replicas = new LocalReplicas(context, 1, parts);
+            applyImage();
+            return Behaviors.receiveMessage(command -> {
+                for (Runnable step = steps.poll(); step != null; step = steps.poll()) {
+                    step.run();
+                }
+                return Behaviors.same();
+            });
         }));
         await().until(() -> events.size() == 2);
         events.clear();
@@ -135,6 +147,71 @@ class SelfCheckTest {
             return contact.stalls().isEmpty();
         });
         assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aReplicaThatWaitsForItsPredecessorsDeletionOnAHungDirectoryIsReported() {
+        hangFirstDirectory();
+        Uuid again = Uuid.randomUuid();
+        CompletableFuture<Boolean> applied = new CompletableFuture<>();
+        steps.add(() -> {
+            // It fills the first directory, so that the new replica gets the second.
+            publish(new MetadataEvent.TopicCreated("other", Uuid.randomUuid(), 1, List.of(List.of(1))));
+            applyImage();
+            publish(new MetadataEvent.TopicDeleted(TOPIC));
+            publish(new MetadataEvent.TopicCreated("orders", again, 3, List.of(List.of(1, 2, 3))));
+            applyImage();
+            applied.complete(true);
+        });
+        node.tell(new NodeActor.ReplicaClosed(replica(1)));
+        applied.join();
+        await().until(() -> Path.of("/second").equals(replica(0).directory()));
+
+        run(STALL_MS + 500);
+
+        assertThat(contact.stalls().orElseThrow().replicas()).containsExactly(new StallReport.Replica(again, 0));
+    }
+
+    @Test
+    void aDirectoryWhoseCallsKeepTakingSecondsIsStalledUntilItHasBeenQuickForAsLong() {
+        slowCalls(30, 500);
+        slowCalls(2, 6_000);
+        assertThat(contact.stalls()).isEmpty();
+
+        slowCalls(3, 6_000);
+
+        assertThat(contact.stalls().orElseThrow().replicas()).containsExactly(new StallReport.Replica(TOPIC, 0));
+        run(STALL_MS);
+        assertThat(warnings()).singleElement().asString().contains("is slow", "writing /first/");
+        run(STALL_MS);
+        assertThat(contact.stalls()).isEmpty();
+    }
+
+    @Test
+    void aLongHangDoesNotCountAsSlownessOnceItHasEnded() {
+        slowCalls(1, 60_000);
+
+        run(500);
+
+        assertThat(contact.stalls()).isEmpty();
+    }
+
+    private void applyImage() {
+        replicas.update(
+                parts.metadata().image(),
+                new MetadataUpdate.ImageLoaded(1, parts.metadata().image()),
+                true);
+    }
+
+    private void slowCalls(int count, long eachMs) {
+        LogDirectory directory =
+                parts.disks().find(Path.of("/first")).orElseThrow().directory();
+        Disk watched = new WatchedDisk(first, directory.watch());
+        for (int call = 0; call < count; call++) {
+            first.beforeNext(FileAccess.WRITE, "slow.tmp", file -> run(eachMs));
+            assertThatCode(() -> AtomicFile.replace(watched, Path.of("/first/slow"), "x"))
+                    .doesNotThrowAnyException();
+        }
     }
 
     @Test
