@@ -124,7 +124,6 @@ class CompactedCopiesTest {
             b.futures().promote(copy, log, a, 1, NOW);
             a.deleteLog(log).run();
             b.checkpoint();
-            b.futures().settle(PARTITION);
             return true;
         } catch (StorageException interrupted) {
             return false;

@@ -253,7 +253,6 @@ abstract class SequenceLog {
         home = target;
         moved = true;
         to.checkpoint();
-        to.futures().settle(PARTITION);
         forced(log.view().logEndOffset());
     }
 

@@ -101,10 +101,7 @@ final class Relocation {
         try {
             replica.host()
                     .runInBackground(from.threads().disk(), 0, from.directory().deleteLog(old));
-            replica.onDiskThread(0, () -> {
-                target.directory().checkpoint();
-                target.directory().futures().settle(replica.handle().id().topicPartition());
-            });
+            replica.onDiskThread(0, target.directory()::checkpoint);
         } catch (StorageException failure) {
             boolean unused = replica.suspect(from.directory(), failure);
         }

@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class FutureLogs {
     /**
-     * In a folder that was moved, until the one that it came from is gone: a number above that of the other, and where that is. A crash leaves both,
-     * and the one with the higher number has everything. While a log directory is missing, which may have an older log of the partition, every log
-     * that is made or moved has such a number, of the time, and keeps it.
+     * In a folder that was moved: a number above that of the folder that it came from, and where that was. A crash leaves both, and so does a
+     * volume that returns from a snapshot. The one with the higher number has everything. While a log directory is missing, which may have an
+     * older log of the partition, every log that is made or moved gets the time as its number.
      */
     static final String MOVED = "moved-from";
 
@@ -103,7 +103,7 @@ public final class FutureLogs {
 
     /**
      * Makes a copy that has everything the partition's log: from now on this is it, also after a crash. The log that it was copied from stays as it
-     * is, for the caller to {@link LogDirectory#deleteLog delete}; then comes {@link #settle}. Where this fails, what is here may look like the log after
+     * is, for the caller to {@link LogDirectory#deleteLog delete}. Where this fails, what is here may look like the log after
      * a crash: the caller goes on with the old one only after {@link #outlive}. On the thread of the log's owner.
      *
      * @param from the log directory that it was copied from
@@ -161,7 +161,7 @@ public final class FutureLogs {
         return directory.othersMissing() ? Math.max(number + 1, nowMs) : number + 1;
     }
 
-    /** What the folder's log was marked with when it was moved or made without anybody knowing that no other is left; 0 is usual. */
+    /** What the folder's log was marked with when it was moved, or made while a directory was missing; 0 is usual. */
     long number(Path folder) {
         try {
             String text = StandardCharsets.UTF_8
@@ -177,22 +177,6 @@ public final class FutureLogs {
 
     void mark(Path folder, long number, LogDirectory other) throws IOException {
         AtomicFile.replaceDurably(context.disk(), folder, MOVED, number + "\n" + other.path() + "\n");
-    }
-
-    /**
-     * The folder that a partition was moved from is gone, so nothing has to be said about it any more. Does nothing for others, nor while another
-     * directory is missing: that may have an older one yet.
-     */
-    public void settle(TopicPartition partition) {
-        if (directory.othersMissing()) {
-            return;
-        }
-        Path marker = context.root().resolve(PartitionFolder.name(partition)).resolve(MOVED);
-        try {
-            context.disk().delete(marker);
-        } catch (IOException failure) {
-            throw new StorageException(marker + ": cannot be deleted", failure);
-        }
     }
 
     /** Notes a folder of a copy; one that says of no topic is deleted. */

@@ -1,5 +1,6 @@
 package io.ottla.storage.directory;
 
+import io.ottla.storage.BatchCursor;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.DirectoryCheckpoints;
 import io.ottla.storage.LogContext;
@@ -8,6 +9,8 @@ import io.ottla.storage.LogOpening;
 import io.ottla.storage.PartitionFolder;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.PartitionMetadataFile;
+import io.ottla.storage.SegmentFiles;
+import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
@@ -18,6 +21,7 @@ import io.ottla.storage.disk.LogDirLockedException;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.disk.WatchedDisk;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,6 +136,27 @@ public final class LogDirectory implements AutoCloseable {
     /** The partitions whose folders a power failure emptied before their first flush. They were removed when this was opened. */
     public Set<TopicPartition> neverFlushed() {
         return neverFlushed;
+    }
+
+    /** Where the whole batches of a log that is not open end; -1 if that cannot be read. */
+    long endOffsetOf(FoundLog log) {
+        try {
+            long base = context.disk().list(log.path()).stream()
+                    .flatMapToLong(entry -> SegmentFiles.offset(entry.name(), SegmentFiles.LOG).stream())
+                    .max()
+                    .orElse(-1);
+            try (FileChannel file = context.disk()
+                    .open(SegmentFiles.path(log.path(), Math.max(0, base), SegmentFiles.LOG), Disk.Mode.READ)) {
+                BatchCursor batches = new BatchCursor(file, 0, (int) file.size(), BatchCursor.SCAN_WINDOW);
+                long end = base;
+                while (batches.next()) {
+                    end = BatchHeader.lastOffset(batches.headerBytes(), 0) + 1;
+                }
+                return end;
+            }
+        } catch (IOException unreadable) {
+            return -1;
+        }
     }
 
     /** Whether this log ended below its recovery point when it was opened, so that flushed records are gone. Told once. */

@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Resolves duplicate logs of a partition. They result from a crash during a move, or from a log directory that returns
- * after the partition was moved or recreated. The log with the higher move number is complete; the other is deleted.
+ * after the partition was moved or recreated. The log with the higher move number is used, or else the longer one.
+ * The other is deleted only if it has a lower number and is no longer (safety rule R12).
  */
 public final class SecondLogs {
     private static final Logger LOG = LoggerFactory.getLogger(SecondLogs.class);
@@ -40,21 +41,30 @@ public final class SecondLogs {
         long number() {
             return directory.futures().number(log.path());
         }
+
+        long endOffset() {
+            return directory.endOffsetOf(log);
+        }
     }
 
     private static void resolve(List<Found> found, List<Deletion> deletions) {
         List<Found> others = new ArrayList<>(found);
-        Found newest = Collections.max(found, Comparator.comparingLong(Found::number));
+        Found newest =
+                Collections.max(found, Comparator.comparingLong(Found::number).thenComparingLong(Found::endOffset));
         others.remove(newest);
         for (Found other : others) {
-            if (other.number() < newest.number()) {
+            if (other.number() < newest.number() && other.endOffset() <= newest.endOffset()) {
                 LOG.info("{} has been moved to {}; deleting the old copy", other.log.path(), newest.log.path());
                 deletions.add(other.directory.deleteFound(other.log));
             } else {
-                LOG.error("{} and {} hold the same partition; using the first", newest.log.path(), other.log.path());
+                LOG.error(
+                        "{} ends at offset {}, and {} holds the same partition up to offset {}; using the first",
+                        newest.log.path(),
+                        newest.endOffset(),
+                        other.log.path(),
+                        other.endOffset());
                 other.directory.setAside(other.log);
             }
         }
-        newest.directory.futures().settle(newest.log.partition());
     }
 }

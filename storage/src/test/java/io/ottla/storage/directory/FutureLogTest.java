@@ -49,7 +49,6 @@ class FutureLogTest {
 
         PartitionLog moved = b.futures().promote(future, log, a, 1, NOW);
         a.deleteLog(log).run();
-        b.futures().settle(PARTITION);
 
         assertThat(read(moved.view(), 33)).hasSize(67).startsWith("33=value 33").endsWith("99=value 99");
         assertThat(moved.view().logStartOffset()).isEqualTo(33);
@@ -213,7 +212,6 @@ class FutureLogTest {
         c.othersAreMissing();
         moveLeavingTheOld(moved, b, c);
         b.deleteLog(moved).run();
-        c.futures().settle(PARTITION);
         c.close();
         b.close();
 
@@ -273,6 +271,33 @@ class FutureLogTest {
     }
 
     @Test
+    void ofTwoLogsWithOneNumberTheLongerIsUsed() {
+        append(Fixture.open(a, SMALL), batch("a"));
+        append(Fixture.open(b, SMALL), batch("a", "b"));
+        a = reopen(a);
+        b = reopen(b);
+
+        assertThat(SecondLogs.remove(List.of(a, b))).isEmpty();
+
+        assertThat(a.found()).isEmpty();
+        assertThat(read(Fixture.open(b, SMALL).view(), 0)).containsExactly("0=a", "1=b");
+    }
+
+    @Test
+    void aLongerLogWithALowerNumberIsSetAsideAndNotDeleted() {
+        a.othersAreMissing();
+        append(Fixture.open(a, SMALL), batch("a"));
+        append(Fixture.open(b, SMALL), batch("a", "b"));
+        a = reopen(a);
+        b = reopen(b);
+
+        assertThat(SecondLogs.remove(List.of(a, b))).isEmpty();
+
+        assertThat(disk.files())
+                .anyMatch(file -> file.startsWith(B) && file.toString().contains("-stray"));
+    }
+
+    @Test
     void aTopicWithTheLongestNameCanBeMoved() {
         TopicPartition longest = new TopicPartition("t".repeat(249), 12);
         PartitionLog log = a.openLog(longest, TOPIC_ID, SMALL, NOW);
@@ -291,7 +316,6 @@ class FutureLogTest {
             copyAll(future, log);
             to.futures().promote(future, log, from, 1, NOW);
             from.deleteLog(log).run();
-            to.futures().settle(PARTITION);
             return true;
         } catch (StorageException crashed) {
             return false;
