@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
 import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import org.slf4j.Logger;
@@ -31,20 +32,20 @@ final class LargestTimestamp {
             return TimestampAndOffset.NONE;
         }
         TimestampAndOffset indexed = segment.lastIndexedTimestamp();
-        OpenFile file = segment.segment().log().tryAcquire().orElse(null);
-        if (file == null) {
-            return indexed;
-        }
+        OpenFile file = null;
         try {
-            return new LargestTimestamp(segment, file.channel()).find(indexed, sealed);
-        } catch (IOException unreadable) {
+            file = segment.segment().log().tryAcquire().orElse(null);
+            return file == null ? indexed : new LargestTimestamp(segment, file.channel()).find(indexed, sealed);
+        } catch (IOException | StorageException unreadable) {
             LOG.warn(
                     "{}: cannot read the batches that confirm its time index: {}",
                     segment.segment().log().path(),
                     unreadable.getMessage());
             return indexed;
         } finally {
-            file.release();
+            if (file != null) {
+                file.release();
+            }
         }
     }
 
@@ -55,8 +56,13 @@ final class LargestTimestamp {
             return withTail;
         }
         BatchCursor all = segment.cursorNear(channel, segment.baseOffset());
-        TimestampAndOffset found = maxOf(all, TimestampAndOffset.NONE);
-        if (!all.isIntact() || !segment.holes().isEmpty()) {
+        TimestampAndOffset found = TimestampAndOffset.NONE;
+        boolean intact = segment.holes().isEmpty();
+        while (all.next()) {
+            found = found.max(all.maxTimestamp(), all.lastOffset());
+            intact &= all.crcMatches();
+        }
+        if (!intact || !all.isIntact()) {
             // The entry's batch may be among the damaged ones.
             return found.max(withTail.timestampMs(), withTail.offset());
         }

@@ -147,6 +147,8 @@ final class OffsetCheckpointFile {
         int last = lines.size() - 1;
         return last < 0
                 || !lines.get(last).startsWith(CHECKSUM_START)
+                // What an older version makes of the checksum 0.
+                || lines.get(last).equals(CHECKSUM_START)
                 || lines.get(last).equals(checksumOf(lines.subList(0, last)));
     }
 

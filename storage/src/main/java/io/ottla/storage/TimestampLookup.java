@@ -109,7 +109,9 @@ final class TimestampLookup {
             if (view.isOutdated()) {
                 return Optional.empty();
             }
-            throw view.failed("looking for timestamp " + timestampMs, failure);
+            throw new SuspectBatchException(
+                    view.failed("looking for timestamp " + timestampMs, failure),
+                    Math.max(segment.baseOffset(), view.localStartOffset()));
         } finally {
             if (file != null) {
                 file.release();
@@ -121,8 +123,16 @@ final class TimestampLookup {
             throws IOException {
         long start = Math.max(view.logStartOffset(), segment.startOfTimestampSearch(file.channel(), timestampMs));
         BatchCursor cursor = segment.cursorNear(file.channel(), start);
-        while (cursor.next()) {
-            if (cursor.lastOffset() >= start && cursor.maxTimestamp() >= timestampMs) {
+        long end = view.endOfRecords(view.floorIndex(segment.baseOffset()));
+        for (long expected = segment.baseOffset(); cursor.next(); expected = cursor.lastOffset() + 1) {
+            // Clients skip and delete what lies before the answer (safety rule R11).
+            if (cursor.baseOffset() < expected
+                    || cursor.lastOffset() >= end
+                    || cursor.isContradicted(expected)
+                    || !cursor.crcMatches()) {
+                throw new StorageException("the batch at position " + cursor.position() + " is damaged");
+            }
+            if (cursor.maxTimestamp() >= timestampMs) {
                 Optional<OffsetAndTimestamp> found =
                         RecordTimes.first(cursor.batchBytes(), timestampMs, view.logStartOffset());
                 if (found.isPresent()) {

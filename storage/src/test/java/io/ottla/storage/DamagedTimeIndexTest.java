@@ -69,6 +69,34 @@ class DamagedTimeIndexTest extends LogFixture {
     }
 
     @Test
+    void theEntryCountsIfItsBatchHasAWrongTime() {
+        damage(file(0, SegmentFiles.LOG), bytes -> bytes.putLong(2 * timed(NOW).sizeInBytes() + 35, 1));
+        reopenWith(intact);
+
+        assertThat(log.deleteExpired(NOW + RETENTION_MS)).isEmpty();
+    }
+
+    @Test
+    void noWrongBitInASegmentMovesALookUpByTimeAhead() {
+        Path segment = file(0, SegmentFiles.LOG);
+        byte[] whole = disk.content(segment);
+        reopenWith(intact);
+
+        for (int bit = 0; bit < 8 * whole.length; bit++) {
+            byte[] flipped = whole.clone();
+            flipped[bit / 8] ^= (byte) (1 << (bit % 8));
+            disk.setContent(segment, flipped);
+            try {
+                assertThat(log.view().offsetForTimestamp(NOW - 1).orElseThrow().offset())
+                        .as("bit %d", bit)
+                        .isLessThanOrEqualTo(2);
+            } catch (SuspectBatchException damage) {
+                assertThat(damage.offset()).isZero();
+            }
+        }
+    }
+
+    @Test
     void theEntryCountsIfTheSegmentCannotBeRead() {
         reopenWith(intact);
         disk.beforeNext(FileAccess.READ, "00000000000000000000.log", failure("Input/output error"));

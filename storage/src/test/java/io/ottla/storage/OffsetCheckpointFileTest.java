@@ -70,7 +70,12 @@ class OffsetCheckpointFileTest extends LogFixture {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"0\n1\norders 0 7\n", "0\n2\norders 0 7\n#crc32c 0 123\n", "0\n2\n#crc32c 0 123\norders 0 7\n"})
+            strings = {
+                "0\n1\norders 0 7\n",
+                "0\n2\norders 0 7\n#crc32c 0 0\n",
+                "0\n2\norders 0 7\n#crc32c 0 123\n",
+                "0\n2\n#crc32c 0 123\norders 0 7\n"
+            })
     void aFileThatKafkaOrAnOlderVersionWroteIsBelieved(String content) throws IOException {
         AtomicFile.replace(disk, FILE, content);
 

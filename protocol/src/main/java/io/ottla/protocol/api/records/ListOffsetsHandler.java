@@ -15,6 +15,7 @@ import io.ottla.protocol.api.WrongLeader;
 import io.ottla.protocol.api.config.LinkRequests;
 import io.ottla.protocol.partition.Lookup;
 import io.ottla.protocol.partition.Replicas;
+import io.ottla.storage.SuspectBatchException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -181,6 +182,10 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         OffsetQuery.Found local;
         try {
             local = query.find(timestamp);
+        } catch (SuspectBatchException damage) {
+            LOG.warn("{}", damage.getMessage());
+            leader.handle().work().suspect(damage.offset());
+            throw damage;
         } catch (RuntimeException failure) {
             LOG.error(
                     "looking up an offset failed partition={}",
