@@ -74,6 +74,20 @@ public final class LogCuts {
         });
     }
 
+    /** Sets the whole log aside, so that it is copied again. */
+    public void setAside(String why, long nowMs) {
+        try {
+            new LogTruncation(log, keep(why, nowMs)).restartAt(log.startOffset);
+        } catch (IOException failure) {
+            throw log.failed("setting the log aside", failure);
+        }
+    }
+
+    /** When the log was last written to, or its last segment was begun. */
+    public long lastWrittenMs() {
+        return log.segments.active().writtenMs();
+    }
+
     /** Where {@link #cutDamage} cuts; empty for a whole log. */
     static Optional<Long> copiedFrom(LogView view, LogConfig config) {
         // A damaged file is set aside as a whole, which reads nothing of it.

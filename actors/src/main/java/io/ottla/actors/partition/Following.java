@@ -142,6 +142,9 @@ final class Following extends OnlineReplica {
         return guarded(() -> {
             if (comparesStart) {
                 compareStart(answer.logStartOffset());
+            } else if (log.giveUpIfOutdated(answer.records(), answer.highWatermark())) {
+                publish();
+                fetchOnceSafe();
             } else {
                 take(answer);
             }

@@ -25,6 +25,8 @@ import io.ottla.storage.producer.ProducerStateSummary;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.jspecify.annotations.Nullable;
 
 /** The log of a replica with its settings, handed from one role to the next. */
 final class ReplicaLog implements MirrorLog {
@@ -44,6 +46,9 @@ final class ReplicaLog implements MirrorLog {
 
     /** Whether that role is the controller's order to copy the damaged log again, from a leader that has shown all records. */
     private boolean copyOrdered;
+
+    /** Whether the log may have missed deletions, and has not caught up since. Null before its first role. */
+    private @Nullable Boolean outdated;
 
     ReplicaLog(Replica replica, PartitionLog log, PartitionActor.Settings settings) {
         this.replica = replica;
@@ -162,9 +167,32 @@ final class ReplicaLog implements MirrorLog {
 
     /** Takes note of the controller's newest decision, before the role acts on it. */
     void decided(PartitionImage partition) {
+        long idleMs = outdated == null ? replica.nowMs() - log.cuts().lastWrittenMs() : Long.MAX_VALUE;
+        outdated = !Boolean.FALSE.equals(outdated)
+                && log.view().sizeInBytes() > 0
+                && Losses.mayHaveMissedDeletions(partition, replica.nodeId(), config(), idleMs);
         copyOrdered = Losses.ordersCopy(partition, replica.nodeId(), counted)
                 && partition.leader() == replica.handle().work().wholeSource();
         counted = !partition.emptied().contains(replica.nodeId());
+    }
+
+    /** Sets the log aside if these batches of its leader show that it has missed deletions. Returns whether it did. */
+    boolean giveUpIfOutdated(MemoryRecords batches, long leaderHighWatermark) {
+        long end = log.view().logEndOffset();
+        if (!Boolean.TRUE.equals(outdated)) {
+            return false;
+        }
+        boolean givesUp = end < leaderHighWatermark && Losses.isCompacted(batches, end);
+        long endAfter = batches.lastBatch().map(RecordBatch::nextOffset).orElse(end);
+        outdated = !givesUp && endAfter < leaderHighWatermark;
+        if (givesUp) {
+            log.cuts()
+                    .setAside(
+                            "the log is older than delete.retention.ms, and its leader has compacted what follows it, so it is copied again",
+                            replica.nowMs());
+            cutCopy();
+        }
+        return givesUp;
     }
 
     /** Gives up as much of a damaged log as the controller's decision allows (safety rule R11). */

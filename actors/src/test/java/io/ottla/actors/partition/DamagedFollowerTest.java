@@ -17,8 +17,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When a replica gives up a damaged log (safety rules R11 and R12). Each of the log's three records has its own segment. */
 class DamagedFollowerTest {
@@ -81,6 +87,25 @@ class DamagedFollowerTest {
         replica.pass(10_000);
         assertThat(replica.fetches).extracting(FetchFrom::offset).containsExactly(2L);
         assertThat(strays().map(disk::content)).containsExactly(content);
+    }
+
+    @ParameterizedTest(name = "older than delete.retention.ms: {0}; the leader goes on at {1}")
+    @CsvSource({"true, 5, 0", "true, 3, 4", "false, 5, 6"})
+    void anOldCompactedLogIsCopiedAgainIfItsLeaderHasCompactedWhatFollows(boolean old, long next, long fetchedFrom) {
+        ScriptedReplica replica = new ScriptedReplica(
+                disk,
+                COMPACTED.toBuilder()
+                        .deleteRetentionMs(old ? 1_000 : Long.MAX_VALUE)
+                        .build());
+        replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
+        MemoryRecords batch =
+                MemoryRecords.withRecords(next, Compression.NONE, 1, new SimpleRecord(new byte[1], new byte[1]));
+
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batch, next + 1, 0));
+        replica.pass(10_000);
+
+        assertThat(replica.fetches).last().extracting(FetchFrom::offset).isEqualTo(fetchedFrom);
+        assertThat(strays().findAny().isPresent()).isEqualTo(fetchedFrom == 0);
     }
 
     /** Reads fail until the file is set aside. */

@@ -1,6 +1,9 @@
 package io.ottla.actors.partition.state;
 
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.storage.config.LogConfig;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** Decides which records a replica gives up, and which of those it sets aside (safety rules R11 and R12). Pure, and without memory. */
 public final class Losses {
@@ -39,6 +42,32 @@ public final class Losses {
         return partition.hasLeader()
                 && !partition.isr().contains(nodeId)
                 && !partition.elr().contains(nodeId);
+    }
+
+    /**
+     * Whether a log that has just been opened may have missed tombstones and markers for good. They wait for a replica that is not in sync,
+     * but a volume that returns from a snapshot had been in sync.
+     *
+     * @param idleMs how long ago it was last written to
+     */
+    public static boolean mayHaveMissedDeletions(PartitionImage partition, int nodeId, LogConfig config, long idleMs) {
+        boolean countedOn = partition.isr().contains(nodeId)
+                || partition.elr().contains(nodeId)
+                || (!partition.hasLeader() && partition.lastKnownLeader() == nodeId);
+        return config.isCompacted() && !countedOn && idleMs > config.deleteRetentionMs();
+    }
+
+    /** Whether compaction has removed a record from these batches, which continue a log that ends at this offset. */
+    public static boolean isCompacted(MemoryRecords batches, long endOffset) {
+        long expected = endOffset;
+        for (RecordBatch batch : batches.batches()) {
+            Integer count = batch.countOrNull();
+            if (batch.baseOffset() > expected || count == null || count < batch.nextOffset() - batch.baseOffset()) {
+                return true;
+            }
+            expected = batch.nextOffset();
+        }
+        return false;
     }
 
     /**
