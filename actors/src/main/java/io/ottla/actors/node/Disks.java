@@ -186,7 +186,7 @@ public final class Disks implements AutoCloseable {
         return !absent.isEmpty();
     }
 
-    /** Where this replica's log is, or where it shall be: on the directory that was wished for, else on the one with the fewest that has not failed, is not cordoned and is not full. */
+    /** Where this replica's log is, or where it shall be: on the directory that was wished for, else on the one with the fewest that has not failed, and is not cordoned, stalled or full. */
     Place place(TopicIdPartition id, BrokerSettings settings) {
         DiskOfNode disk = places.get(id);
         if (disk == null) {
@@ -196,6 +196,7 @@ public final class Disks implements AutoCloseable {
                         disks,
                         Comparator.comparing(DiskOfNode::hasFailed)
                                 .thenComparing(one -> one.isCordoned(settings))
+                                .thenComparing(one -> one.work().isStalled())
                                 .thenComparing(one -> one.wasAbove(settings.getInt(BalanceSettings.HIGH_PERCENT)))
                                 .thenComparingInt(DiskOfNode::logs));
             }
@@ -358,6 +359,12 @@ public final class Disks implements AutoCloseable {
             }
         }
         return stalled;
+    }
+
+    /** Whether the directory with this path is stalled; from any thread. */
+    boolean isStalled(@Nullable Path directory) {
+        int number = numberOf(directory);
+        return number != LoadReport.NO_DIRECTORY && disks.get(number).work().isStalled();
     }
 
     /** Whether every directory that has not failed is stalled; from any thread. */

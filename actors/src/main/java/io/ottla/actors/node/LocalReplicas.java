@@ -305,6 +305,11 @@ final class LocalReplicas {
         return opening.isEmpty();
     }
 
+    /** The same, apart from the logs in stalled directories. */
+    boolean allOpenOrStalled() {
+        return opening.stream().allMatch(handle -> parts.disks().isStalled(handle.directory()));
+    }
+
     /** Every replica. */
     Collection<PartitionHandle> all() {
         List<PartitionHandle> result = new ArrayList<>();
@@ -370,7 +375,7 @@ final class LocalReplicas {
                         place.home(),
                         parts.replication(),
                         events,
-                        parts.clock().own())
+                        parts.clock().forStamps())
                 : PartitionActor.create(
                         nodeId,
                         handle,
@@ -380,7 +385,7 @@ final class LocalReplicas {
                         place.home().threads(),
                         parts.replication(),
                         events,
-                        parts.clock().own());
+                        parts.clock().forStamps());
         // A replica that left a moment ago still refuses late commands under the name that it had.
         spawned++;
         ActorRef<Partition.Command> actor = context.spawn(

@@ -381,7 +381,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
             getContext().getLog().error("logs lack records that were on disk; restarting to register them as lost");
             getContext().getSystem().terminate();
         }
-        boolean ready = leaving == null && registered().isPresent() && replicas.allOpen() && !ending;
+        boolean ready = leaving == null && registered().isPresent() && replicas.allOpenOrStalled() && !ending;
         contact.ready(ready);
         if (ready && !parts.serving().isDone()) {
             controller.tell(new Controller.BrokerReady(identity.nodeId(), identity.incarnation()));
@@ -402,6 +402,9 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         failedReplicas.tell(image);
         contact.damaged(damagedReplicas.named());
         load.answerIfDue(image.sequenceNr(), replicas);
+        if (!replicas.allOpen()) {
+            askToServe();
+        }
         return this;
     }
 

@@ -81,6 +81,15 @@ class StallDecisionsTest {
     }
 
     @Test
+    void oneStalledDirectoryOnEachBrokerMovesWhatLiesThere() {
+        report(Map.of(1, some(0), 2, some(1), 3, some(2)));
+
+        assertThat(List.of(partition(0), partition(1), partition(2)))
+                .extracting(PartitionImage::isr)
+                .containsExactly(List.of(2, 3), List.of(3, 1), List.of(1, 2));
+    }
+
+    @Test
     void nothingMovesWhenAllLinksAreBroken() {
         assertNothingMoves(Map.of(1, misses(2, 3), 2, misses(1, 3), 3, misses(1, 2)));
     }

@@ -218,12 +218,16 @@ public final class PartitionDraft {
         return rules.stalls().mayLeadAgain(replicas.get(0), place()) ? preferFirst() : this;
     }
 
-    /** Stalled replicas leave the ISR, if it has one on a broker that is well (safety rule M11). */
+    /** Stalled replicas leave the ISR, if it has one that is well (safety rule M11). */
     public PartitionDraft withoutStalled() {
         StallBook stalls = rules.stalls();
-        List<Integer> well = isr.stream()
-                .filter(id -> brokers.isActive(id) && stalls.isWell(id))
+        List<Integer> serving = isr.stream()
+                .filter(id -> brokers.isActive(id) && !stalls.isStalled(id, place()) && !stalls.givesWayOverLink(id))
                 .toList();
+        // A broker names only some of its stalled replicas at a time.
+        List<Integer> well = serving.stream().anyMatch(stalls::isWell)
+                ? serving.stream().filter(stalls::isWell).toList()
+                : serving;
         if (well.isEmpty()) {
             return this;
         }

@@ -64,7 +64,11 @@ public final class StallBook {
         // A second broker that misses the same port says so within this time, and that shows the sick end.
         links.oneEndOfEach(now - stallMs / 3, found.keySet(), followers)
                 .forEach(broker -> found.put(broker, new Stall(LINK, false, new HashSet<>())));
-        if (2 * found.size() > active.size()) {
+        // A broker with well directories counts as half a stalled one.
+        if (found.values().stream()
+                        .mapToInt(stall -> stall.why().equals(DISK) && !stall.whole() ? 1 : 2)
+                        .sum()
+                > active.size()) {
             found.clear();
         }
         rests.values().removeIf(rest -> now - rest.untilMs() > CALM_MS);
