@@ -42,10 +42,22 @@ final class Dependants {
                 .isPresent()) {
             return Waiting.NEXT_CONTROLLER;
         }
-        boolean joinerWaits = joinerHeardMs.stream().anyMatch(heardMs -> core.nowMs() - heardMs < JOINER_FRESH_MS);
-        return joinerWaits || members.stream().anyMatch(member -> !is(member, subject) && isChanging(member))
+        return joinerWaits() || members.stream().anyMatch(member -> !is(member, subject) && isChanging(member))
                 ? Waiting.OTHER_NODE
                 : Waiting.NOTHING;
+    }
+
+    /** Whether a join, a leave or the controller's hand-over waits until all members reach each other. */
+    boolean waitForConvergence() {
+        return joinerWaits()
+                || members().stream().anyMatch(Dependants::isChanging)
+                || controller()
+                        .filter(member -> member.status().equals(MemberStatus.down()))
+                        .isPresent();
+    }
+
+    private boolean joinerWaits() {
+        return joinerHeardMs.stream().anyMatch(heardMs -> core.nowMs() - heardMs < JOINER_FRESH_MS);
     }
 
     /**
@@ -71,7 +83,7 @@ final class Dependants {
         return Wire.member(member.uniqueAddress()).equals(subject);
     }
 
-    static boolean isChanging(Member member) {
+    private static boolean isChanging(Member member) {
         return isJoining(member) || isLeaving(member);
     }
 

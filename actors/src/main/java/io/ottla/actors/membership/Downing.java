@@ -272,8 +272,7 @@ final class Downing {
 
     private void lackOnlyEachOther(MemberAt subject) {
         List<Member> members = dependants.members();
-        boolean othersWait = members.stream().anyMatch(Dependants::isChanging);
-        if (!patience.isOver(othersWait, core.nowMs())) {
+        if (!patience.isOver(dependants.waitForConvergence(), core.nowMs())) {
             return;
         }
         Member self = core.cluster().selfMember();

@@ -44,6 +44,7 @@ enum Act {
     CUT_OFF(lasting(NetworkActs::cutOff), Need.NETWORK),
     CUT_ONE_WAY(lasting(NetworkActs::cutOneWay), Need.NETWORK),
     CUT_PAIR(lasting(NetworkActs::cutPair), Need.NETWORK),
+    RESTART_BRIDGE(scripted(NetworkActs::cutPairAndRestartBridge), Need.NETWORK),
     CUT_FROM_CONTROLLER(lasting(NetworkActs::cutFromController), Need.NETWORK),
     CUT_KAFKA_PORT(lasting(NetworkActs::cutKafkaPort), Need.NETWORK, Need.PLAINTEXT),
     CUT_NODE_PORT(lasting(NetworkActs::cutNodePort), Need.NETWORK),

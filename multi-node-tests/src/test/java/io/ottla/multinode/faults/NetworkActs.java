@@ -86,6 +86,17 @@ final class NetworkActs {
         return new Fault(check, act::heal);
     }
 
+    /** The bridge of such a pair ends, and starts again. With either of the two it is a majority. */
+    static void cutPairAndRestartBridge(Scene scene, int victim) {
+        int bridge = scene.controller();
+        Fault cut = cutPair(scene, victim);
+        scene.watch().awaitProgress();
+        scene.end(List.of(bridge));
+        scene.node(bridge).relaunch();
+        scene.watch().awaitProgress();
+        cut.end().run();
+    }
+
     /** A node and the controller lack only each other. A third node is the bridge. */
     static Fault cutFromController(Scene scene, int victim) {
         NetworkActs act = new NetworkActs(scene, victim);
