@@ -5,6 +5,7 @@ final class Follower {
     private VoterAt at;
     private long nextIndex;
     private long matched;
+    private long matchedRound;
     private long sentRound;
     private long answeredRound;
     private long sentAtMs;
@@ -67,17 +68,25 @@ final class Follower {
 
     void appended(VoterReply.Appended reply) {
         answered(reply.round());
-        matched = Math.max(matched, reply.matched());
+        if (reply.round() > matchedRound) {
+            matchedRound = reply.round();
+            matched = Math.max(matched, reply.matched());
+        }
         if (!waiting) {
             nextIndex = matched + 1;
         }
     }
 
-    /** A voter that lacks what it once had is left alone until the next retry: only a broken one says so. */
+    /** A voter whose folder has come back from a snapshot lacks what it once had, and gets it again. */
     void mismatched(VoterReply.Mismatch reply) {
         boolean newest = waiting && reply.round() == sentRound;
         if (reply.tryAfter() < matched) {
-            return;
+            if (reply.round() <= matchedRound) {
+                return;
+            }
+            matchedRound = reply.round();
+            matched = 0;
+            nextIndex = reply.tryAfter() + 1;
         }
         answered(reply.round());
         if (newest) {

@@ -88,6 +88,20 @@ class ReplicationTest {
         assertThat(three.stuckVoters(60_000)).isEmpty();
     }
 
+    @Test
+    void aVoterThatHasLostWhatItAcknowledgedGetsItAgain() {
+        answerAll();
+        replication.tick(500);
+        VoterRequest.Append idle =
+                (VoterRequest.Append) replication.drain().get(0).request();
+
+        replication.onReply(new VoterReply.Mismatch(VOTER.directoryId(), WRITER, idle.round(), 0), 510);
+
+        assertThat(replication.drain())
+                .singleElement()
+                .matches(again -> ((VoterRequest.Append) again.request()).prevIndex() == 0);
+    }
+
     private void answerAll() {
         for (List<Outbound> sent = replication.drain(); !sent.isEmpty(); sent = replication.drain()) {
             answer(sent);
