@@ -42,7 +42,7 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
                 context.partitions(),
                 groups,
                 remote,
-                context.clock().own());
+                context.clock().forStamps());
         return new NodeCoordinators(
                 groups,
                 TransactionCoordinators.create(

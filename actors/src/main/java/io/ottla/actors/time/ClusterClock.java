@@ -21,6 +21,7 @@ public final class ClusterClock extends Clock {
     private static final long UNKNOWN = Long.MIN_VALUE;
 
     private final Clock own;
+    private final Clock forStamps;
     private final LongSupplier steadyMs;
 
     /** The cluster's time minus {@code steadyMs}, so that a jump of the own clock does not move it. */
@@ -32,11 +33,23 @@ public final class ClusterClock extends Clock {
     public ClusterClock(Clock own, LongSupplier steadyMs) {
         this.own = own;
         this.steadyMs = steadyMs;
+        InstantSource stamps = () -> Instant.ofEpochMilli(stampMs());
+        this.forStamps = stamps.withZone(own.getZone());
     }
 
     /** The node's own clock. */
     public Clock own() {
         return own;
+    }
+
+    /** The time for stamps: the node's own, but never much earlier than that of most nodes. An old stamp would expire at once. */
+    public Clock forStamps() {
+        return forStamps;
+    }
+
+    private long stampMs() {
+        long origin = originMs;
+        return origin == UNKNOWN ? own.millis() : Math.max(own.millis(), origin + steadyMs.getAsLong() - TOLERANCE_MS);
     }
 
     /** The controller says that this is the time of most nodes. */
@@ -47,7 +60,7 @@ public final class ClusterClock extends Clock {
         differs = Math.abs(aheadMs) > (differed ? TOLERANCE_MS / 2 : TOLERANCE_MS);
         if (differs && !differed) {
             LOG.warn(
-                    "this node's clock is {} s {} the cluster's; its retention goes by the earlier one",
+                    "this node's clock is {} s {} the cluster's; it stamps by the later one, and expires by the earlier one",
                     Duration.ofMillis(Math.abs(aheadMs)).toSeconds(),
                     aheadMs > 0 ? "ahead of" : "behind");
         }

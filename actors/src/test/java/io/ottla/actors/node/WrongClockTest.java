@@ -44,6 +44,17 @@ class WrongClockTest {
     }
 
     @Test
+    void aClockThatIsBehindStampsByTheClustersTime() {
+        clock.heard(NOW_MS - YEAR_MS);
+        assertThat(clock.forStamps().millis()).isEqualTo(NOW_MS);
+
+        clock.heard(NOW_MS);
+        ownMs -= YEAR_MS;
+
+        assertThat(clock.forStamps().millis()).isEqualTo(NOW_MS - 60_000);
+    }
+
+    @Test
     void aJumpOfTheOwnClockCountsOnlyWhenTheClusterFollows() {
         clock.heard(NOW_MS - 100);
         assertThat(clock.millis()).isEqualTo(NOW_MS);

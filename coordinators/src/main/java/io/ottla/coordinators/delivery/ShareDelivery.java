@@ -42,7 +42,7 @@ public final class ShareDelivery implements WarningSource {
                 new DeadLetterQueues(node, remote),
                 new ShareCounters(),
                 new NamedCounters(),
-                node.clock().own());
+                node.clock().forStamps());
         this.partitions = new SharePartitions(context);
     }
 

@@ -17,6 +17,6 @@ final class Moments {
     }
 
     Moment now() {
-        return new Moment(wall.own().millis(), TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong()), wall.millis());
+        return new Moment(wall.forStamps().millis(), TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong()), wall.millis());
     }
 }

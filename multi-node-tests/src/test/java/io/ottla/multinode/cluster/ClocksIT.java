@@ -39,8 +39,8 @@ class ClocksIT {
                 NodeSettings.named("ClocksIT"),
                 (node, same) -> same.withEnvironment("OTTLA_OPTS", agent.option(Duration.ofHours(5L * (node - 1)))))) {
             assertThat(timesOf(cluster))
-                    .as("the nodes' clocks, in hours from this one")
-                    .contains(0L, 5L, 10L);
+                    .as("the nodes' stamps in hours from now; the one that is behind the others goes by their time")
+                    .containsExactlyInAnyOrder(5L, 5L, 10L);
             try (Workload workload = Workload.replicated(cluster, "clocks", 3)) {
                 workload.awaitProgress(1_000);
                 for (int node = 1; node <= Form.of(1, 3); node++) {
