@@ -178,7 +178,7 @@ class SelfCheckTest {
         slowCalls(2, 6_000);
         assertThat(contact.stalls()).isEmpty();
 
-        slowCalls(3, 6_000);
+        slowCalls(4, 3_000);
 
         assertThat(contact.stalls().orElseThrow().replicas()).containsExactly(new StallReport.Replica(TOPIC, 0));
         run(STALL_MS);

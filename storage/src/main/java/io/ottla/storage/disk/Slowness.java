@@ -24,7 +24,8 @@ public final class Slowness {
         } else if (waitedMs >= stallMs / SLOW_CALLS_IN_A_STALL) {
             debtMs = Math.min(limitMs, debtMs + elapsedMs);
             example = debtMs == limitMs ? longest.orElse(example) : example;
-        } else {
+        } else if (waitedMs == 0) {
+            // A call that has outlasted a look may yet turn out slow.
             debtMs = Math.max(0, debtMs - elapsedMs);
             example = debtMs == 0 ? null : example;
         }
