@@ -105,6 +105,14 @@ public final class DowningCase {
         if (missed >= newest.majority()) {
             return Finding.GONE;
         }
+        // A member that is a voter cannot be asked across the cut. If it answers another voter, it would not miss
+        // itself.
+        if (reached > 0
+                && newest.voters().stream()
+                        .anyMatch(voter ->
+                                voter.address().equals(subject.address()) && !words.containsKey(VoterId.of(voter)))) {
+            reached++;
+        }
         return newest.voters().size() - reached < newest.majority() ? Finding.REACHED_BY_OTHERS : Finding.OPEN;
     }
 }

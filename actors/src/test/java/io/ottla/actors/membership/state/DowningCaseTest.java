@@ -38,6 +38,14 @@ class DowningCaseTest {
     }
 
     @Test
+    void ofThreeVotersTheThirdDecidesBetweenTwoThatLackEachOther() {
+        says(1, false, THREE);
+        says(2, true, THREE);
+
+        assertThat(about.finding(0)).isEqualTo(Finding.REACHED_BY_OTHERS);
+    }
+
+    @Test
     void aVoterThatIsDownItselfSaysNothing() {
         DowningCase aboutVoterOfOne = new DowningCase(new MemberAt(Nodes.address(1), 5), voters(1, 1));
         aboutVoterOfOne.asks(1, 0);
@@ -99,7 +107,7 @@ class DowningCaseTest {
         about.said(NOW + 1, 1, Nodes.directory(1), true, THREE);
         about.said(NOW + 1, 2, Nodes.directory(2), false, THREE);
         says(1, false, THREE);
-        assertThat(about.finding(1_000)).isEqualTo(Finding.OPEN);
+        assertThat(about.finding(1_000)).isEqualTo(Finding.REACHED_BY_OTHERS);
     }
 
     private void says(int voter, boolean answered, KnownVoters known) {
