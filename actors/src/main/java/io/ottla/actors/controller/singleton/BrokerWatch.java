@@ -202,7 +202,9 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             guardian.tell(new KnownDamage(damage));
             guardian.tell(new Controller.Tend(now, reads, book.answering(now)));
             if (!image.security().tokens().isEmpty()) {
-                guardian.tell(new Controller.RemoveExpiredTokens(System.currentTimeMillis()));
+                long ownMs = System.currentTimeMillis();
+                long agreedMs = clocks.timeMs(image.nodes().size(), now).orElse(ownMs);
+                guardian.tell(new Controller.RemoveExpiredTokens(Math.min(ownMs, agreedMs)));
             }
         }
         return this;
