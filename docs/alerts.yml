@@ -53,6 +53,16 @@ groups:
         expr: ottla_warnings{kind="cut_records"} > 0
         labels: {severity: warning}
         annotations: {summary: '{{ $labels.instance }} keeps committed records that a replica has cut'}
+      - alert: OttlaBrokenLink
+        expr: ottla_warnings{kind="broken_link"} > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: '{{ $labels.instance }} cannot reach {{ $value }} nodes that the others reach'}
+      - alert: OttlaWrongClock
+        expr: ottla_warnings{kind="clock"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: 'The clock of {{ $labels.instance }} is over a minute from that of most nodes'}
       - alert: OttlaFlushFailing
         expr: ottla_warnings{kind="flush"} > 0
         for: 2m

@@ -12,6 +12,7 @@ import io.ottla.actors.membership.state.DowningPatience;
 import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.membership.state.PairPatience;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.actors.time.Uptime;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import scala.Option;
 
 /**
@@ -60,6 +62,8 @@ final class Downing {
         private boolean gone;
         /** Whether it did not answer this node itself. */
         private boolean missedByMe;
+        /** Whether the last question that the voters decided went in its favour. */
+        private boolean reachedByOthers;
 
         /** Since when no majority has reached it. */
         private long missedSinceMs;
@@ -157,6 +161,14 @@ final class Downing {
                 ask(one);
             }
         }
+        core.outcome()
+                .links()
+                .update(
+                        cases.values().stream()
+                                .filter(one -> one.missedByMe && one.reachedByOthers)
+                                .map(one -> one.facts.subject().address())
+                                .collect(Collectors.toSet()),
+                        Uptime.ms());
     }
 
     private void probe(NodeAddress control, Optional<NodeAddress> kafka) {
@@ -196,6 +208,7 @@ final class Downing {
         long now = core.nowMs();
         switch (about.facts.finding(now)) {
             case GONE -> {
+                about.reachedByOthers = false;
                 if (!about.gone && !isPatienceOver(about, now)) {
                     about.provenAtMs = NOT_PROVEN;
                     return;
@@ -208,6 +221,7 @@ final class Downing {
             }
             case REACHED_BY_OTHERS -> {
                 about.gone = false;
+                about.reachedByOthers = true;
                 about.missedSinceMs = now;
                 if (about.missedByMe) {
                     lackOnlyEachOther(about.facts.subject());

@@ -41,6 +41,7 @@ public final class Membership {
     private final ActorRef<Command> actor;
     private final Cluster cluster;
     private final DownedNodes downed;
+    private final BrokenLinks links;
     private final NodeAddress address;
     private final int firstNodes;
     private final PeerProbe probe;
@@ -56,6 +57,7 @@ public final class Membership {
         this.gate = outcome.gate();
         this.cluster = cluster;
         this.downed = outcome.downed();
+        this.links = outcome.links();
         this.address = Wire.member(cluster.selfMember().uniqueAddress()).address();
         this.admitted = outcome.admitted();
         this.entered = outcome.entered();
@@ -64,7 +66,11 @@ public final class Membership {
     /** Begins, after reading a few small files of the folder; {@link #admitted} tells how to format the node's folders. */
     public static Membership start(ActorSystem<?> system, MembershipSettings settings) {
         MembershipCore.Outcome outcome = new MembershipCore.Outcome(
-                new CompletableFuture<>(), new CompletableFuture<>(), new ClusterGate(), new DownedNodes());
+                new CompletableFuture<>(),
+                new CompletableFuture<>(),
+                new ClusterGate(),
+                new DownedNodes(),
+                new BrokenLinks());
         MembershipFiles files = new MembershipFiles(settings.folder());
         MembershipFiles.Stored stored = files.read(System.currentTimeMillis());
         SocketProbe probe = new SocketProbe();
@@ -121,6 +127,11 @@ public final class Membership {
     /** The addresses of the nodes that were just downed and have not joined again. */
     public Set<NodeAddress> downed() {
         return downed.addresses(Wire.members(cluster), Wire.CLOCK.getAsLong());
+    }
+
+    /** The members that this node misses and others reach. */
+    public BrokenLinks links() {
+        return links;
     }
 
     /** Downs this node if another member has a broker, and so can run the controller. The node then starts again. */

@@ -57,7 +57,8 @@ final class MembershipCore {
             CompletableFuture<Admission> admitted,
             CompletableFuture<@Nullable Void> entered,
             ClusterGate gate,
-            DownedNodes downed) {
+            DownedNodes downed,
+            BrokenLinks links) {
         void refuse(String why) {
             MembershipRefusedException refusal = new MembershipRefusedException(why);
             admitted.completeExceptionally(refusal);

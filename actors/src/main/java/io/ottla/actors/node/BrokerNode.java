@@ -14,6 +14,8 @@ import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.MirrorReporter;
 import io.ottla.actors.controller.client.ControllerClient;
 import io.ottla.actors.courier.Courier;
+import io.ottla.actors.health.PeerWarnings;
+import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.VoterRules;
 import io.ottla.actors.journal.state.QuorumDescription;
@@ -161,6 +163,7 @@ public final class BrokerNode<C extends Coordination> {
                 serving,
                 clusterClock);
         vitals.whenOneHasEnded(contact::silence);
+        Warnings.of(system).add(new PeerWarnings(membership.links()::missed, metadata, clusterClock));
         ActorRef<NodeActor.Command> actor = node(system, identity, parts, controller, contact, membership.probe());
         LogChecks checks = new LogChecks();
         NodeServices services = new NodeServices(
@@ -334,8 +337,7 @@ public final class BrokerNode<C extends Coordination> {
             }
         });
         system.getWhenTerminated().thenRun(() -> done.completeExceptionally(endedFirst("its actor system has ended")));
-        // No thread may work on a log's files after its replica is closed.
-        keepers.stop().thenRun(() -> actor.tell(new NodeActor.ShutDown(done::complete)));
+        actor.tell(new NodeActor.ShutDown(keepers.stop(), done::complete));
         return done;
     }
 

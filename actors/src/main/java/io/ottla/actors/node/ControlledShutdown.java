@@ -25,22 +25,26 @@ final class ControlledShutdown {
     private final ActorRef<Controller.Command> controller;
     private final ActorRef<ShutDownProgress> answers;
     private final long sinceMs;
-    private final Reply<Long> done;
+    private final boolean handsOver;
+    private final NodeActor.ShutDown order;
     private long heardMs;
     private long movedBy = Long.MAX_VALUE;
 
+    /** Without {@code handsOver}, the node leads nothing that another could. */
     ControlledShutdown(
             NodeIdentity identity,
             ActorRef<Controller.Command> controller,
             ActorRef<ShutDownProgress> answers,
             long nowMs,
-            Reply<Long> done) {
+            boolean handsOver,
+            NodeActor.ShutDown order) {
         this.identity = identity;
         this.controller = controller;
         this.answers = answers;
         this.sinceMs = nowMs;
         this.heardMs = nowMs;
-        this.done = done;
+        this.handsOver = handsOver;
+        this.order = order;
     }
 
     /** Whether no other broker stays: all are fenced, or leave too. */
@@ -52,7 +56,9 @@ final class ControlledShutdown {
 
     /** Asks the controller to move what this node leads. */
     void ask() {
-        controller.tell(new Controller.ShutDownBroker(identity.nodeId(), identity.incarnation(), answers));
+        if (handsOver) {
+            controller.tell(new Controller.ShutDownBroker(identity.nodeId(), identity.incarnation(), answers));
+        }
     }
 
     /** How far the controller is. */
@@ -69,7 +75,10 @@ final class ControlledShutdown {
      * @param image what this node has heard: it leads what this says
      */
     boolean mayClose(MetadataImage image, long nowMs) {
-        if (image.sequenceNr() >= movedBy || isLast(image, identity.nodeId())) {
+        if (!order.keepersStopped().toCompletableFuture().isDone()) {
+            return false;
+        }
+        if (!handsOver || image.sequenceNr() >= movedBy || isLast(image, identity.nodeId())) {
             return true;
         }
         if (nowMs - heardMs >= SILENCE_MS) {
@@ -87,10 +96,12 @@ final class ControlledShutdown {
 
     /** The node serves nothing any more: nobody shall be sent to it. */
     void fence() {
-        controller.tell(new Controller.FenceBroker(identity.nodeId(), identity.incarnation(), "it has shut down"));
+        if (handsOver) {
+            controller.tell(new Controller.FenceBroker(identity.nodeId(), identity.incarnation(), "it has shut down"));
+        }
     }
 
     Reply<Long> done() {
-        return done;
+        return order.done();
     }
 }

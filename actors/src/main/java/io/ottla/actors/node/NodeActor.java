@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -115,8 +116,12 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     /** What the node can be told. */
     public sealed interface Command {}
 
-    /** Has leaderships moved away, closes every replica, answers with the broker epoch to remember, and stops. */
-    public record ShutDown(Reply<Long> done) implements Command {}
+    /**
+     * Has leaderships moved away, closes every replica, answers with the broker epoch to remember, and stops.
+     *
+     * @param keepersStopped no replica is closed before this, because other threads work on the logs' files
+     */
+    public record ShutDown(CompletionStage<?> keepersStopped, Reply<Long> done) implements Command {}
 
     /** The metadata has advanced. */
     record MetadataArrived(MetadataUpdate update) implements Command {}
@@ -414,15 +419,14 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
                 controller,
                 getContext().messageAdapter(Controller.ShutDownProgress.class, ShutDownAnswered::new),
                 nowMs(),
-                shutDown.done());
+                serves() && !ControlledShutdown.isLast(image, identity.nodeId()),
+                shutDown);
         leaving = shutdown;
         startRetries();
         contact.ready(false);
-        if (!serves() || ControlledShutdown.isLast(image, identity.nodeId())) {
-            return close(shutdown);
-        }
-        shutdown.ask();
-        return this;
+        ActorRef<Command> self = getContext().getSelf();
+        shutDown.keepersStopped().thenRun(() -> self.tell(new AskAgain()));
+        return onAskAgain(new AskAgain());
     }
 
     private Behavior<Command> onShutDownAnswered(ShutDownAnswered answered) {
@@ -435,15 +439,10 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     }
 
     private Behavior<Command> closeIfPossible(ControlledShutdown shutdown) {
-        return shutdown.mayClose(image, nowMs()) ? fenceAndClose(shutdown) : this;
-    }
-
-    private Behavior<Command> fenceAndClose(ControlledShutdown shutdown) {
+        if (!shutdown.mayClose(image, nowMs())) {
+            return this;
+        }
         shutdown.fence();
-        return close(shutdown);
-    }
-
-    private Behavior<Command> close(ControlledShutdown shutdown) {
         timers.cancelAll();
         long epoch = registered().map(BrokerImage::epoch).orElse(-1L);
         return Closing.create(getContext(), replicas, () -> shutdown.done().complete(epoch));

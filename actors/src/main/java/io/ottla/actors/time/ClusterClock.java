@@ -1,13 +1,10 @@
 package io.ottla.actors.time;
 
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The time by which a node lets things expire. It is the node's own, but never much later than that of most nodes, so one wrong clock
@@ -17,7 +14,6 @@ public final class ClusterClock extends Clock {
     /** Within this the node goes by its own clock. It covers heartbeats that come late. */
     static final long TOLERANCE_MS = 60_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterClock.class);
     private static final long UNKNOWN = Long.MIN_VALUE;
 
     private final Clock own;
@@ -27,7 +23,7 @@ public final class ClusterClock extends Clock {
     /** The cluster's time minus {@code steadyMs}, so that a jump of the own clock does not move it. */
     private volatile long originMs = UNKNOWN;
 
-    private boolean differs;
+    private volatile long aheadMs;
 
     /** {@code steadyMs} never jumps. */
     public ClusterClock(Clock own, LongSupplier steadyMs) {
@@ -55,15 +51,13 @@ public final class ClusterClock extends Clock {
     /** The controller says that this is the time of most nodes. */
     public synchronized void heard(long clusterMs) {
         originMs = clusterMs - steadyMs.getAsLong();
-        long aheadMs = own.millis() - clusterMs;
-        boolean differed = differs;
-        differs = Math.abs(aheadMs) > (differed ? TOLERANCE_MS / 2 : TOLERANCE_MS);
-        if (differs && !differed) {
-            LOG.warn(
-                    "this node's clock is {} s {} the cluster's; it stamps by the later one, and expires by the earlier one",
-                    Duration.ofMillis(Math.abs(aheadMs)).toSeconds(),
-                    aheadMs > 0 ? "ahead of" : "behind");
-        }
+        long differenceMs = own.millis() - clusterMs;
+        aheadMs = Math.abs(differenceMs) > (aheadMs == 0 ? TOLERANCE_MS : TOLERANCE_MS / 2) ? differenceMs : 0;
+    }
+
+    /** How far the own clock was ahead of the cluster's when that was last heard; negative if behind, and 0 if they agree well enough. */
+    public long aheadMs() {
+        return aheadMs;
     }
 
     @Override

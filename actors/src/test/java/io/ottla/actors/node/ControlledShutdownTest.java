@@ -12,6 +12,7 @@ import io.ottla.actors.remote.NodeAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -33,13 +34,33 @@ class ControlledShutdownTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    private final ControlledShutdown shutdown = new ControlledShutdown(
-            identity,
-            TestInbox.<Controller.Command>create().getRef(),
-            TestInbox.<ShutDownProgress>create().getRef(),
-            BEGIN_MS,
-            epoch -> {});
+    private final TestInbox<Controller.Command> controller = TestInbox.create();
+    private final ControlledShutdown shutdown = after(CompletableFuture.completedFuture(true));
     private MetadataImage image = three();
+
+    private ControlledShutdown after(CompletableFuture<?> keepersStopped) {
+        return new ControlledShutdown(
+                identity,
+                controller.getRef(),
+                TestInbox.<ShutDownProgress>create().getRef(),
+                BEGIN_MS,
+                true,
+                new NodeActor.ShutDown(keepersStopped, epoch -> {}));
+    }
+
+    @Test
+    void aCleanerThatHangsDelaysTheClosingButNotTheHandOver() {
+        CompletableFuture<Boolean> keepersStopped = new CompletableFuture<>();
+        ControlledShutdown waiting = after(keepersStopped);
+
+        waiting.ask();
+        waiting.answered(new ShutDownProgress(Errors.NONE, 0, image.sequenceNr()), BEGIN_MS);
+
+        assertThat(controller.receiveMessage()).isInstanceOf(Controller.ShutDownBroker.class);
+        assertThat(waiting.mayClose(image, BEGIN_MS + 60_000)).isFalse();
+        keepersStopped.complete(true);
+        assertThat(waiting.mayClose(image, BEGIN_MS + 60_000)).isTrue();
+    }
 
     @Test
     void shutdownDoesNotWaitForPartitionsWithoutAnotherReplica() {

@@ -292,7 +292,7 @@ class LocalReplicasTest {
 
     private static void stop(ActorRef<NodeActor.Command> node) {
         CompletableFuture<Long> closed = new CompletableFuture<>();
-        node.tell(new NodeActor.ShutDown(closed::complete));
+        node.tell(new NodeActor.ShutDown(CompletableFuture.completedFuture(true), closed::complete));
         closed.join();
     }
 

@@ -3,11 +3,15 @@ package io.ottla.actors.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.state.liveness.ClockBook;
+import io.ottla.actors.health.PeerWarnings;
+import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.time.ClusterClock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +56,20 @@ class WrongClockTest {
         ownMs -= YEAR_MS;
 
         assertThat(clock.forStamps().millis()).isEqualTo(NOW_MS - 60_000);
+    }
+
+    @Test
+    void aWrongClockIsWarnedOfUntilItIsSet() {
+        List<String> reasons = new ArrayList<>();
+        PeerWarnings warnings = new PeerWarnings(Map::of, new MetadataCache(), clock);
+
+        for (long behindMs : List.of(59_000L, 7_200_000L, 45_000L, 1_000L)) {
+            clock.heard(NOW_MS + behindMs);
+            warnings.look(0, finding -> reasons.add(finding.reason()));
+        }
+
+        assertThat(reasons)
+                .containsExactly("it is 7200 s behind that of most nodes", "it is 45 s behind that of most nodes");
     }
 
     @Test

@@ -93,7 +93,7 @@ public final class WarningProblems {
                 new Wording(
                         Diagnosis.CRITICAL,
                         "A replica is damaged",
-                        "Start a node whose replica has these records. Without one, put the file back or give the records up.");
+                        "Start a node whose replica has these records. Without one, put the file back, or use 'ottla log salvage'.");
             case "cut_records" ->
                 new Wording(
                         Diagnosis.WARNING,
@@ -104,6 +104,13 @@ public final class WarningProblems {
                         Diagnosis.WARNING,
                         "A follower cannot fetch",
                         "Check the leader, the network to it, and the follower's disk.");
+            case "broken_link" ->
+                new Wording(
+                        Diagnosis.WARNING,
+                        "Two nodes cannot reach each other",
+                        "Repair the network between them before you stop another node.");
+            case "clock" ->
+                new Wording(Diagnosis.WARNING, "A clock is wrong", "Set it, and check the node's time service.");
             case "stalled_queue" ->
                 new Wording(
                         Diagnosis.CRITICAL,

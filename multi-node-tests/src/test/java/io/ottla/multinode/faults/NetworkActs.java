@@ -81,8 +81,10 @@ final class NetworkActs {
         List<Integer> pair = scene.shuffled(scene.others(scene.controller()));
         int one = pair.contains(victim) ? victim : pair.get(1);
         act.cutLink(one, pair.get(pair.get(0) == one ? 1 : 0));
-        Runnable check = () ->
-                assertThat(scene.cluster().seenBy(scene.controller()).brokers()).containsAll(scene.nodes());
+        Runnable check = () -> {
+            assertThat(scene.cluster().seenBy(scene.controller()).brokers()).containsAll(scene.nodes());
+            scene.awaitWarning(pair, "broken_link");
+        };
         return new Fault(check, act::heal);
     }
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,15 @@ public record FoundFolders(
      * @throws StartFailure if a folder cannot be used
      */
     public static FoundFolders look(Path dataDir, NodeSettings settings) {
+        return watch(dataDir, settings).during(() -> find(dataDir, settings));
+    }
+
+    private static SlowFolders watch(Path dataDir, NodeSettings settings) {
+        return new SlowFolders(
+                Stream.concat(Stream.of(dataDir), settings.logDirs().stream()).toList());
+    }
+
+    private static FoundFolders find(Path dataDir, NodeSettings settings) {
         Path journal = journal(dataDir);
         KnownLogDirs known = KnownLogDirs.read(dataDir, journal);
         boolean hasJournal = MetaProperties.load(journal).isPresent();
@@ -84,6 +94,10 @@ public record FoundFolders(
      *     or if every log directory is missing
      */
     public static void check(NodeOptions options, NodeSettings settings) {
+        watch(options.dataDir(), settings).run(() -> examine(options, settings));
+    }
+
+    private static void examine(NodeOptions options, NodeSettings settings) {
         Path dataDir = options.dataDir();
         List<Path> logDirs = settings.logDirs();
         Path journal = dataDir.resolve(JOURNAL);

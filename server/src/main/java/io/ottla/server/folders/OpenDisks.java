@@ -101,7 +101,8 @@ public final class OpenDisks implements AutoCloseable {
     /** Empty if the disk fails: the node does without it. */
     private static Optional<LogDirectory> open(Path dir, LogDirectoryOptions options) {
         try {
-            return Optional.of(LogDirectory.open(Disk.real(), dir, options));
+            return Optional.of(
+                    new SlowFolders(List.of(dir)).during(() -> LogDirectory.open(Disk.real(), dir, options)));
         } catch (LogDirLockedException e) {
             throw StartFailure.failed(FolderLock.inUse(dir), e);
         } catch (StorageException e) {

@@ -18,11 +18,14 @@ public enum WarningKind {
     DAMAGED_REPLICA,
     /** A replica has cut records that may have been committed, and a stray log keeps them. */
     CUT_RECORDS,
-
     /** A partition with a replica on this node has no leader. */
     NO_LEADER,
     /** A follower has not fetched successfully for some seconds. */
     STALLED_FOLLOWER,
+    /** This node cannot reach another that most voters reach. */
+    BROKEN_LINK,
+    /** This node's clock is far from that of most nodes. */
+    CLOCK,
     /** A share group cannot store its state, read its records or write its dead letters. */
     STALLED_QUEUE,
     /** A streams group with members gets no tasks, because its topics are missing or do not fit. */

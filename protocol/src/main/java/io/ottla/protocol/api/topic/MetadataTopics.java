@@ -85,7 +85,9 @@ final class MetadataTopics {
                 .setName(topic.name())
                 .setTopicId(topic.id())
                 .setIsInternal(Topic.isInternal(topic.name()))
-                .setPartitions(topic.partitions().stream().map(this::partition).toList());
+                .setPartitions(topic.partitions().stream()
+                        .map(one -> partition(topic.name(), one))
+                        .toList());
         if (withOperations) {
             result.setTopicAuthorizedOperations(cluster.topicOperations(topic.name()));
         }
@@ -110,8 +112,8 @@ final class MetadataTopics {
                 .setPartitions(List.of());
     }
 
-    private MetadataResponsePartition partition(PartitionImage partition) {
-        PartitionState state = new PartitionState(cluster, partition);
+    private MetadataResponsePartition partition(String topic, PartitionImage partition) {
+        PartitionState state = new PartitionState(cluster, topic, partition);
         List<Integer> replicas = listed(state, partition.replicas());
         List<Integer> isr = listed(state, partition.isr());
         boolean missing = replicas.size() < partition.replicas().size()

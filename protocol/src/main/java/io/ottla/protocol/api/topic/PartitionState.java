@@ -1,22 +1,36 @@
 package io.ottla.protocol.api.topic;
 
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.protocol.api.ClusterView;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
  * A partition's metadata as reported to clients, given the live brokers.
  *
  * @param cluster the cluster as the caller sees it
- * @param partition the partition
+ * @param topic the name of its topic
  */
-record PartitionState(ClusterView cluster, PartitionImage partition) {
+record PartitionState(ClusterView cluster, String topic, PartitionImage partition) {
 
     /** The leader that clients can reach, or {@link PartitionImage#NO_LEADER}. */
     int leader() {
-        return lives(partition.leader()) ? partition.leader() : PartitionImage.NO_LEADER;
+        return lives(partition.leader()) && !isIsolatedHere() ? partition.leader() : PartitionImage.NO_LEADER;
+    }
+
+    /** A client that is sent here again would keep asking this node, and never learn of the new leader (safety rule M12). */
+    private boolean isIsolatedHere() {
+        PartitionRegistry replicas = cluster.broker().partitions();
+        if (replicas.isolatedLeaders() == 0
+                || partition.leader() != cluster.broker().nodeId()) {
+            return false;
+        }
+        PartitionHandle replica = replicas.find(new TopicPartition(topic, partition.partition()));
+        return replica != null && replica.sendsClientsAway();
     }
 
     /** Who led before nobody did (KIP-966). */

@@ -82,12 +82,14 @@ final class TopicPartitionsPage {
                 .setName(topic.name())
                 .setTopicId(topic.id())
                 .setIsInternal(Topic.isInternal(topic.name()))
-                .setPartitions(partitions.stream().map(this::partition).toList())
+                .setPartitions(partitions.stream()
+                        .map(one -> partition(topic.name(), one))
+                        .toList())
                 .setTopicAuthorizedOperations(cluster.topicOperations(topic.name()));
     }
 
-    private DescribeTopicPartitionsResponsePartition partition(PartitionImage partition) {
-        PartitionState state = new PartitionState(cluster, partition);
+    private DescribeTopicPartitionsResponsePartition partition(String topic, PartitionImage partition) {
+        PartitionState state = new PartitionState(cluster, topic, partition);
         return new DescribeTopicPartitionsResponsePartition()
                 .setErrorCode(state.error().code())
                 .setPartitionIndex(partition.partition())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.protocol.api.IdleConnection;
 import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.TestBroker;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -61,6 +63,22 @@ class MetadataHandlerTest {
 
         assertThat(answer.join().brokers()).isNotEmpty();
         assertThat(connection.wasSentElsewhere()).isEqualTo(isolated > 0);
+    }
+
+    @Test
+    void namesNoLeaderForAPartitionThatItLeadsInIsolation() {
+        node.withOrders(List.of(1, 2));
+        PartitionHandle replica = new PartitionHandle(new TopicIdPartition(TestBroker.ORDERS_ID, 0, "orders"));
+        node.partitions.add(replica);
+        node.partitions.setIsolatedLeaders(1);
+        MetadataRequestData all = new MetadataRequestData().setTopics(null);
+        assertThat(ask(13, all).topics().iterator().next().partitions().get(0).leaderId())
+                .isEqualTo(1);
+
+        replica.setIsolated(true);
+
+        assertThat(ask(13, all).topics().iterator().next().partitions().get(0).leaderId())
+                .isEqualTo(-1);
     }
 
     @Test
