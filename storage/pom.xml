@@ -40,6 +40,7 @@
             <configuration>
               <skip>false</skip>
               <includes>
+                <include>io/ottla/storage/Fixture*</include>
                 <include>io/ottla/storage/simulated/**</include>
               </includes>
             </configuration>
