@@ -16,7 +16,10 @@ import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
 import org.pcollections.PSet;
 
-/** Finds the ACLs that apply to one caller. The cost of a decision depends on the name's length, not on the ACL count. */
+/**
+ * Finds the ACLs that apply to one caller. The cost of a decision depends on the name's length and the caller's groups, not on the
+ * ACL count. Only for unknown groups are the principals of a resource scanned.
+ */
 final class AclLookup {
     private static final String WILDCARD = "*";
     private static final String EVERYBODY = "User:*";
@@ -26,12 +29,14 @@ final class AclLookup {
 
     private final Acls acls;
     private final Caller caller;
-    private final List<String> principals;
+    private final List<String> principals = new ArrayList<>();
 
     AclLookup(Acls acls, Caller caller) {
         this.acls = acls;
         this.caller = caller;
-        this.principals = List.of(caller.principal().toString(), EVERYBODY);
+        principals.add(caller.principal().toString());
+        principals.add(EVERYBODY);
+        caller.groups().ifPresent(names -> names.forEach(name -> principals.add(Caller.GROUP_PREFIX + name)));
     }
 
     /** The decision of the ACLs, in which a DENY wins; empty if no ACL of any principal covers the resource. */
@@ -94,7 +99,21 @@ final class AclLookup {
                 }
             }
         }
+        if (caller.groups().isEmpty()) {
+            addDenialsOfAllGroups(byPrincipal, operation, matching);
+        }
         return matching;
+    }
+
+    /** A caller whose groups are unknown may be in any of them. */
+    private void addDenialsOfAllGroups(PMap<String, PSet<Acl>> byPrincipal, Operation operation, List<Acl> matching) {
+        byPrincipal.entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(Caller.GROUP_PREFIX))
+                .flatMap(entry -> entry.getValue().stream())
+                .filter(acl -> acl.permission() == AclPermissionType.DENY
+                        && coversOperation(acl, operation)
+                        && coversHost(acl.host()))
+                .forEach(matching::add);
     }
 
     private boolean coversHost(String host) {

@@ -3,6 +3,7 @@ package io.ottla.actors.access;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataCache;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -24,8 +25,22 @@ public final class Authorizers {
         boolean allowByDefault = settings.getBoolean("allow.everyone.if.no.acl.found");
         return new ServiceGuard(
                 new ClusterAuthorizer(
-                        new AccessPolicy(acls, superUsers, allowByDefault, certificates), metadata::image),
+                        new AccessPolicy(acls, superUsers, allowByDefault, certificates, groupedUsers(settings)),
+                        metadata::image),
                 settings.given().getOrDefault("ottla.connect.group.id", ""),
                 !settings.given().getOrDefault("ottla.connect.config", "").isBlank());
+    }
+
+    /** Whether tokens give their users groups. */
+    public static boolean hasGroups(BrokerSettings settings) {
+        return !settings.given().getOrDefault("ottla.token.groups.claim", "").isBlank();
+    }
+
+    private static Optional<String> groupedUsers(BrokerSettings settings) {
+        return hasGroups(settings)
+                ? Optional.of(settings.given()
+                        .getOrDefault("ottla.token.user.prefix", "")
+                        .strip())
+                : Optional.empty();
     }
 }

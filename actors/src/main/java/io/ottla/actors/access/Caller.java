@@ -4,6 +4,7 @@ import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
 import java.net.InetAddress;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
@@ -15,17 +16,36 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
  * @param address the client's IP address
  * @param listener the name of the listener that accepted the connection
  * @param protocol that listener's security protocol
+ * @param groups the names of the groups that its token lists; absent if they are unknown, so that it may be in any group
  */
-public record Caller(KafkaPrincipal principal, InetAddress address, String listener, SecurityProtocol protocol) {
+public record Caller(
+        KafkaPrincipal principal,
+        InetAddress address,
+        String listener,
+        SecurityProtocol protocol,
+        Optional<Set<String>> groups) {
+    /** What comes before a group's name in the principal of an ACL. */
+    public static final String GROUP_PREFIX = "Group:";
+
     /** The principal type of the cluster's nodes. Only the internal listener yields it. */
     public static final String NODE_TYPE = "Node";
 
     /** The principal with which Connect's workers keep source offsets if they have no login. Only a ticket yields it. */
     public static final KafkaPrincipal CONNECT_WORKER = new KafkaPrincipal("Connect", "offsets");
 
+    /** A client in no group. */
+    public Caller(KafkaPrincipal principal, InetAddress address, String listener, SecurityProtocol protocol) {
+        this(principal, address, listener, protocol, Optional.of(Set.of()));
+    }
+
     /** An ordinary client of a plaintext listener. */
     public Caller(KafkaPrincipal principal, InetAddress address, String listener) {
         this(principal, address, listener, SecurityProtocol.PLAINTEXT);
+    }
+
+    /** The same client, whose groups are unknown. */
+    Caller inUnknownGroups() {
+        return new Caller(principal, address, listener, protocol, Optional.empty());
     }
 
     /** Whether the client has proved that it is a node of this cluster. */

@@ -66,8 +66,18 @@ final class ClusterAuthorizer implements Authorizer {
         if (image.sequenceNr() == 0) {
             return Ruling.NOT_LOADED;
         }
-        return rulings.decide(image.security().acls(), caller, operation, resource)
+        return rulings.decide(image.security().acls(), withGroups(caller), operation, resource)
                 .orElse(policy.allowByDefault() ? Ruling.DEFAULT_ALLOW : Ruling.DEFAULT_DENY);
+    }
+
+    /** A delegation token does not record the groups of its owner, and must be no way around their denials. */
+    private Caller withGroups(Caller caller) {
+        return caller.principal().tokenAuthenticated()
+                        && policy.groupedUsers()
+                                .filter(caller.principal().getName()::startsWith)
+                                .isPresent()
+                ? caller.inUnknownGroups()
+                : caller;
     }
 
     private boolean isSuperUser(Caller caller) {

@@ -2,6 +2,7 @@ package io.ottla.actors.access;
 
 import io.ottla.actors.metadata.security.Acls;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 final class RulingCache {
     private static final int SLOTS = 4096;
     private static final int MAX_NAME_LENGTH = 255;
+    private static final int GROUP_BYTES = 50;
+    private static final int MAX_GROUPS_BYTES = 1_000;
 
     private final AtomicReferenceArray<@Nullable Entry> entries = new AtomicReferenceArray<>(SLOTS);
 
@@ -26,9 +29,18 @@ final class RulingCache {
             return known.ruling();
         }
         Optional<Ruling> ruling = new AclLookup(acls, caller).decide(operation, resource);
-        if (resource.name().length() <= MAX_NAME_LENGTH) {
+        if (resource.name().length() <= MAX_NAME_LENGTH && hasFewGroups(caller)) {
             entries.set(slot, new Entry(acls, check, ruling));
         }
         return ruling;
+    }
+
+    /** An entry keeps its caller's groups in memory. */
+    private static boolean hasFewGroups(Caller caller) {
+        return caller.groups().stream()
+                        .flatMap(Set::stream)
+                        .mapToInt(name -> name.length() + GROUP_BYTES)
+                        .sum()
+                <= MAX_GROUPS_BYTES;
     }
 }

@@ -11,6 +11,7 @@ import io.ottla.actors.metadata.security.SecurityEvent;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -39,6 +40,51 @@ class ClusterAuthorizerTest {
         assertThat(mayRead("BB", "Aa")).isFalse();
         assertThat(mayRead("Aa", "Aa")).isTrue();
         assertThat(mayRead("Aa", "BB")).isFalse();
+    }
+
+    @Test
+    void aGroupGivesItsMembersRightsAndItsDenialWins() {
+        add("ALLOW READ orders", "Group:ops", "*");
+        add("DENY READ ord+", "Group:temps", "*");
+
+        assertThat(readsOrders(member(Optional.of(Set.of("ops"))))).isTrue();
+        assertThat(authorizer.allowsAny(member(Optional.of(Set.of("ops"))), Operation.READ, Resource.Type.TOPIC))
+                .isTrue();
+        assertThat(readsOrders(member(Optional.of(Set.of("ops", "temps"))))).isFalse();
+        assertThat(readsOrders(member(Optional.of(Set.of())))).isFalse();
+        assertThat(readsOrders(member(Optional.empty()))).isFalse();
+        assertThat(mayRead("Group:ops", "orders")).isFalse();
+    }
+
+    @Test
+    void whoeverMayBeInAnyGroupHasTheDenialsOfAll() {
+        add("ALLOW ALL orders", "*", "*");
+        add("DENY WRITE orders", "Group:temps", "*");
+        add("DENY READ orders", "Group:temps", "10.0.0.1");
+        add("DENY READ orders", "bob", "*");
+        assertThat(readsOrders(member(Optional.empty()))).isTrue();
+        assertThat(readsOrders(byDelegationToken("sso:carol"))).isTrue();
+
+        add("DENY READ orders", "Group:temps", "*");
+
+        assertThat(readsOrders(member(Optional.empty()))).isFalse();
+        assertThat(readsOrders(member(Optional.of(Set.of())))).isTrue();
+        assertThat(readsOrders(byDelegationToken("sso:carol"))).isFalse();
+        assertThat(readsOrders(byDelegationToken("alice")))
+                .as("no token can name this owner")
+                .isTrue();
+    }
+
+    private boolean readsOrders(Caller caller) {
+        return authorizer.allows(caller, Operation.READ, ORDERS);
+    }
+
+    private static Caller member(Optional<Set<String>> groups) {
+        return new Caller(new KafkaPrincipal("User", "sso:carol"), ALICE.address(), "SASL", ALICE.protocol(), groups);
+    }
+
+    private static Caller byDelegationToken(String owner) {
+        return new Caller(new KafkaPrincipal("User", owner, true), ALICE.address(), "SASL");
     }
 
     private boolean mayRead(String user, String topic) {
@@ -184,7 +230,8 @@ class ClusterAuthorizerTest {
 
     private Authorizer authorizer(boolean allowByDefault, boolean certified) {
         return new ClusterAuthorizer(
-                new AccessPolicy(true, Set.of("User:admin"), allowByDefault, certified), () -> image);
+                new AccessPolicy(true, Set.of("User:admin"), allowByDefault, certified, Optional.of("sso:")),
+                () -> image);
     }
 
     private void addAll(String rules) {
@@ -201,7 +248,11 @@ class ClusterAuthorizerTest {
                 words[2].replace("+", ""),
                 rule.endsWith("+") ? PatternType.PREFIXED : PatternType.LITERAL);
         Acl acl = new Acl(
-                pattern, "User:" + user, host, AclOperation.valueOf(words[1]), AclPermissionType.valueOf(words[0]));
+                pattern,
+                user.startsWith("Group:") ? user : "User:" + user,
+                host,
+                AclOperation.valueOf(words[1]),
+                AclPermissionType.valueOf(words[0]));
         apply(new SecurityEvent.AclCreated(acl));
         return acl;
     }

@@ -19,7 +19,8 @@ class ConnectApiTest {
     void trustsOnlyLoopbackAndAuthenticatedCallers() {
         HttpRequest unknown = HttpRequest.POST("/connectors");
         assertThat(ConnectApi.isTrusted(unknown)).isFalse();
-        assertThat(ConnectApi.isTrusted(Caller.named(unknown, "alice"))).isTrue();
+        assertThat(ConnectApi.isTrusted(Caller.withPrincipal(unknown, "User:alice")))
+                .isTrue();
         assertThat(ConnectApi.isTrusted(unknown.addAttribute(
                         AttributeKeys.remoteAddress, RemoteAddress.create(InetAddress.getLoopbackAddress()))))
                 .isTrue();

@@ -109,6 +109,7 @@ record AccessEndpoints(Backend backend) {
                         request.flag("prefixed") ? PatternType.PREFIXED : PatternType.LITERAL);
         AclRules.requireEffective(pattern);
         String principal = AclRules.principal(request.text("user"));
+        AclRules.requireEffective(principal);
         String host = AclRules.host(request.has("host") ? request.text("host") : null);
         AclPermissionType permission = request.flag("deny") ? AclPermissionType.DENY : AclPermissionType.ALLOW;
         result(admin.createAcls(operations(request, type).stream()

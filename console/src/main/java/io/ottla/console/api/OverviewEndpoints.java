@@ -62,8 +62,9 @@ record OverviewEndpoints(Backend backend) {
     }
 
     private Session session(Call call) {
-        String user =
-                call.caller().equals(Caller.ANONYMOUS) ? null : call.caller().replaceFirst("^User:", "");
+        String user = call.caller().equals(Caller.ANONYMOUS)
+                ? null
+                : Caller.principal(call.caller()).replaceFirst("^User:", "");
         return new Session(
                 user,
                 backend.node().clusterId(),

@@ -6,6 +6,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.RawHeader;
 import java.util.Optional;
+import java.util.Set;
 
 /** Refuses requests that exceed a limit which Akka's parser and listener cannot express. */
 record Admission(HttpLimits limits, ConnectionWatch watch) {
@@ -14,6 +15,9 @@ record Admission(HttpLimits limits, ConnectionWatch watch) {
 
     private static final int MAX_PATH_CHARS = 2 << 10;
     private static final int MAX_HEADER_CHARS = 8 << 10;
+
+    /** A stream's position, and the caller of a forwarded call with all groups. */
+    private static final Set<String> LONG_HEADERS = Set.of("last-event-id", "ottla-passed-on");
 
     Optional<HttpResponse> refusal(HttpRequest request) {
         Optional<HeadRefusal> refused = HeadRefusal.of(request);
@@ -28,7 +32,7 @@ record Admission(HttpLimits limits, ConnectionWatch watch) {
         for (HttpHeader header : request.getHeaders()) {
             if (header instanceof RawHeader
                     && header.value().length() > MAX_HEADER_CHARS
-                    && header.isNot("last-event-id")) {
+                    && !LONG_HEADERS.contains(header.lowercaseName())) {
                 return Optional.of(closing(JsonError.response(
                         StatusCodes.REQUEST_HEADER_FIELDS_TOO_LARGE,
                         "Header " + header.name() + " is longer than " + MAX_HEADER_CHARS + " characters")));

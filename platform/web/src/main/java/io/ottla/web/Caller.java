@@ -4,11 +4,13 @@ import akka.http.javadsl.model.AttributeKey;
 import akka.http.javadsl.model.AttributeKeys;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.RemoteAddress;
+import io.ottla.keys.Identity;
 import java.net.InetAddress;
 import java.util.function.Predicate;
 
 /**
- * The Kafka principal of a request ({@code User:alice}). Handlers can read it from the request.
+ * The caller of a request, as the text of an {@link Identity}: the Kafka principal ({@code User:alice}), with the groups of its
+ * token if it has any. Handlers can read it from the request.
  */
 public final class Caller {
     /** Nobody has said who it is. */
@@ -23,6 +25,11 @@ public final class Caller {
     /** The caller of a request. */
     public static String of(HttpRequest request) {
         return request.getAttribute(PRINCIPAL).orElse(ANONYMOUS);
+    }
+
+    /** A caller without its groups, such as {@code User:alice}: for messages, and for a user's share of something. */
+    public static String principal(String caller) {
+        return Identity.principalOf(caller);
     }
 
     /**
@@ -41,9 +48,9 @@ public final class Caller {
                         .isPresent();
     }
 
-    /** The request with the name of the user who makes it. */
-    public static HttpRequest named(HttpRequest request, String user) {
-        return withPrincipal(request, "User:" + user);
+    /** The request with the user who makes it. */
+    public static HttpRequest named(HttpRequest request, Identity user) {
+        return withPrincipal(request, user.text());
     }
 
     /** The request with the principal who makes it, as {@link #of} told it to another node. */

@@ -10,12 +10,12 @@ import io.ottla.protocol.net.frames.FrameSource;
 import io.ottla.protocol.net.frames.LoginFrames;
 import io.ottla.protocol.net.frames.RequestFrame;
 import io.ottla.protocol.net.responses.SliceCopier;
+import io.ottla.protocol.sasl.Login;
 import io.ottla.protocol.sasl.LoginFailure;
 import io.ottla.protocol.tls.ServerTls;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,7 +106,7 @@ final class Authentication {
             if (security.sasl().isPresent()) {
                 startSasl(peer);
             } else {
-                succeed(TlsHandshakes.principal(tls, peer));
+                succeed(Login.of(TlsHandshakes.principal(tls, peer)));
             }
             connection.eventLoop().execute(connection::resume);
         } catch (LoginFailure failure) {
@@ -155,13 +155,14 @@ final class Authentication {
         return sasl == null ? state == State.AUTHENTICATED : sasl.admits(frame);
     }
 
-    void succeed(KafkaPrincipal principal) {
+    void succeed(Login login) {
         metrics.count(
                 identified
                         ? AuthenticationMetrics.Outcome.SUCCESSFUL_REAUTHENTICATION
                         : AuthenticationMetrics.Outcome.SUCCESSFUL_AUTHENTICATION);
         Caller before = connection.caller();
-        connection.identify(new Caller(principal, before.address(), before.listener(), security.protocol()));
+        connection.identify(new Caller(
+                login.principal(), before.address(), before.listener(), security.protocol(), login.groups()));
         identified = true;
         timeout.cancel();
         listener.pending().remove(connection.caller().address(), this);

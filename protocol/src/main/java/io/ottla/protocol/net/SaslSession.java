@@ -182,7 +182,7 @@ final class SaslSession {
         long lifetimeMs = login.sessionLifetimeMs(current.options().maxReauthMs(), System.currentTimeMillis());
         session = new Session(current.mechanism(), login, System.nanoTime(), lifetimeMs);
         attempt = null;
-        authentication.succeed(login.principal());
+        authentication.succeed(login);
         return lifetimeMs;
     }
 

@@ -2,7 +2,9 @@ package io.ottla.protocol.sasl;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.time.Backoff;
+import io.ottla.keys.Identity;
 import io.ottla.keys.IssuerKeys;
+import io.ottla.keys.TokenRules;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Arrays;
@@ -28,9 +30,11 @@ public final class BearerTokens {
     private final IssuerKeys keys;
     private final Optional<String> issuer;
     private final List<String> audiences;
+    private final TokenRules names;
 
     BearerTokens(BrokerSettings settings) {
         this.settings = settings;
+        this.names = TokenRules.of(settings.given());
         this.keys = issuerKeys(settings);
         this.issuer = settings.findString(SETTING + "expected.issuer").filter(name -> !name.isEmpty());
         this.audiences = settings.getList(SETTING + "expected.audience");
@@ -96,15 +100,17 @@ public final class BearerTokens {
         try {
             JwtClaims claims = rules.build().processToClaims(token);
             checkScopes(claims);
-            String subjectClaim = settings.getString(SETTING + "sub.claim.name");
-            String subject = claims.getStringClaimValue(subjectClaim);
-            if (subject == null || subject.isBlank()) {
-                throw new LoginFailure("the token lacks the claim " + subjectClaim);
-            }
+            Identity user = names.identify(claims, settings.getString(SETTING + "sub.claim.name"), audiences);
+            // Kafka trims the name that its own setting selects.
+            String name =
+                    names.userClaim().isPresent() ? user.name() : user.name().strip();
             long expiresAtMs =
                     TimeUnit.SECONDS.toMillis(claims.getExpirationTime().getValue());
             boolean withinSkew = expiresAtMs <= System.currentTimeMillis();
-            return Login.ofUser(subject.strip(), expiresAtMs + (withinSkew ? skewSeconds * 1000L : 0));
+            return Login.ofUser(name, expiresAtMs + (withinSkew ? skewSeconds * 1000L : 0))
+                    .inGroups(user.groups());
+        } catch (TokenRules.Refusal e) {
+            throw new LoginFailure(String.valueOf(e.getMessage()));
         } catch (InvalidJwtException e) {
             throw new LoginFailure(reason(e));
         } catch (MalformedClaimException e) {

@@ -1,6 +1,8 @@
 package io.ottla.protocol.sasl;
 
+import io.ottla.keys.Identity;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
@@ -10,10 +12,22 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  * @param principal who has logged in
  * @param expiresAtMs when the credential expires, since the epoch; {@link #NEVER} if it does not
  * @param tokenId the delegation token that was used, if any
+ * @param groups as in an {@link Identity}
  */
-public record Login(KafkaPrincipal principal, long expiresAtMs, Optional<String> tokenId) {
+public record Login(
+        KafkaPrincipal principal, long expiresAtMs, Optional<String> tokenId, Optional<Set<String>> groups) {
     /** The expiry of a password or an unlimited session. */
     public static final long NEVER = Long.MAX_VALUE;
+
+    /** A login in no group. */
+    public Login(KafkaPrincipal principal, long expiresAtMs, Optional<String> tokenId) {
+        this(principal, expiresAtMs, tokenId, Identity.NO_GROUPS);
+    }
+
+    /** The same login in these groups. */
+    public Login inGroups(Optional<Set<String>> names) {
+        return new Login(principal, expiresAtMs, tokenId, names);
+    }
 
     /** A login that does not expire. */
     public static Login of(KafkaPrincipal principal) {

@@ -3,6 +3,7 @@ package io.ottla.server.listeners;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
+import io.ottla.keys.Identity;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.outbound.connection.ClusterEngines;
 import io.ottla.protocol.outbound.connection.ClusterTls;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
@@ -86,15 +88,15 @@ public final class InternalClients {
 
     /** The security settings of a client that acts as this node. */
     public Map<String, String> asNode() {
-        return as(Tickets.node(broker.nodeId()));
+        return as(Tickets.node(broker.nodeId()), Identity.NO_GROUPS);
     }
 
-    /** The security settings of a client with the rights of a principal; empty on a plaintext listener. */
-    public Map<String, String> as(KafkaPrincipal principal) {
+    /** The security settings of a client with the rights of a principal and its groups; empty on a plaintext listener. */
+    public Map<String, String> as(KafkaPrincipal principal, Optional<Set<String>> groups) {
         if (!needsTickets()) {
             return Map.of();
         }
-        String ticket = Tickets.issue(broker.metadata().image(), broker.nodeId(), key, principal)
+        String ticket = Tickets.issue(broker.metadata().image(), broker.nodeId(), key, principal, groups)
                 .orElseThrow(() -> new IllegalStateException("node " + broker.nodeId() + " is not registered"));
         Optional<Path> certificates = NodeCertificate.folder(broker.settings().get());
         Map<String, String> settings = new HashMap<>();

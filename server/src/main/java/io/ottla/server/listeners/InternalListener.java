@@ -64,7 +64,7 @@ public final class InternalListener {
 
     private static Login login(Tickets.Verdict verdict) throws LoginFailure {
         if (verdict instanceof Tickets.Verdict.Valid valid) {
-            return Login.of(valid.principal());
+            return Login.of(valid.principal()).inGroups(valid.groups());
         }
         throw verdict instanceof Tickets.Verdict.TooEarly
                 ? LoginFailure.undecided("the registration of the ticket's node has not arrived here yet")

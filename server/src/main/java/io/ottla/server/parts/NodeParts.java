@@ -7,6 +7,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.clients.ClientSettings;
 import io.ottla.clients.ClusterClients;
+import io.ottla.keys.Identity;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.NodeMirrors;
 import io.ottla.parts.Part;
@@ -43,7 +44,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** Starts the parts of one incarnation of a node, and owns what they are given. Thread-safe. */
 public final class NodeParts {
@@ -99,7 +99,7 @@ public final class NodeParts {
                 ? new ClusterClients(
                         internal.bootstrap().toString(),
                         internal.asNode(),
-                        Optional.of(caller -> internal.as(principal(caller))))
+                        Optional.of(caller -> login(internal, Identity.parse(caller))))
                 : ClientSettings.clients(given, internal.bootstrap().toString());
         resources.add(clients);
         clientsByPart.put(part.name(), clients);
@@ -109,8 +109,9 @@ public final class NodeParts {
     }
 
     /** Callers of the HTTP port are always users, so none of them can be the workers' principal. */
-    private static KafkaPrincipal principal(String name) {
-        return name.equals(Caller.CONNECT_WORKER.toString()) ? Caller.CONNECT_WORKER : HttpUsers.principal(name);
+    private static Map<String, String> login(InternalClients internal, Identity caller) {
+        boolean isWorker = caller.principal().equals(Caller.CONNECT_WORKER.toString());
+        return internal.as(isWorker ? Caller.CONNECT_WORKER : HttpUsers.principal(caller), caller.groups());
     }
 
     /** The node's one instance of a service. The first caller creates it. */

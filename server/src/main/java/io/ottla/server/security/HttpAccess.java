@@ -3,6 +3,7 @@ package io.ottla.server.security;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.keys.TokenRules;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.connection.ClusterTls;
@@ -147,7 +148,8 @@ public record HttpAccess(Optional<Tls> tls, AccessGate gate) {
                         broker.findString(ISSUER),
                         broker.findString(AUDIENCE),
                         unverified,
-                        () -> IssuerTls.of(issuerTls(broker))));
+                        () -> IssuerTls.of(issuerTls(broker)),
+                        TokenRules.of(broker.given())));
     }
 
     private static Optional<OidcSettings> signIn(BrokerSettings broker) {

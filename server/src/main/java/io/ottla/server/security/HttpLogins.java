@@ -1,5 +1,6 @@
 package io.ottla.server.security;
 
+import io.ottla.keys.Identity;
 import io.ottla.limits.HeapBudget;
 import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.metrics.AuthenticationMetrics;
@@ -40,19 +41,25 @@ public final class HttpLogins implements LoginLimit {
 
     private static final int MAX_WAITING = 2 * CROWDED;
     static final long MAX_WAITING_BYTES = HeapBudget.HTTP_LOGINS.bytes();
+    static final int MAX_FAILED_SIGN_INS = 16;
+    private static final int SIGN_IN_FAILURE_SECONDS = 10;
     private static final int MAX_KNOWN = 10_000;
 
     /** A signature cannot be guessed, and behind a proxy one client with an expired token must not shut the others out. */
     private static final Pattern SIGNED_TOKEN = Pattern.compile("(?i:bearer) +eyJ[\\w-]*+\\.[\\w-]++\\.");
 
     private final Supplier<CompletionStage<?>> delay;
+    private final Supplier<CompletionStage<?>> signInDelay;
     private final RequestMetrics metrics;
     private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(HttpLogins.class)::warn);
     private final LongAdder refusals = new LongAdder();
     private final SecretHashes known = new SecretHashes(MAX_KNOWN);
 
     /** By address and hash. Requests with equal credentials share one check. */
-    private final Map<String, Map<String, CompletableFuture<Optional<String>>>> waiting = new HashMap<>();
+    private final Map<String, Map<String, CompletableFuture<Optional<Identity>>>> waiting = new HashMap<>();
+
+    /** The places at the issuer, by holder. They are apart from those above, so that failed sign-ins keep no password out. */
+    private final Map<String, Integer> signIns = new HashMap<>();
 
     private int waitingInAll;
     private final AtomicLong waitingBytes = new AtomicLong();
@@ -68,21 +75,24 @@ public final class HttpLogins implements LoginLimit {
     public HttpLogins(long failureDelayMs, RequestMetrics metrics) {
         this(
                 () -> new CompletableFuture<Boolean>().completeOnTimeout(true, failureDelayMs, TimeUnit.MILLISECONDS),
+                () -> new CompletableFuture<Boolean>()
+                        .completeOnTimeout(true, SIGN_IN_FAILURE_SECONDS, TimeUnit.SECONDS),
                 metrics);
     }
 
-    /** {@code delay} starts one failure delay. */
-    HttpLogins(Supplier<CompletionStage<?>> delay, RequestMetrics metrics) {
+    /** {@code delay} starts one failure delay, and {@code signInDelay} that of a sign-in. */
+    HttpLogins(Supplier<CompletionStage<?>> delay, Supplier<CompletionStage<?>> signInDelay, RequestMetrics metrics) {
+        this.signInDelay = signInDelay;
         this.delay = delay;
         this.metrics = metrics;
     }
 
     @Override
-    public CompletionStage<Optional<String>> check(Attempt attempt) {
+    public CompletionStage<Optional<Identity>> check(Attempt attempt) {
         String hash = SecretHashes.of(attempt.address() + " " + attempt.credentials());
         boolean isKnown = known.contains(hash);
         if (isKnown || SIGNED_TOKEN.matcher(attempt.credentials()).lookingAt() || isQuiet(attempt.address())) {
-            Optional<String> user = attempt.quickCheck().get();
+            Optional<Identity> user = attempt.quickCheck().get();
             if (user.isPresent()) {
                 if (!isKnown) {
                     known.add(hash);
@@ -93,7 +103,43 @@ public final class HttpLogins implements LoginLimit {
         return enqueue(attempt, hash);
     }
 
-    /** How many requests have got 503 because too many checks were waiting. */
+    @Override
+    public Place reserve(String address, String holder) {
+        String key = SecretHashes.of(holder);
+        if (!takeSignInPlace(key)) {
+            refusals.increment();
+            log.warn(System.nanoTime(), "refused a sign-in of " + address + ": too many have failed");
+            throw new RejectedExecutionException("Too many sign-ins have failed (at most " + MAX_FAILED_SIGN_INS
+                    + " in " + SIGN_IN_FAILURE_SECONDS + " s for one address); retry after that time");
+        }
+        return new Place() {
+            @Override
+            public void release() {
+                freeSignInPlace(key);
+            }
+
+            @Override
+            public void fail(String reason) {
+                report(address, reason);
+                signInDelay.get().thenRun(this::release);
+            }
+        };
+    }
+
+    private synchronized boolean takeSignInPlace(String key) {
+        int places = signIns.size() >= CROWDED ? 1 : MAX_FAILED_SIGN_INS;
+        if (signIns.getOrDefault(key, 0) >= places || signIns.size() >= MAX_WAITING) {
+            return false;
+        }
+        signIns.merge(key, 1, Integer::sum);
+        return true;
+    }
+
+    private synchronized void freeSignInPlace(String key) {
+        signIns.computeIfPresent(key, (unused, taken) -> taken == 1 ? null : taken - 1);
+    }
+
+    /** How many requests were refused because too many checks were waiting, or too many sign-ins had failed. */
     public long refusals() {
         return refusals.sum();
     }
@@ -106,8 +152,8 @@ public final class HttpLogins implements LoginLimit {
         return waitingInAll >= MAX_WAITING || waitingBytes.get() >= MAX_WAITING_BYTES;
     }
 
-    private CompletionStage<Optional<String>> enqueue(Attempt attempt, String hash) {
-        Optional<CompletableFuture<Optional<String>>> place = takePlace(attempt, hash);
+    private CompletionStage<Optional<Identity>> enqueue(Attempt attempt, String hash) {
+        Optional<CompletableFuture<Optional<Identity>>> place = takePlace(attempt, hash);
         if (place.isEmpty()) {
             refusals.increment();
             log.warn(
@@ -123,9 +169,9 @@ public final class HttpLogins implements LoginLimit {
     }
 
     /** The result of an equal check that waits, or of a new one. Empty if there is no place. */
-    private synchronized Optional<CompletableFuture<Optional<String>>> takePlace(Attempt attempt, String hash) {
+    private synchronized Optional<CompletableFuture<Optional<Identity>>> takePlace(Attempt attempt, String hash) {
         String address = attempt.address();
-        Map<String, CompletableFuture<Optional<String>>> own = waiting.getOrDefault(address, Map.of());
+        Map<String, CompletableFuture<Optional<Identity>>> own = waiting.getOrDefault(address, Map.of());
         boolean heavy = waitingBytes.get() >= MAX_WAITING_BYTES / 2;
         if (own.containsKey(hash) && !heavy) {
             return Optional.of(own.get(hash));
@@ -133,7 +179,7 @@ public final class HttpLogins implements LoginLimit {
         if (own.size() >= (waitingInAll >= CROWDED || heavy ? 1 : MAX_WAITING_PER_ADDRESS) || isFull()) {
             return Optional.empty();
         }
-        CompletableFuture<Optional<String>> fresh = new CompletableFuture<>();
+        CompletableFuture<Optional<Identity>> fresh = new CompletableFuture<>();
         waiting.computeIfAbsent(address, unused -> new HashMap<>()).put(hash, fresh);
         waitingInAll++;
         checks.submit(address, () -> run(attempt, hash, fresh));
@@ -149,7 +195,7 @@ public final class HttpLogins implements LoginLimit {
     }
 
     /** The delay starts before the check, so a refusal takes equally long with and without a key derivation. */
-    private boolean run(Attempt attempt, String hash, CompletableFuture<Optional<String>> result) {
+    private boolean run(Attempt attempt, String hash, CompletableFuture<Optional<Identity>> result) {
         CompletionStage<?> delayed = delay.get();
         LoginResult verdict = verdict(attempt);
         Runnable answer = () -> {
@@ -161,13 +207,17 @@ public final class HttpLogins implements LoginLimit {
             answer.run();
             return true;
         }
+        report(attempt.address(), verdict.reason());
+        delayed.thenRun(answer);
+        return false;
+    }
+
+    private void report(String address, String reason) {
         metrics.authentication(LISTENER).count(AuthenticationMetrics.Outcome.FAILED_AUTHENTICATION);
         log.warn(
                 System.nanoTime(),
-                "authentication failed listener=" + LISTENER + " client=" + attempt.address() + ": "
-                        + new LoginFailure(verdict.reason()).getMessage());
-        delayed.thenRun(answer);
-        return false;
+                "authentication failed listener=" + LISTENER + " client=" + address + ": "
+                        + new LoginFailure(reason).getMessage());
     }
 
     private static LoginResult verdict(Attempt attempt) {

@@ -5,10 +5,13 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
+import io.ottla.actors.controller.state.ClusterLevel;
+import io.ottla.keys.Identity;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.sasl.BearerTokens;
 import io.ottla.protocol.sasl.Credentials;
+import io.ottla.protocol.sasl.Login;
 import io.ottla.protocol.sasl.LoginFailure;
 import io.ottla.protocol.sasl.PasswordLogin;
 import io.ottla.protocol.sasl.ScramPasswords;
@@ -53,8 +56,8 @@ public final class HttpUsers implements ClusterUsers {
     }
 
     /** The principal of an HTTP caller. Its type is always User, so no caller can be a node. */
-    public static KafkaPrincipal principal(String caller) {
-        return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, caller.substring(caller.indexOf(':') + 1));
+    public static KafkaPrincipal principal(Identity caller) {
+        return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, caller.name());
     }
 
     @Override
@@ -104,11 +107,18 @@ public final class HttpUsers implements ClusterUsers {
     @Override
     public LoginResult checkToken(String token) {
         try {
-            return LoginResult.of(
-                    security.bearer().orElseThrow().verify(token).principal().getName());
+            Login login = security.bearer().orElseThrow().verify(token);
+            return LoginResult.of(Identity.ofUser(login.principal().getName(), login.groups()));
         } catch (LoginFailure failure) {
             return refused(failure);
         }
+    }
+
+    @Override
+    public Optional<String> whyNoGroups() {
+        return ClusterLevel.knowsGroups(broker.metadata().image())
+                ? Optional.empty()
+                : Optional.of(ClusterLevel.TOO_LOW_FOR_GROUPS);
     }
 
     @Override
@@ -125,7 +135,9 @@ public final class HttpUsers implements ClusterUsers {
 
     @Override
     public boolean allows(Rights rights, AclOperation operation, AclResource resource, boolean audited) {
-        Caller caller = new Caller(principal(rights.principal()), rights.address(), "HTTP");
+        Identity user = Identity.parse(rights.principal());
+        Caller caller =
+                new Caller(principal(user), rights.address(), "HTTP", SecurityProtocol.PLAINTEXT, user.groups());
         Operation wanted = Operation.valueOf(operation.name());
         Resource target = new Resource(Resource.Type.valueOf(resource.type().name()), resource.name());
         return audited

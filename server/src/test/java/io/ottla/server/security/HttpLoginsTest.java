@@ -1,8 +1,10 @@
 package io.ottla.server.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.keys.Identity;
 import io.ottla.protocol.metrics.AuthenticationMetrics;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.web.access.LoginLimit;
@@ -18,7 +20,7 @@ class HttpLoginsTest {
 
     private final RequestMetrics metrics = new RequestMetrics();
     private final CompletableFuture<Void> delay = new CompletableFuture<>();
-    private final HttpLogins logins = new HttpLogins(() -> delay, metrics);
+    private final HttpLogins logins = new HttpLogins(() -> delay, () -> delay, metrics);
     private final AtomicInteger quickChecks = new AtomicInteger();
     private final AtomicInteger checks = new AtomicInteger();
     private long requestBytes = 100;
@@ -26,11 +28,11 @@ class HttpLoginsTest {
 
     @Test
     void aRightPasswordNeedsNeitherAPlaceNorTheDelayUntilItChanges() {
-        assertThat(attempt("right", "one")).isCompletedWithValue(Optional.of("alice"));
+        assertThat(attempt("right", "one")).isCompletedWithValue(Optional.of(Identity.ofUser("alice")));
         assertThat(checks).hasValue(0);
 
         stored = "changed";
-        CompletableFuture<Optional<String>> old = attempt("right", "one");
+        CompletableFuture<Optional<Identity>> old = attempt("right", "one");
         awaitFailures(1);
         assertThat(old).isNotDone();
         delay.complete(null);
@@ -39,7 +41,7 @@ class HttpLoginsTest {
 
     @Test
     void anAddressWithoutPlacesCannotTellRightFromWrong() {
-        assertThat(attempt("right", "user")).isCompletedWithValue(Optional.of("alice"));
+        assertThat(attempt("right", "user")).isCompletedWithValue(Optional.of(Identity.ofUser("alice")));
         fill("guesser");
         int looks = quickChecks.get();
 
@@ -48,7 +50,7 @@ class HttpLoginsTest {
         assertThat(quickChecks).hasValue(looks);
         assertThat(checks).hasValue(PLACES);
         assertThat(logins.refusals()).isEqualTo(2);
-        assertThat(attempt("right", "newcomer")).isCompletedWithValue(Optional.of("alice"));
+        assertThat(attempt("right", "newcomer")).isCompletedWithValue(Optional.of(Identity.ofUser("alice")));
 
         delay.complete(null);
         await().until(() -> !attempt("right", "guesser").isCompletedExceptionally());
@@ -59,7 +61,7 @@ class HttpLoginsTest {
         attempt("right", "proxy").join();
         fill("proxy");
 
-        assertThat(attempt("right", "proxy")).isCompletedWithValue(Optional.of("alice"));
+        assertThat(attempt("right", "proxy")).isCompletedWithValue(Optional.of(Identity.ofUser("alice")));
     }
 
     @Test
@@ -67,13 +69,28 @@ class HttpLoginsTest {
         fill("proxy");
 
         assertThat(validToken("Bearer eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiJhIn0.c2ln"))
-                .isCompletedWithValue(Optional.of("alice"));
+                .isCompletedWithValue(Optional.of(Identity.ofUser("alice")));
         assertThat(validToken("Bearer opaque")).isCompletedExceptionally();
     }
 
-    private CompletableFuture<Optional<String>> validToken(String header) {
+    @Test
+    void failedSignInsKeepTheirPlacesAndShutOutNobodyElse() {
+        for (int i = 0; i < HttpLogins.MAX_FAILED_SIGN_INS; i++) {
+            logins.reserve("stranger", "stranger").release();
+            logins.reserve("stranger", "stranger").fail("wrong code");
+        }
+
+        assertThatThrownBy(() -> logins.reserve("stranger", "stranger")).hasMessageContaining("at most 16 in 10 s");
+        assertThat(logins.refusals()).isEqualTo(1);
+        logins.reserve("stranger", "a sealed token").release();
+        assertThat(attempt("right", "stranger")).isCompletedWithValue(Optional.of(Identity.ofUser("alice")));
+        delay.complete(null);
+        logins.reserve("stranger", "stranger").release();
+    }
+
+    private CompletableFuture<Optional<Identity>> validToken(String header) {
         return logins.check(new LoginLimit.Attempt(
-                        "proxy", header, 0, () -> Optional.of("alice"), () -> LoginResult.of("alice")))
+                        "proxy", header, 0, () -> Optional.of(Identity.ofUser("alice")), () -> LoginResult.of("alice")))
                 .toCompletableFuture();
     }
 
@@ -85,7 +102,7 @@ class HttpLoginsTest {
         }
 
         assertThat(logins.refusals()).isEqualTo(HttpLogins.CROWDED);
-        assertThat(attempt("right", "user")).isCompletedWithValue(Optional.of("alice"));
+        assertThat(attempt("right", "user")).isCompletedWithValue(Optional.of(Identity.ofUser("alice")));
     }
 
     @Test
@@ -96,7 +113,7 @@ class HttpLoginsTest {
 
         assertThat(attempt("wrong", "guesser")).isCompletedExceptionally();
         assertThat(attempt("right", "guesser")).isCompletedExceptionally();
-        assertThat(attempt("right", "user")).isCompletedWithValue(Optional.of("alice"));
+        assertThat(attempt("right", "user")).isCompletedWithValue(Optional.of(Identity.ofUser("alice")));
     }
 
     @Test
@@ -125,7 +142,7 @@ class HttpLoginsTest {
                         == count);
     }
 
-    private CompletableFuture<Optional<String>> attempt(String password, String address) {
+    private CompletableFuture<Optional<Identity>> attempt(String password, String address) {
         return logins.check(new LoginLimit.Attempt(
                         address,
                         password,

@@ -24,6 +24,11 @@ public final class ClusterLevel {
     public static final String TOO_LOW_FOR_SECURITY = "Users, ACLs, quotas and delegation tokens need level 2 of"
             + " ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
 
+    /** Why a cluster below level 4 cannot use the groups of tokens, and the way out. */
+    public static final String TOO_LOW_FOR_GROUPS = "Groups (ottla.token.groups.claim) need level 4 of ottla.version,"
+            + " because older nodes ignore them: upgrade every node, then run 'ottla cluster level --raise'.";
+
+    private static final int LEVEL_OF_GROUPS = 4;
     private static final String KEY = Feature.OTTLA_VERSION.key();
     private static final int FIRST = Feature.OTTLA_VERSION.min();
     private static final int NEWEST = Feature.OTTLA_VERSION.max();
@@ -55,6 +60,11 @@ public final class ClusterLevel {
     /** Whether the level allows users, ACLs, quotas and tokens, or is not decided yet. */
     public static boolean mayStoreSecurity(MetadataImage image) {
         return undecided(image) || Feature.OTTLA_VERSION.level(image) > FIRST;
+    }
+
+    /** Whether all nodes apply the ACLs of groups, and read a caller's groups in tickets and forwarded calls. */
+    public static boolean knowsGroups(MetadataImage image) {
+        return Feature.OTTLA_VERSION.level(image) >= LEVEL_OF_GROUPS;
     }
 
     /** Whether the cluster is new and still waits for its first nodes. */

@@ -34,9 +34,21 @@ public final class AclRules {
         };
     }
 
-    /** The principal of a user's name, which may be one already. */
+    /** The principal of a user's name, which may be one already, or be {@code Group:NAME}. */
     public static String principal(String user) {
-        return user.startsWith("User:") ? user : "User:" + user;
+        return user.startsWith("User:") || isGroup(user) ? user : "User:" + user;
+    }
+
+    /** Whether a principal is a group of the issuer of tokens. */
+    static boolean isGroup(String principal) {
+        return principal.startsWith("Group:");
+    }
+
+    /** Refuses a group that nobody can be in. */
+    public static void requireEffective(String principal) {
+        if (principal.equals("Group:") || principal.equals("Group:*")) {
+            throw new InvalidChoiceException("'" + principal + "' is no group: write Group:NAME, or '*' for all users");
+        }
     }
 
     /** Refuses a name that ends with a star and is no wildcard. */

@@ -31,9 +31,10 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** Says who may read a topic, by the rules of the authorizer. The nodes themselves always may, and are not listed. */
 public final class TopicReaders {
-    /** Stands for each user who has no row of their own. */
+    /** Stands for each user who has no row of their own, and is in no group that has one. */
     public static final String OTHERS = "User:*";
 
+    private static final String GROUPS_CLAIM = "ottla.token.groups.claim";
     private static final List<String> ANYWHERE = List.of("*");
 
     private TopicReaders() {}
@@ -60,14 +61,15 @@ public final class TopicReaders {
         Set<String> superUsers = Arrays.stream(
                         file.getOrDefault("super.users", "").split(";"))
                 .map(String::strip)
-                .filter(name -> !name.isEmpty())
+                .filter(name -> !name.isEmpty() && !AclRules.isGroup(name))
                 .collect(Collectors.toSet());
         return decide(
                 topic,
                 acls,
                 superUsers,
                 Boolean.parseBoolean(
-                        file.getOrDefault("allow.everyone.if.no.acl.found", "").strip()));
+                        file.getOrDefault("allow.everyone.if.no.acl.found", "").strip()),
+                !file.getOrDefault(GROUPS_CLAIM, "").isBlank());
     }
 
     /** The authorizer reads its settings at the start, and ignores dynamic values. */
@@ -90,9 +92,17 @@ public final class TopicReaders {
         return new ResourcePatternFilter(ResourceType.TOPIC, topic, PatternType.MATCH);
     }
 
-    /** One row for each super user and each principal that an ACL on reading names, and a last one for all {@link #OTHERS}. */
+    /**
+     * One row for each super user and each principal that an ACL on reading names, and a last one for all {@link #OTHERS}.
+     *
+     * @param hasGroups whether tokens give their users groups
+     */
     public static List<Reader> decide(
-            String topic, Collection<AclBinding> acls, Set<String> superUsers, boolean openByDefault) {
+            String topic,
+            Collection<AclBinding> acls,
+            Set<String> superUsers,
+            boolean openByDefault,
+            boolean hasGroups) {
         List<AclBinding> covering = acls.stream()
                 .filter(acl -> covering(topic).matches(acl.pattern()))
                 .toList();
@@ -105,20 +115,52 @@ public final class TopicReaders {
         Set<String> named = new TreeSet<>(superUsers);
         named.addAll(byPrincipal.keySet());
         named.remove(OTHERS);
+        List<String> deniedGroups = named.stream()
+                .filter(principal -> hasGroups && AclRules.isGroup(principal))
+                .filter(group ->
+                        byPrincipal.getOrDefault(group, List.of()).stream().anyMatch(TopicReaders::denies))
+                .toList();
         List<Reader> readers = new ArrayList<>();
         for (String principal : named) {
             List<AclBinding> own = new ArrayList<>(byPrincipal.getOrDefault(principal, List.of()));
             own.addAll(ofEverybody);
-            readers.add(
-                    superUsers.contains(principal)
-                            ? everywhere(principal, "is in super.users")
-                            : byAcls(principal, own));
+            if (superUsers.contains(principal)) {
+                readers.add(everywhere(principal, "is in super.users"));
+            } else if (AclRules.isGroup(principal) && !hasGroups) {
+                readers.add(new Reader(
+                        principal,
+                        false,
+                        List.of(),
+                        List.of(),
+                        "has no members, because " + GROUPS_CLAIM + " is not set"));
+            } else {
+                readers.add(unlessIn(deniedGroups, byAcls(principal, own)));
+            }
         }
         readers.add(
                 covering.isEmpty() && openByDefault
                         ? everywhere(OTHERS, "no ACL covers the topic, and allow.everyone.if.no.acl.found is true")
-                        : byAcls(OTHERS, ofEverybody));
+                        : unlessIn(deniedGroups, byAcls(OTHERS, ofEverybody)));
         return readers;
+    }
+
+    /** Only the issuer knows who is in a group, so the row names the groups whose denials would win. */
+    private static Reader unlessIn(List<String> deniedGroups, Reader reader) {
+        List<String> others = deniedGroups.stream()
+                .filter(group -> !group.equals(reader.principal()))
+                .toList();
+        return reader.allowed() && !others.isEmpty()
+                ? new Reader(
+                        reader.principal(),
+                        true,
+                        reader.from(),
+                        reader.except(),
+                        reader.reason() + ", unless denied as a member of " + String.join(" or ", others))
+                : reader;
+    }
+
+    private static boolean denies(AclBinding acl) {
+        return acl.entry().permissionType() == AclPermissionType.DENY;
     }
 
     private static Reader everywhere(String principal, String reason) {
@@ -126,9 +168,7 @@ public final class TopicReaders {
     }
 
     private static Reader byAcls(String principal, List<AclBinding> acls) {
-        List<AclBinding> denials = acls.stream()
-                .filter(acl -> acl.entry().permissionType() == AclPermissionType.DENY)
-                .toList();
+        List<AclBinding> denials = acls.stream().filter(TopicReaders::denies).toList();
         List<String> except = hosts(denials);
         List<AclBinding> grants = acls.stream()
                 .filter(acl -> acl.entry().permissionType() == AclPermissionType.ALLOW

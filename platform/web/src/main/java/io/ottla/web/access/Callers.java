@@ -4,6 +4,7 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.RawHeader;
+import io.ottla.keys.Identity;
 import io.ottla.web.Caller;
 import io.ottla.web.ConsoleRequests;
 import io.ottla.web.Gate;
@@ -47,10 +48,15 @@ record Callers(Optional<Secrets> users, Optional<Secrets> tokens, Optional<Signe
                 : decide(request, Optional.empty());
     }
 
-    private Gate.Passage decide(HttpRequest request, Optional<String> user) {
+    private Gate.Passage decide(HttpRequest request, Optional<Identity> user) {
         return user.isPresent()
-                ? new Gate.Passage.Through(Caller.named(request, user.get()))
+                ? new Gate.Passage.Through(Caller.named(request, withoutGroups(user.get())))
                 : new Gate.Passage.Answered(refusal(request, false, false));
+    }
+
+    /** Only ACLs look at groups. */
+    static Identity withoutGroups(Identity user) {
+        return new Identity(user.principal(), Identity.NO_GROUPS);
     }
 
     /** Looks whether files and keys have changed. Blocks. */
@@ -105,8 +111,9 @@ record Callers(Optional<Secrets> users, Optional<Secrets> tokens, Optional<Signe
                 .orElseGet(() -> LoginResult.refused("the token is unknown"));
     }
 
-    private static Optional<String> certified(HttpRequest request) {
+    private static Optional<Identity> certified(HttpRequest request) {
         return Presented.certificate(request)
-                .map(certificate -> certificate.getSubjectX500Principal().getName());
+                .map(certificate ->
+                        Identity.ofUser(certificate.getSubjectX500Principal().getName()));
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.web.access;
 
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.StatusCodes;
+import io.ottla.keys.Identity;
 import io.ottla.web.Caller;
 import io.ottla.web.Gate;
 import io.ottla.web.JsonError;
@@ -36,8 +37,10 @@ record ClusterCallers(Callers own, ClusterUsers cluster) {
             return checkToken(request, token.get());
         }
         // The certificate of a forwarded call is the forwarding node's, not the caller's.
-        Optional<String> certified = own.areAnybody() && !PassedCall.isOne(request)
-                ? Presented.certificate(request).flatMap(cluster::certificateUser)
+        Optional<Identity> certified = own.areAnybody() && !PassedCall.isOne(request)
+                ? Presented.certificate(request)
+                        .flatMap(cluster::certificateUser)
+                        .map(Identity::ofUser)
                 : Optional.empty();
         return certified.isEmpty() && own.areAnybody() && !cluster.requiresLogin()
                 ? admit(request)
@@ -57,7 +60,8 @@ record ClusterCallers(Callers own, ClusterUsers cluster) {
                         .user()
                         .or(() -> Optional.of(given.user())
                                 .filter(user ->
-                                        cluster.acceptsPasswords() && cluster.knowsPassword(user, given.secret()))),
+                                        cluster.acceptsPasswords() && cluster.knowsPassword(user, given.secret()))
+                                .map(Identity::ofUser)),
                 () -> {
                     LoginResult verdict = own.verify(request);
                     return verdict.user().isEmpty() && cluster.acceptsPasswords()
@@ -83,9 +87,14 @@ record ClusterCallers(Callers own, ClusterUsers cluster) {
                         : decide(request, user));
     }
 
-    private Gate.Passage decide(HttpRequest request, Optional<String> user) {
-        return user.isPresent()
-                ? admit(Caller.named(request, user.get()))
-                : new Gate.Passage.Answered(own.refusal(request, cluster.acceptsPasswords(), cluster.acceptsTokens()));
+    private Gate.Passage decide(HttpRequest request, Optional<Identity> user) {
+        if (user.isEmpty()) {
+            return new Gate.Passage.Answered(own.refusal(request, cluster.acceptsPasswords(), cluster.acceptsTokens()));
+        }
+        Identity caller = cluster.enforcesAcls() ? user.get() : Callers.withoutGroups(user.get());
+        Optional<String> obstacle = caller.carriesGroups() ? cluster.whyNoGroups() : Optional.empty();
+        return obstacle.isPresent()
+                ? new Gate.Passage.Answered(JsonError.response(StatusCodes.SERVICE_UNAVAILABLE, obstacle.get()))
+                : admit(Caller.named(request, caller));
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.web.access;
 
+import io.ottla.keys.TokenRules;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,16 +17,18 @@ import javax.net.ssl.SSLSocketFactory;
  * @param audience one of a token's {@code aud}, if any is asked for
  * @param unverified which of {@code issuer} and {@code audience} the operator has chosen to leave out
  * @param tls gives the sockets for an https: address; empty for the JVM's authorities
+ * @param rules which tokens are credentials, and whose
  */
 public record JwtSettings(
         URI keys,
         Optional<String> issuer,
         Optional<String> audience,
         Set<String> unverified,
-        Supplier<Optional<SSLSocketFactory>> tls) {
+        Supplier<Optional<SSLSocketFactory>> tls,
+        TokenRules rules) {
     /** Settings with the JVM's authorities. */
     public JwtSettings(URI keys, Optional<String> issuer, Optional<String> audience) {
-        this(keys, issuer, audience, Set.of(), Optional::empty);
+        this(keys, issuer, audience, Set.of(), Optional::empty, TokenRules.DEFAULT);
     }
 
     /** What to set, if tokens that were issued for others would log in. */

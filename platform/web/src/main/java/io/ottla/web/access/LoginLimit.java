@@ -1,8 +1,10 @@
 package io.ottla.web.access;
 
+import io.ottla.keys.Identity;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 /** Decides when the credentials of a request are checked. Every password and token of the port passes it. Does not block. */
@@ -25,7 +27,7 @@ public interface LoginLimit {
             String address,
             String credentials,
             long heapBytes,
-            Supplier<Optional<String>> quickCheck,
+            Supplier<Optional<Identity>> quickCheck,
             Supplier<LoginResult> check) {
         @Override
         public String toString() {
@@ -33,6 +35,34 @@ public interface LoginLimit {
         }
     }
 
+    /** One call of the token issuer for a caller who has not logged in. It ends with exactly one of its methods. */
+    interface Place {
+        /** A place that nothing limits. */
+        Place FREE = new Place() {
+            @Override
+            public void release() {}
+
+            @Override
+            public void fail(String reason) {}
+        };
+
+        /** The credentials were right, or the issuer did not decide. */
+        void release();
+
+        /** The credentials were wrong. The failure is logged and counted, and the place stays taken for a while. */
+        void fail(String reason);
+    }
+
+    /**
+     * A place for credentials that only the issuer can check, which takes too long for {@link #check}.
+     *
+     * @param holder whose places it takes: the address, or something that no stranger can present
+     * @throws RejectedExecutionException that names the limit, if the holder has failed too often
+     */
+    default Place reserve(String address, String holder) {
+        return Place.FREE;
+    }
+
     /** The user whose credentials these are; empty for wrong ones. Fails if too many checks are waiting. */
-    CompletionStage<Optional<String>> check(Attempt attempt);
+    CompletionStage<Optional<Identity>> check(Attempt attempt);
 }

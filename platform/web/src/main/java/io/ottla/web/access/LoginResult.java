@@ -1,5 +1,6 @@
 package io.ottla.web.access;
 
+import io.ottla.keys.Identity;
 import java.util.Optional;
 
 /**
@@ -8,9 +9,14 @@ import java.util.Optional;
  * @param user who has logged in; empty if the credentials were refused
  * @param reason why they were refused. It is for the log, has no secret and is never sent to the caller
  */
-public record LoginResult(Optional<String> user, String reason) {
+public record LoginResult(Optional<Identity> user, String reason) {
     /** The credentials are this user's. */
     public static LoginResult of(String user) {
+        return of(Identity.ofUser(user));
+    }
+
+    /** The same for a user who may have groups. */
+    public static LoginResult of(Identity user) {
         return new LoginResult(Optional.of(user), "");
     }
 

@@ -5,6 +5,7 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.RemoteAddress;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.RawHeader;
+import io.ottla.keys.Identity;
 import io.ottla.web.Exchange;
 import io.ottla.web.Gate;
 import io.ottla.web.JsonError;
@@ -22,9 +23,9 @@ final class Logins {
     static Gate.Passage check(
             LoginLimit limit,
             HttpRequest request,
-            Supplier<Optional<String>> quickCheck,
+            Supplier<Optional<Identity>> quickCheck,
             Supplier<LoginResult> check,
-            Function<Optional<String>, Gate.Passage> decide) {
+            Function<Optional<Identity>, Gate.Passage> decide) {
         String credentials = request.getHeader("Authorization").orElseThrow().value();
         CompletableFuture<Gate.Passage> decision = limit.check(new LoginLimit.Attempt(
                         address(request), credentials, Exchange.heapBytes(request), quickCheck, check))
@@ -39,7 +40,7 @@ final class Logins {
                         .addHeader(RawHeader.create("Retry-After", "1")));
     }
 
-    private static String address(HttpRequest request) {
+    static String address(HttpRequest request) {
         return request.getAttribute(AttributeKeys.remoteAddress)
                 .flatMap(RemoteAddress::getAddress)
                 .map(InetAddress::getHostAddress)

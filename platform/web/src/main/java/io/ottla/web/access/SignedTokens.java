@@ -1,6 +1,8 @@
 package io.ottla.web.access;
 
+import io.ottla.keys.Identity;
 import io.ottla.keys.IssuerKeys;
+import io.ottla.keys.TokenRules;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import java.io.IOException;
@@ -19,7 +21,7 @@ import org.jose4j.jwt.consumer.JwtConsumer;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 
 /**
- * Verifies JWTs against known public keys. A token must be unexpired, name its subject and have an asymmetric
+ * Verifies JWTs against known public keys. A token must be unexpired, name its user and have an asymmetric
  * signature. Unsigned tokens and tokens signed with a shared secret are rejected. Thread-safe.
  */
 final class SignedTokens implements HealthCheck {
@@ -96,37 +98,43 @@ final class SignedTokens implements HealthCheck {
                 .orElseGet(Health::ready);
     }
 
-    /** The subject of a token that counts. */
+    /** The name of the user of a token that counts. */
     Optional<String> subject(String token) {
-        return verify(token).user();
+        return verify(token).user().map(Identity::name);
     }
 
-    /** The subject of a token, or why it does not count. */
+    /** The user of a token, or why it does not count. */
     LoginResult verify(String token) {
-        return verify(verifier, token, claims -> Optional.empty());
+        return verify(verifier, token, claims -> {
+            try {
+                return LoginResult.of(settings.rules()
+                        .identify(claims, "sub", settings.audience().stream().toList()));
+            } catch (TokenRules.Refusal e) {
+                return LoginResult.refused(String.valueOf(e.getMessage()));
+            }
+        });
     }
 
     /** The same for the ID token of a sign-in (OpenID Connect Core, 3.1.3.7). */
     LoginResult verifyIdentity(String token, String clientId, String nonce) {
         return verify(verifier(settings, Optional.of(clientId), keys), token, claims -> {
             if (!nonce.equals(claims.getClaimValue("nonce"))) {
-                return Optional.of("its nonce is not that of this sign-in");
+                return LoginResult.refused("its nonce is not that of this sign-in");
             }
-            return claims.hasClaim("azp") && !clientId.equals(claims.getClaimValue("azp"))
-                    ? Optional.of("it was issued to another client")
-                    : Optional.empty();
+            if (claims.hasClaim("azp") && !clientId.equals(claims.getClaimValue("azp"))) {
+                return LoginResult.refused("it was issued to another client");
+            }
+            return claims.getClaimValue("sub") instanceof String subject
+                    ? LoginResult.of(subject)
+                    : LoginResult.refused("it has no subject");
         });
     }
 
-    private LoginResult verify(JwtConsumer consumer, String token, Function<JwtClaims, Optional<String>> objection) {
+    private LoginResult verify(JwtConsumer consumer, String token, Function<JwtClaims, LoginResult> decide) {
         try {
-            JwtClaims claims = consumer.processToClaims(token);
-            LoginResult accepted = LoginResult.of(claims.getSubject());
-            return objection.apply(claims).map(LoginResult::refused).orElse(accepted);
+            return decide.apply(consumer.processToClaims(token));
         } catch (InvalidJwtException e) {
             return LoginResult.refused(keys.refusal(e));
-        } catch (MalformedClaimException e) {
-            return LoginResult.refused("a claim of the token has the wrong type");
         }
     }
 
@@ -154,7 +162,6 @@ final class SignedTokens implements HealthCheck {
     private static JwtConsumer verifier(JwtSettings settings, Optional<String> audience, IssuerKeys keys) {
         JwtConsumerBuilder builder = new JwtConsumerBuilder()
                 .setRequireExpirationTime()
-                .setRequireSubject()
                 .setAllowedClockSkewInSeconds(CLOCK_SKEW_SECONDS)
                 .setJwsAlgorithmConstraints(ConstraintType.PERMIT, ALGORITHMS)
                 .setVerificationKeyResolver(keys);

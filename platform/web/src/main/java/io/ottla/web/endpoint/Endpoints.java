@@ -10,6 +10,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.server.Rejection;
 import akka.http.javadsl.server.Rejections;
 import akka.http.javadsl.server.Route;
+import io.ottla.keys.Identity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -81,7 +82,7 @@ public final class Endpoints {
                         : HttpError.answer(failure, HttpError::response);
                 observer.answered(endpoint, answer.status().intValue(), nanos);
                 log.atDebug()
-                        .addKeyValue("caller", call.caller())
+                        .addKeyValue("caller", Identity.principalOf(call.caller()))
                         .addKeyValue("method", endpoint.method().value())
                         .addKeyValue("endpoint", endpoint.path().text())
                         .addKeyValue("status", answer.status().intValue())

@@ -6,6 +6,7 @@ import akka.http.javadsl.model.HttpMethod;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.RemoteAddress;
+import io.ottla.keys.Identity;
 import io.ottla.web.Caller;
 import java.net.InetAddress;
 import java.util.Locale;
@@ -14,7 +15,7 @@ import org.apache.kafka.common.acl.AclOperation;
 /**
  * What a caller may do. Every check uses the current ACLs. Thread-safe.
  *
- * @param principal such as {@code User:alice}
+ * @param principal the text of an {@link Identity}, such as {@code User:alice}
  * @param api names the request in the audit log
  */
 public record Rights(Authority authority, String principal, InetAddress address, String api) {
@@ -90,7 +91,8 @@ public record Rights(Authority authority, String principal, InetAddress address,
         if (!authority.allows(this, operation, resource, true)) {
             throw HttpError.coded(
                     FORBIDDEN,
-                    principal + " is not authorized: it needs an ACL that allows " + operation + " on " + description);
+                    Identity.principalOf(principal) + " is not authorized: it needs an ACL that allows " + operation
+                            + " on " + description);
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.ottla.keys.TokenRules;
 import io.ottla.web.Caller;
 import io.ottla.web.FrontAccess;
 import io.ottla.web.RunningFront;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.security.Key;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -81,7 +83,13 @@ class SignedTokensTest {
         otherAudience.setAudience("bank");
         JwtClaims nobody = claims("alice");
         nobody.unsetClaim("sub");
-        for (JwtClaims claims : List.of(over, endless, otherIssuer, otherAudience, nobody)) {
+        JwtClaims logout = claims("alice");
+        logout.setClaim("events", Map.of("http://schemas.openid.net/event/backchannel-logout", Map.of()));
+        JwtClaims foreign = claims("alice");
+        foreign.setClaim("nonce", "n");
+        foreign.setClaim("azp", "bank");
+        for (JwtClaims claims :
+                List.of(over, endless, otherIssuer, otherAudience, nobody, claims(""), logout, foreign)) {
             assertThat(tokens.subject(signed(rsa, AlgorithmIdentifiers.RSA_USING_SHA256, claims)))
                     .as(claims.toJson())
                     .isEmpty();
@@ -198,7 +206,12 @@ class SignedTokensTest {
         assertThat(tokens(Optional.empty(), Optional.of("ottla")).check()).isInstanceOf(Health.Warning.class);
 
         JwtSettings allowed = new JwtSettings(
-                keys(rsa).toUri(), Optional.empty(), Optional.empty(), Set.of("issuer", "audience"), Optional::empty);
+                keys(rsa).toUri(),
+                Optional.empty(),
+                Optional.empty(),
+                Set.of("issuer", "audience"),
+                Optional::empty,
+                TokenRules.DEFAULT);
         assertThat(SignedTokens.of(allowed, System::nanoTime).check()).isEqualTo(Health.ready());
     }
 

@@ -1,6 +1,10 @@
 package io.ottla.protocol.api.security;
 
 import io.ottla.actors.access.Access;
+import io.ottla.actors.access.Authorizers;
+import io.ottla.actors.access.Caller;
+import io.ottla.actors.controller.state.ClusterLevel;
+import io.ottla.actors.metadata.security.Acl;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.Broker;
@@ -18,6 +22,7 @@ import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
 import org.apache.kafka.common.message.CreateAclsResponseData;
 import org.apache.kafka.common.message.CreateAclsResponseData.AclCreationResult;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
 /** CreateAcls (KIP-140). Creating an ACL that exists succeeds and changes nothing. */
@@ -50,9 +55,19 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, Creat
         return SecurityRequests.commitEach(
                         broker,
                         denialsFirst,
-                        creation -> List.of(new SecurityEvent.AclCreated(AclRequests.acl(creation))),
+                        creation -> List.of(new SecurityEvent.AclCreated(enforceable(AclRequests.acl(creation)))),
                         false)
                 .thenApply(results -> response(request, results));
+    }
+
+    /** Older nodes would store the ACL of a group and ignore it, also a DENY. */
+    private Acl enforceable(Acl acl) {
+        if (acl.principal().startsWith(Caller.GROUP_PREFIX)
+                && Authorizers.hasGroups(broker.settings().get())
+                && !ClusterLevel.knowsGroups(broker.metadata().image())) {
+            throw Errors.UNSUPPORTED_VERSION.exception(ClusterLevel.TOO_LOW_FOR_GROUPS);
+        }
+        return acl;
     }
 
     private static CreateAclsResponseData response(

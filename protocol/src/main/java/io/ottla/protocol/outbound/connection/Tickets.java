@@ -6,11 +6,13 @@ import io.ottla.actors.access.Caller;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.NodeSecret;
+import io.ottla.keys.Identity;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -21,11 +23,11 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  * restarts or is unregistered, so it depends on no clock.
  *
  * <pre>
- * issuer.epoch.incarnation.type.name.byToken[.publicKey.signature].hmac
+ * issuer.epoch.incarnation.type.name.byToken[.groups][.publicKey.signature].hmac
  * </pre>
  *
  * If the issuer has an {@link IncarnationKey}, only its signature counts. The HMAC under the {@link NodeSecret} counts for
- * issuers without one, and at nodes of earlier releases, which skip the two fields before it.
+ * issuers without one, and at nodes of earlier releases, which skip the two fields before it. They refuse a ticket with groups.
  */
 public final class Tickets {
     /** The SASL user name that goes with every ticket. */
@@ -35,14 +37,14 @@ public final class Tickets {
     private static final String PURPOSE = "ottla-ticket.";
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
     private static final int CLAIMS = 6;
-    private static final int SIGNED_FIELDS = CLAIMS + 3;
+    private static final int MAX_FIELDS = CLAIMS + 4;
 
     private Tickets() {}
 
     /** What a ticket is worth at one node. */
     public sealed interface Verdict {
         /** The ticket is genuine and current. */
-        record Valid(KafkaPrincipal principal) implements Verdict {}
+        record Valid(KafkaPrincipal principal, Optional<Set<String>> groups) implements Verdict {}
 
         /** The ticket is forged, or has expired. */
         record Invalid() implements Verdict {}
@@ -59,6 +61,16 @@ public final class Tickets {
     /** A ticket; empty until the metadata holds the issuer's registration and the secret. */
     public static Optional<String> issue(
             MetadataImage image, int issuer, Optional<IncarnationKey> key, KafkaPrincipal principal) {
+        return issue(image, issuer, key, principal, Identity.NO_GROUPS);
+    }
+
+    /** The same for a principal with the groups of an {@link Identity}. */
+    public static Optional<String> issue(
+            MetadataImage image,
+            int issuer,
+            Optional<IncarnationKey> key,
+            KafkaPrincipal principal,
+            Optional<Set<String>> groups) {
         BrokerImage broker = image.node(issuer).orElse(null);
         if (broker == null
                 || key.filter(own -> !own.incarnation().equals(broker.incarnation()))
@@ -66,13 +78,18 @@ public final class Tickets {
             return Optional.empty();
         }
         String claims = String.join(
-                ".",
-                Integer.toString(issuer),
-                Long.toString(broker.epoch()),
-                broker.incarnation().toString(),
-                BASE64.encodeToString(principal.getPrincipalType().getBytes(UTF_8)),
-                BASE64.encodeToString(principal.getName().getBytes(UTF_8)),
-                Boolean.toString(principal.tokenAuthenticated()));
+                        ".",
+                        Integer.toString(issuer),
+                        Long.toString(broker.epoch()),
+                        broker.incarnation().toString(),
+                        BASE64.encodeToString(principal.getPrincipalType().getBytes(UTF_8)),
+                        BASE64.encodeToString(principal.getName().getBytes(UTF_8)),
+                        Boolean.toString(principal.tokenAuthenticated()))
+                + (groups.equals(Identity.NO_GROUPS)
+                        ? ""
+                        : "."
+                                + BASE64.encodeToString(
+                                        Identity.groupsText(groups).getBytes(UTF_8)));
         String signed =
                 key.map(own -> claims + "." + own.prove(PURPOSE + claims)).orElse(claims);
         return NodeSecret.of(image).map(secret -> withHmac(secret, signed));
@@ -80,8 +97,8 @@ public final class Tickets {
 
     /** Checks a ticket, which may be any text. */
     public static Verdict verify(MetadataImage image, String ticket) {
-        List<String> fields = List.of(ticket.split("\\.", SIGNED_FIELDS + 1));
-        if (fields.size() != CLAIMS + 1 && fields.size() != SIGNED_FIELDS) {
+        List<String> fields = List.of(ticket.split("\\.", MAX_FIELDS + 1));
+        if (fields.size() <= CLAIMS || fields.size() > MAX_FIELDS) {
             return new Verdict.Invalid();
         }
         try {
@@ -94,16 +111,26 @@ public final class Tickets {
             }
             boolean genuine =
                     IncarnationKey.belongsTo(incarnation) ? isSigned(incarnation, fields) : hasHmac(image, ticket);
-            return genuine ? new Verdict.Valid(principal(fields)) : new Verdict.Invalid();
+            return genuine ? new Verdict.Valid(principal(fields), groups(fields)) : new Verdict.Invalid();
         } catch (IllegalArgumentException malformed) {
             return new Verdict.Invalid();
         }
     }
 
     private static boolean isSigned(UUID incarnation, List<String> fields) {
-        String claims = String.join(".", fields.subList(0, CLAIMS));
-        return fields.size() == SIGNED_FIELDS
-                && IncarnationKey.hasSigned(incarnation, PURPOSE + claims, fields.get(CLAIMS), fields.get(CLAIMS + 1));
+        int count = claimCount(fields);
+        String claims = String.join(".", fields.subList(0, count));
+        return fields.size() == count + 3
+                && IncarnationKey.hasSigned(incarnation, PURPOSE + claims, fields.get(count), fields.get(count + 1));
+    }
+
+    /** One or three fields follow the claims, so the groups make the number of fields even. */
+    private static int claimCount(List<String> fields) {
+        return fields.size() % 2 == 0 ? CLAIMS + 1 : CLAIMS;
+    }
+
+    private static Optional<Set<String>> groups(List<String> fields) {
+        return claimCount(fields) > CLAIMS ? Identity.parseGroups(decode(fields.get(CLAIMS))) : Identity.NO_GROUPS;
     }
 
     private static boolean hasHmac(MetadataImage image, String ticket) {

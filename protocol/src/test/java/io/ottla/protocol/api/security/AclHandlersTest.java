@@ -90,6 +90,35 @@ class AclHandlersTest {
         });
     }
 
+    @Test
+    void createsNoAclOfAGroupWhileOlderNodesWouldIgnoreIt() {
+        node.with("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer")
+                .with("super.users", "User:ANONYMOUS");
+        node.publish(new MetadataEvent.ClusterLevelRaised(3));
+        assertThat(denyAGroup()).as("without groups it is inert on all nodes").isEqualTo(Errors.NONE);
+        node.with("ottla.token.groups.claim", "groups");
+        assertThat(denyAGroup()).isEqualTo(Errors.UNSUPPORTED_VERSION);
+        node.publish(new MetadataEvent.ClusterLevelRaised(4));
+        assertThat(denyAGroup()).isEqualTo(Errors.NONE);
+    }
+
+    private Errors denyAGroup() {
+        CreateAclsRequestData request = new CreateAclsRequestData();
+        request.creations()
+                .add(new CreateAclsRequestData.AclCreation()
+                        .setResourceType(ResourceType.TOPIC.code())
+                        .setResourceName("orders")
+                        .setResourcePatternType(PatternType.LITERAL.code())
+                        .setPrincipal("Group:temps")
+                        .setHost("*")
+                        .setOperation(AclOperation.READ.code())
+                        .setPermissionType(AclPermissionType.DENY.code()));
+        return Errors.forCode(node.ask(new CreateAclsHandler(node.broker()), 3, request)
+                .results()
+                .get(0)
+                .errorCode());
+    }
+
     private void allowReading(String principal) {
         AclPattern orders = new AclPattern(ResourceType.TOPIC, "orders", PatternType.LITERAL);
         Acl acl = new Acl(orders, principal, "*", AclOperation.READ, AclPermissionType.ALLOW);

@@ -7,17 +7,19 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.keys.Identity;
 import io.ottla.protocol.outbound.connection.Tickets.Verdict;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
 
 class TicketsTest {
     private static final KafkaPrincipal ALICE = new KafkaPrincipal("User", "CN=a.b, O=\"c\"", true);
-    private static final Verdict VALID = new Verdict.Valid(ALICE);
+    private static final Verdict VALID = new Verdict.Valid(ALICE, Identity.NO_GROUPS);
     private static final Verdict INVALID = new Verdict.Invalid();
 
     private final IncarnationKey key = new IncarnationKey();
@@ -31,6 +33,21 @@ class TicketsTest {
         assertThat(Tickets.verify(image, ticket)).isEqualTo(VALID);
         assertThat(((Verdict.Valid) Tickets.verify(image, ticket)).principal().tokenAuthenticated())
                 .isTrue();
+    }
+
+    @Test
+    void carriesGroupsThatCannotBeTakenOut() {
+        for (Optional<Set<String>> groups :
+                List.of(Optional.of(Set.of("a.b", "c, d")), Optional.<Set<String>>empty())) {
+            String grouped =
+                    Tickets.issue(image, 1, Optional.of(key), ALICE, groups).orElseThrow();
+            assertThat(Tickets.verify(image, grouped)).isEqualTo(new Verdict.Valid(ALICE, groups));
+            assertThat(Tickets.verify(image, grouped.replaceFirst("[.]true[.][^.]+", ".true")))
+                    .isEqualTo(INVALID);
+        }
+        assertThat(ticket.split("[.]"))
+                .as("the form that earlier releases read")
+                .hasSize(9);
     }
 
     @Test

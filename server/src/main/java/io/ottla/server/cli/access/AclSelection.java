@@ -16,7 +16,10 @@ import picocli.CommandLine.Option;
 
 /** The options that describe ACLs: those to add, or a filter in which an omitted option matches everything. */
 final class AclSelection {
-    @Option(names = "--user", paramLabel = "NAME", description = "A user, or '*' for all. May be repeated.")
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "A user, Group:NAME for a group in tokens, or '*' for all. May be repeated.")
     private List<String> users = List.of();
 
     @Option(names = "--host", paramLabel = "IP", description = "The client's address or CIDR range (default: any).")
@@ -36,6 +39,7 @@ final class AclSelection {
         if (users.isEmpty() || resources.patterns().isEmpty()) {
             throw new UsageError("name a user and a resource, such as: --user alice --topic orders --consumer");
         }
+        principals().forEach(AclRules::requireEffective);
         List<AclBinding> bindings = new ArrayList<>();
         for (ResourcePattern pattern : resources.patterns()) {
             requireEffective(pattern);

@@ -39,7 +39,7 @@ function addAcl() {
     verb: 'Add',
     initial: { resource_type: 'TOPIC', operation: 'CONSUMER' },
     fields: (field, values) => [
-      field('user', 'User', { required: true, hint: '* is every user.' }),
+      field('user', 'User', { required: true, hint: '* is every user. Group:NAME is a group that tokens list.' }),
       field('deny', 'Permission', { options: { '': 'allow', deny: 'deny' } }),
       field('operation', 'Operation', {
         options: { CONSUMER: 'what a consumer needs', PRODUCER: 'what a producer needs', ...optionsOf(OPERATIONS) },

@@ -1,0 +1,125 @@
+package io.ottla.keys;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jose4j.jwt.JwtClaims;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides for both ports whether a verified JWT is a credential, and whose.
+ *
+ * @param userClaim the claim with the user's name; empty for the port's own default
+ * @param userPrefix goes before the name
+ * @param groupsClaim the claim with the user's groups; empty if tokens give none
+ * @param consoleClient the console's client id at the issuer
+ */
+public record TokenRules(
+        Optional<String> userClaim, String userPrefix, Optional<String> groupsClaim, Optional<String> consoleClient) {
+    /** The rules without any setting. */
+    public static final TokenRules DEFAULT = of(Map.of());
+
+    /** The groups travel in a header between nodes, and every connection keeps them. Entra ID's 200 ids need 7,400. */
+    static final int MAX_GROUPS_CHARS = 8_000;
+
+    private static final String GROUPS_CLAIM = "ottla.token.groups.claim";
+
+    /** The token is genuine, but logs nobody in. The message is for the log and quotes no claim's value. */
+    public static final class Refusal extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private Refusal(String reason) {
+            super(reason, null, false, false);
+        }
+    }
+
+    /** The rules in a node's settings. No listener overrides them. */
+    public static TokenRules of(Map<String, String> settings) {
+        return new TokenRules(
+                find(settings, "ottla.token.user.claim"),
+                find(settings, "ottla.token.user.prefix").orElse(""),
+                find(settings, GROUPS_CLAIM),
+                find(settings, "ottla.http.oidc.client.id"));
+    }
+
+    private static Optional<String> find(Map<String, String> settings, String name) {
+        return Optional.ofNullable(settings.get(name)).map(String::strip).filter(value -> !value.isEmpty());
+    }
+
+    /**
+     * Who logs in with a token whose signature, issuer, audience and expiry have been checked.
+     *
+     * @param defaultClaim names the user unless {@link #userClaim} does
+     * @param audiences those that the port expects; empty for any
+     */
+    public Identity identify(JwtClaims claims, String defaultClaim, Collection<String> audiences) throws Refusal {
+        if (claims.getClaimValue("events") instanceof Map) {
+            throw new Refusal("the token reports an event, such as a logout, and is no credential");
+        }
+        if (isIdToken(claims) && isOfAnotherClient(claims, audiences)) {
+            throw new Refusal("the token is an ID token that was issued to another client (azp)");
+        }
+        String claim = userClaim.orElse(defaultClaim);
+        Object value = userClaim.isPresent() ? valueOf(claims, claim) : claims.getClaimValue(claim);
+        if (!(value instanceof String name) || name.isBlank()) {
+            throw new Refusal("the token lacks the claim " + claim + ", or its value is blank or no text");
+        }
+        return Identity.ofUser(userPrefix + name, groups(claims));
+    }
+
+    /** Access tokens also have {@code azp}, and some have a nonce. Those are known by their type or their scopes. */
+    private static boolean isIdToken(JwtClaims claims) {
+        Object type = claims.getClaimValue("typ");
+        return "ID".equals(type)
+                || (!"Bearer".equals(type)
+                        && Stream.of("scope", "scp").noneMatch(claims::hasClaim)
+                        && Stream.of("nonce", "at_hash", "c_hash").anyMatch(claims::hasClaim));
+    }
+
+    private boolean isOfAnotherClient(JwtClaims claims, Collection<String> audiences) {
+        Set<Object> own = new HashSet<>(audiences);
+        consoleClient.ifPresent(own::add);
+        return claims.hasClaim("azp") && !own.isEmpty() && !own.contains(claims.getClaimValue("azp"));
+    }
+
+    /** A client can leave the claim out by asking for fewer scopes, and issuers omit long lists. So its absence proves nothing. */
+    private Optional<Set<String>> groups(JwtClaims claims) throws Refusal {
+        if (groupsClaim.isEmpty()) {
+            return Identity.NO_GROUPS;
+        }
+        Object value = valueOf(claims, groupsClaim.get());
+        if (value == null) {
+            return Optional.empty();
+        }
+        Set<String> names = new HashSet<>();
+        for (Object group : value instanceof Collection<?> list ? list : List.of(value)) {
+            if (!(group instanceof String name)) {
+                throw new Refusal("the claim " + groupsClaim.get() + " (" + GROUPS_CLAIM + ") is no list of texts");
+            }
+            names.add(name);
+        }
+        names.remove("");
+        Optional<Set<String>> groups = Optional.of(names);
+        if (Identity.groupsText(groups).length() > MAX_GROUPS_CHARS) {
+            throw new Refusal("the groups in the claim " + groupsClaim.get() + " (" + GROUPS_CLAIM + ") have more than "
+                    + MAX_GROUPS_CHARS + " characters; let the issuer send fewer");
+        }
+        return groups;
+    }
+
+    /** The claim of this name, or else the value at this path of names with dots between them. */
+    private static @Nullable Object valueOf(JwtClaims claims, String name) {
+        if (claims.hasClaim(name)) {
+            return claims.getClaimValue(name);
+        }
+        Object value = claims.getClaimsMap();
+        for (String step : name.split("\\.", -1)) {
+            value = value instanceof Map<?, ?> object ? object.get(step) : null;
+        }
+        return value;
+    }
+}
